@@ -20,8 +20,27 @@ public interface FetchSubscription {
     /** Ends the subscription without a further callback. Harmless when repeated. */
     void close();
 
-    /** Takes what was read. Exactly one of the two, once for each read, on the partition's loop. */
+    /**
+     * Takes what was read. Each read ends with exactly one of {@link #onBatches}, {@link #onNoMemory} and {@link #onEnd}, on
+     * the partition's loop.
+     */
     interface Reader {
+        /**
+         * Asks for memory before data is read or handed over. May be called from any thread, and again when the read needs more.
+         *
+         * @param bytes the total that the read will hold
+         * @return false to end the read with {@link #onNoMemory}
+         */
+        default boolean reserve(int bytes) {
+            return true;
+        }
+
+        /** {@link #reserve} was refused. The next read starts at the same offset. */
+        default void onNoMemory() {}
+
+        /** The read waits for records, and needs no memory until it asks again. */
+        default void onParked() {}
+
         /**
          * Data.
          *

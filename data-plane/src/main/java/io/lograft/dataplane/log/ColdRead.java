@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.function.IntPredicate;
 
 /** Reads batches from one segment's file. Runs on a cold reader; what it returns is checked, byte for byte. */
 final class ColdRead {
@@ -21,6 +22,7 @@ final class ColdRead {
     private final long offset;
     private final long bound;
     private final int maxBytes;
+    private final IntPredicate reserve;
     private final RecordBatch view = new RecordBatch();
 
     /** Where in the file the current chunk begins. */
@@ -54,9 +56,14 @@ final class ColdRead {
     }
 
     /** What was read: whole batches, the offset after them, the position after them. */
-    record Outcome(ByteBuffer batches, long nextOffset, int nextPosition) {}
+    record Outcome(ByteBuffer batches, long nextOffset, int nextPosition) {
+        /** The memory for the read was refused. */
+        static final Outcome NO_MEMORY = new Outcome(ByteBuffer.allocate(0), -1, -1);
+    }
 
-    ColdRead(LogFiles files, Place place, long offset, long bound, int maxBytes) {
+    /** @param reserve is asked before each allocation */
+    ColdRead(LogFiles files, Place place, long offset, long bound, int maxBytes, IntPredicate reserve) {
+        this.reserve = reserve;
         this.files = files;
         this.place = place;
         this.offset = offset;
@@ -77,6 +84,9 @@ final class ColdRead {
         Start start = place.start() == null ? lookUp(file) : place.start();
         due = start.offset();
         ByteBuffer chunk = find(file, start.position());
+        if (chunk == null) {
+            return Outcome.NO_MEMORY;
+        }
         ByteBuffer found = BatchRange.within(chunk, offset, bound, maxBytes, true, view);
         int foundPosition = chunkPosition + found.position();
         if (!found.hasRemaining()) {
@@ -92,11 +102,11 @@ final class ColdRead {
         return new Outcome(found, due, foundPosition + found.remaining());
     }
 
-    /** A chunk that holds at least the whole batch with the wanted offset. */
+    /** A chunk that holds at least the whole batch with the wanted offset; null if its memory was refused. */
     private ByteBuffer find(DiskFile file, int from) throws IOException {
         chunkPosition = from;
         ByteBuffer chunk = readChunk(file, chunkBytes());
-        while (true) {
+        while (chunk != null) {
             int at = skipTo(chunk);
             if (at < chunk.limit() && RecordBatch.isComplete(chunk, at)) {
                 return chunk;
@@ -111,6 +121,7 @@ final class ColdRead {
             }
             chunk = readChunk(file, Math.max(size, chunkBytes()));
         }
+        return null;
     }
 
     private int skipTo(ByteBuffer chunk) throws IOException {
@@ -132,12 +143,16 @@ final class ColdRead {
         if (length <= 0) {
             throw new CorruptFileException(path(), chunkPosition, "it ends before offset " + offset);
         }
+        if (!reserve.test(length)) {
+            return null;
+        }
         ByteBuffer chunk = ByteBuffer.allocate(length);
         WholeFile.readFully(file, chunk, chunkPosition, path());
         return chunk.flip();
     }
 
-    private int chunkBytes() {
+    /** The size of the first allocation, at most. */
+    int chunkBytes() {
         return Math.max(CHUNK_BYTES_MIN, Math.min(maxBytes, CHUNK_BYTES_MAX));
     }
 

@@ -106,7 +106,12 @@ final class LogReader {
         Segment sealed = state.sealedWith(offset);
         ActiveSegment open = sealed == null ? state.active : state.retiring(sealed.baseOffset());
         ColdRead.Place place = place(offset, sealed, open);
-        ColdRead read = new ColdRead(state.files, place, offset, bound, maxBytes);
+        ColdRead read = new ColdRead(state.files, place, offset, bound, maxBytes, callback::reserve);
+        // Reserving before queuing also bounds the queue in which followers' reads wait.
+        if (!callback.reserve(read.chunkBytes())) {
+            callback.onNoMemory();
+            return;
+        }
         int generation = state.generation;
         int layout = state.layout;
         if (open != null) {
@@ -155,6 +160,10 @@ final class LogReader {
             return;
         }
         ColdRead.Outcome outcome = finished.outcome();
+        if (outcome == ColdRead.Outcome.NO_MEMORY) {
+            callback.onNoMemory();
+            return;
+        }
         String stranger = strangeEpoch(outcome.batches());
         if (stranger != null) {
             String detail = state.files.log(place.baseOffset()) + stranger;

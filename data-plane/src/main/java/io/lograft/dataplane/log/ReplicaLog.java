@@ -143,6 +143,19 @@ public interface ReplicaLog {
 
     /** Takes what was read. */
     interface ReadCallback {
+        /**
+         * Asks for memory before a buffer is allocated. May be called from any thread, and again when the read needs more.
+         *
+         * @param bytes the total that the read will hold
+         * @return false to end the read with {@link #onNoMemory}
+         */
+        default boolean reserve(int bytes) {
+            return true;
+        }
+
+        /** {@link #reserve} was refused, and nothing was read. */
+        default void onNoMemory() {}
+
         /** Batches in order; empty if nothing lies between the offset and the bound. */
         void onBatches(List<ByteBuffer> batches, long nextOffset);
 

@@ -108,6 +108,7 @@ final class LeaderReads {
             parked = new LinkedHashSet<>();
         }
         parked.add(subscription);
+        subscription.parked();
     }
 
     private List<Subscription> takeParked() {
@@ -183,8 +184,22 @@ final class LeaderReads {
             for (ByteBuffer batch : batches) {
                 bytes += batch.remaining();
             }
+            if (!reserve((int) bytes)) {
+                onNoMemory();
+                return;
+            }
             gauges.fetched(bytes, nextOffset - subscription.offset());
             subscription.deliver(batches, nextOffset, highWatermark, log.startOffset());
+        }
+
+        @Override
+        public boolean reserve(int bytes) {
+            return subscription.reserve(bytes);
+        }
+
+        @Override
+        public void onNoMemory() {
+            subscription.noMemory();
         }
 
         @Override

@@ -23,7 +23,9 @@ public final class Subscription implements FetchSubscription {
     private End end;
     private boolean closed;
     private int maxBytes;
-    private Reader reader;
+
+    /** Volatile for {@link #reserve}. */
+    private volatile Reader reader;
 
     /**
      * A subscription that has yet to be checked; its first read does that.
@@ -108,6 +110,27 @@ public final class Subscription implements FetchSubscription {
 
     void setChecked() {
         checked = true;
+    }
+
+    /** Whether the current read may hold this many bytes. From any thread. */
+    boolean reserve(int bytes) {
+        Reader current = reader;
+        return current != null && current.reserve(bytes);
+    }
+
+    /** Ends the current read, whose memory was refused. */
+    void noMemory() {
+        Reader current = reader;
+        reader = null;
+        if (current != null) {
+            current.onNoMemory();
+        }
+    }
+
+    void parked() {
+        if (reader != null) {
+            reader.onParked();
+        }
     }
 
     /** Answers the current read with data. */

@@ -36,7 +36,7 @@ final class OwnAddress {
         if (!probe.answers()) {
             return told + ", but seen from this node " + probe.problem()
                     + ". If it is the same for them, they can connect"
-                    + " and then do nothing: set advertised.host to a name or address that they reach.";
+                    + " and then do nothing: set advertised.host to a name or address that they reach, and advertised.port if the port is mapped.";
         }
         return told + " (" + String.join(", ", probe.resolved()) + "), which answers"
                 + (probe.isLoopback() ? "; only clients on this machine can use it." : ".");

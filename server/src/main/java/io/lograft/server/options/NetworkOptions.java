@@ -14,6 +14,12 @@ public final class NetworkOptions {
             OptionTypes.host(),
             "bind.address, or the name of the host where that stands for all interfaces",
             "The host under which clients and other nodes reach this node.");
+    public static final Option<Integer> ADVERTISED_PORT = derived(
+            "advertised.port",
+            PORT,
+            "client.port",
+            "The port that clients are told to connect to. Set it when a container, NAT or proxy maps client.port to another port.");
+
     public static final Option<String> BIND_ADDRESS = fixed(
             "bind.address",
             OptionTypes.host(),
@@ -42,6 +48,7 @@ public final class NetworkOptions {
             "Network",
             List.of(
                     ADVERTISED_HOST,
+                    ADVERTISED_PORT,
                     BIND_ADDRESS,
                     ALLOW_PLAINTEXT,
                     CLIENT_PORT,

@@ -201,11 +201,17 @@ public final class NodeOptions {
     }
 
     public Address clientAddress() {
-        return own(clientPort());
+        return own(values.find(NetworkOptions.ADVERTISED_PORT).orElseGet(this::clientPort));
     }
 
     public Address nodeAddress() {
         return own(nodePort());
+    }
+
+    /** The node port as this process reaches it, whatever is advertised to others. */
+    public Address localNodeAddress() {
+        String loopback = bindAddress().equals("::") ? "::1" : "127.0.0.1";
+        return new Address(isWildcard() ? loopback : bindAddress(), nodePort());
     }
 
     public int clientPort() {

@@ -149,4 +149,13 @@ class NodeOptionsTest {
     private static void assertContains(String text, String part) {
         assertTrue(text.contains(part), () -> "expected \"" + part + "\" in:\n" + text);
     }
+
+    @Test
+    void clientsAreToldTheAdvertisedPortWhileTheNodeListensOnItsOwn() throws OptionsException {
+        NodeOptions options = read(null, Map.of(), "advertised.host=gateway.example", "advertised.port=19092");
+
+        assertEquals(new Address("gateway.example", 19092), options.clientAddress());
+        assertEquals(9092, options.clientPort());
+        assertEquals(new Address("127.0.0.1", 9093), options.localNodeAddress());
+    }
 }

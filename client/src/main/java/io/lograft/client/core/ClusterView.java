@@ -188,7 +188,7 @@ public final class ClusterView {
                 // of its end either would acknowledge that as what it has.
                 continue;
             }
-            TopicView merged = merge(known, topic, at, message.getComplete());
+            TopicView merged = merge(known, topic, at);
             if (merged != null) {
                 into.put(topic.getName(), merged);
                 unknown.remove(topic.getName());
@@ -196,12 +196,12 @@ public final class ClusterView {
         }
     }
 
-    private static TopicView merge(TopicView known, Topic topic, long at, boolean complete) {
+    private static TopicView merge(TopicView known, Topic topic, long at) {
         if (known == null) {
             return TopicView.of(topic, at);
         }
         if (known.id().equals(TopicId.fromBytes(topic.getId().toByteArray()))) {
-            return known.merge(topic, at, complete);
+            return known.merge(topic, at);
         }
         return known.version() < at ? TopicView.of(topic, at) : null;
     }

@@ -178,17 +178,12 @@ final class PartitionSender {
         if (batch == null) {
             return;
         }
-        if (why.code() == ErrorCode.DUPLICATE_SEQUENCE && batch.isUncertain()) {
-            // An earlier attempt is in the log, further back than the leader remembers offsets.
-            outcomes.acknowledged(batch, -1);
-            settleIfAllAnswered(nowMs);
-            return;
-        }
+
         lastRefusal = why.code() + ": " + why.getMessage();
         settling = true;
         atOnce |= knownEpoch > batch.sentEpoch();
         if (why.code() == ErrorCode.DUPLICATE_SEQUENCE) {
-            // It cannot be: no attempt was taken. The leader takes this producer for another.
+            // The leader recognizes every retry within the in-flight window, so this does not prove a write.
             hole = true;
             putBack(batch);
         } else if (why.code() == ErrorCode.OUT_OF_ORDER_SEQUENCE && settings.idempotent()) {

@@ -39,7 +39,7 @@ public record TopicView(
     }
 
     /** This topic with what the message knows better. */
-    TopicView merge(Topic message, long messageVersion, boolean complete) {
+    TopicView merge(Topic message, long messageVersion) {
         List<PartitionView> merged = new ArrayList<>(partitions);
         for (Partition partition : message.getPartitionsList()) {
             PartitionView told = PartitionView.of(partition);
@@ -51,7 +51,7 @@ public record TopicView(
                 merged.add(told);
             }
         }
-        boolean newConfigs = messageVersion >= version && (complete || message.getConfigsCount() > 0);
+        boolean newConfigs = messageVersion >= version;
         return new TopicView(
                 id, name, merged, newConfigs ? message.getConfigsMap() : configs, Math.max(version, messageVersion));
     }

@@ -10,6 +10,7 @@ import io.lograft.base.TopicId;
 import io.lograft.proto.v1.Partition;
 import io.lograft.proto.v1.Topic;
 import io.lograft.proto.v1.WatchMetadataResponse;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Nodes tell of the same cluster, some later than others. */
@@ -47,6 +48,17 @@ class ClusterViewTest {
                 .apply(delta(9).addTopics(topic(SECOND)).build());
         assertEquals(SECOND, after.topic(NAME).id());
         assertNull(after.topic(FIRST));
+    }
+
+    @Test
+    void removingTheLastSettingOfATopicIsNoticed() {
+        ClusterView after = ClusterView.EMPTY
+                .apply(complete(5)
+                        .addTopics(topic(FIRST).toBuilder().putConfigs("max.message.bytes", "2000"))
+                        .build())
+                .apply(delta(6).addTopics(topic(FIRST)).build());
+
+        assertEquals(Map.of(), after.topic(NAME).configs());
     }
 
     private static WatchMetadataResponse.Builder complete(long version) {

@@ -24,7 +24,12 @@ record DiskContext(
         WorkerPool repairer,
         DiskJobs.Outcome outcome,
         DiskCleaner cleaner,
-        DiskScrubber scrubber) {
+        DiskScrubber scrubber,
+        ProducerBudget producers,
+        long upkeepIntervalMs) {
+    void trackProducers(TopicIdPartition id, ProducerTable table) {
+        producers.track(directory, id, table);
+    }
 
     LogFiles files(String name, TopicIdPartition id) {
         return new LogFiles(disk, clock, rng, directory.resolve(name), id);

@@ -138,7 +138,9 @@ public final class DiskLogs implements LogStore {
                 threads.repairer(),
                 events,
                 new DiskCleaner(threads.background(), options.cleaner(), events),
-                new DiskScrubber(threads.background(), options.cleaner().scrubBytesPerSecond()));
+                new DiskScrubber(threads.background(), options.cleaner().scrubBytesPerSecond()),
+                options.producers(),
+                options.upkeepIntervalMs());
         this.disposal = new PartitionDisposal(context, threads.io());
         this.repair = new PartitionRepair(context);
     }
@@ -202,6 +204,7 @@ public final class DiskLogs implements LogStore {
         if (recovered != null) {
             log.load(recovered);
         }
+        context.trackProducers(id, state.producers);
         LogHealth broken = unusable.get(id);
         if (failed.get() != null) {
             loop.execute(() -> log.fail(failed.get()));
@@ -235,6 +238,7 @@ public final class DiskLogs implements LogStore {
             throw new IllegalStateException("the log of partition " + id + " is open; close it first");
         }
         repair.run(id, recovered -> {
+            context.trackProducers(id, recovered.producers());
             idle.put(id, recovered);
             unusable.remove(id);
             done.run();
@@ -253,6 +257,7 @@ public final class DiskLogs implements LogStore {
         }
         idle.remove(id);
         unusable.remove(id);
+        options.producers().release(directory, id);
     }
 
     /** The data directory. */

@@ -13,6 +13,8 @@ import java.util.UUID;
  * @param reserveBytes {@code disk.reserve.bytes}: below this much free space nothing is appended; 0 or more
  * @param reserveFileBytes least size of the file that is given up when the disk is full to the last byte; 0 for none
  * @param cleaner what looking after old segments may take
+ * @param producers the bound on producer state, shared by all disks of the node
+ * @param upkeepIntervalMs how often retention, compaction and producer expiry are checked
  */
 public record DiskLogsOptions(
         Path directory,
@@ -20,4 +22,27 @@ public record DiskLogsOptions(
         String bootId,
         long reserveBytes,
         long reserveFileBytes,
-        CleanerOptions cleaner) {}
+        CleanerOptions cleaner,
+        ProducerBudget producers,
+        long upkeepIntervalMs) {
+    public static final long DEFAULT_UPKEEP_INTERVAL_MS = LoopLogs.RETENTION_MS;
+
+    /** With the default upkeep interval, and a default producer budget for this disk alone. */
+    public DiskLogsOptions(
+            Path directory,
+            UUID directoryId,
+            String bootId,
+            long reserveBytes,
+            long reserveFileBytes,
+            CleanerOptions cleaner) {
+        this(
+                directory,
+                directoryId,
+                bootId,
+                reserveBytes,
+                reserveFileBytes,
+                cleaner,
+                new ProducerBudget(ProducerBudget.DEFAULT_BYTES_MAX, ProducerBudget.DEFAULT_EXPIRATION_MS),
+                DEFAULT_UPKEEP_INTERVAL_MS);
+    }
+}

@@ -212,6 +212,7 @@ final class DiskRecovery {
             Path path = directory.resolve(partition.directory());
             RecoveredLog log = recover(partition, path, trust(clean, partition), changes);
             recovered.put(partition.id(), log);
+            options.producers().track(directory, log.id(), log.producers());
             if (log.health().state() != LogStore.Health.GOOD) {
                 LOG.warn(
                         "Partition {} in {} is {}: {}",

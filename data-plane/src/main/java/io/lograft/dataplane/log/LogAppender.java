@@ -75,6 +75,7 @@ final class LogAppender {
         for (int at = batches.position(); at < batches.limit(); at = view.endPosition()) {
             noteBatch(view.wrap(batches, at), nowMs);
         }
+        loops.context().producers().enforce(loops.context().repairer());
         host.onWritten(batches, baseOffset);
         return AppendResult.appended(baseOffset, state.endOffset);
     }

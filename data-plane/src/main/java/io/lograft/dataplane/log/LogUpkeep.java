@@ -59,6 +59,7 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
         if (!host.isOpen() && !host.isIdle()) {
             return;
         }
+        state.producers.expire(nowMs - loops.context().producers().expirationMs());
         if (host.config().delete()) {
             retain(nowMs);
         }

@@ -131,7 +131,7 @@ final class LoopLogs {
     private void armRetention() {
         if (!retentionDue && !retained.isEmpty()) {
             retentionDue = true;
-            loop.schedule(RETENTION_MS, this::retain);
+            loop.schedule(context.upkeepIntervalMs(), this::retain);
         }
     }
 

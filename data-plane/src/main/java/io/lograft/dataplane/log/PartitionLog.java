@@ -320,7 +320,7 @@ final class PartitionLog
             return;
         }
         target.add(positions());
-        roller.saveIfDue(unsavedBytesMax, loops.nowMs());
+        roller.saveIfDue(unsavedBytesMax);
         if (state.durableOffset < state.endOffset) {
             durability.request(state.generation, state.endOffset);
         }
@@ -424,6 +424,7 @@ final class PartitionLog
         roller.letGo();
         roller.begin(remainder.active());
         state.takeUp(remainder);
+        loops.context().trackProducers(state.id, state.producers);
         flush.onCut();
         markDirty();
         phase = Phase.OPEN;
@@ -645,7 +646,7 @@ final class PartitionLog
         if (phase != Phase.CLOSING || state.active == null || state.durableOffset < state.endOffset) {
             return;
         }
-        roller.finish(loops.nowMs(), this::completeClose);
+        roller.finish(this::completeClose);
     }
 
     private void completeClose() {

@@ -7,10 +7,14 @@ final class ProducerEntry {
     static final int BATCHES = 5;
 
     private static final int HALF_OF_SEQUENCES = 1 << 30;
+    private static final long SENIORITY_MS_MAX = 300_000;
 
     final long producerId;
     short epoch;
     long lastSeenMs;
+
+    /** When this process saw the producer first. Not stored in snapshots. */
+    long firstSeenMs;
 
     /** Where its transaction began, -1 outside of one. Kept from format version 1 on; there are no transactions yet. */
     long transactionFirstOffset = -1;
@@ -79,8 +83,20 @@ final class ProducerEntry {
         return -1;
     }
 
-    /** Whether the sequence lies before the next one; sequences wrap, so "before" is the nearer way round. */
-    boolean isPast(int sequence) {
-        return ((sequence - nextSequence()) & Integer.MAX_VALUE) >= HALF_OF_SEQUENCES;
+    /**
+     * Whether the sequence precedes a full window of remembered batches; sequences wrap. Never true for a retry of a
+     * producer that has at most {@link #BATCHES} batches in flight.
+     */
+    boolean isBeforeWindow(int sequence) {
+        return count == BATCHES && ((sequence - sequence(0)) & Integer.MAX_VALUE) >= HALF_OF_SEQUENCES;
+    }
+
+    /** Lower ranks are evicted first. A producer that has been writing for a while outranks a burst of short-lived ones. */
+    long rank() {
+        return lastSeenMs + Math.min(lastSeenMs - firstSeenMs, SENIORITY_MS_MAX);
+    }
+
+    long newestOffset() {
+        return count == 0 ? -1 : offsets[newest];
     }
 }

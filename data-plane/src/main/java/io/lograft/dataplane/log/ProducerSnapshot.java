@@ -10,17 +10,21 @@ final class ProducerSnapshot {
     private static final int HEADER_BYTES = FileFormat.PREAMBLE_BYTES + Long.BYTES + 1 + Integer.BYTES;
     private static final int ENTRY_BYTES = 3 * Long.BYTES + Short.BYTES + Integer.BYTES + 1;
     private static final int BATCH_BYTES = 2 * Integer.BYTES + Long.BYTES;
+    private static final int RANGE_BYTES = 3 * Long.BYTES;
 
     /** As many producers as a table holds, each with all its batches. */
     static final int MAX_BYTES = HEADER_BYTES
             + ProducerTable.MAX_PRODUCERS * (ENTRY_BYTES + ProducerEntry.BATCHES * BATCH_BYTES)
+            + EvictedProducers.RANGES_MAX * RANGE_BYTES
             + Integer.BYTES;
 
     private ProducerSnapshot() {}
 
     static ByteBuffer encode(ProducerTable producers, long offset) {
         List<ProducerEntry> entries = producers.all();
-        int bytes = HEADER_BYTES + Integer.BYTES;
+        // Read after the entries, so that a producer evicted in between is in both lists and not in neither.
+        List<EvictedProducers.Range> evicted = producers.evictedRanges();
+        int bytes = HEADER_BYTES + evicted.size() * RANGE_BYTES + Integer.BYTES;
         for (ProducerEntry entry : entries) {
             bytes += ENTRY_BYTES + entry.batches() * BATCH_BYTES;
         }
@@ -28,6 +32,8 @@ final class ProducerSnapshot {
         FileFormat.putPreamble(target, FileFormat.PRODUCERS_MAGIC);
         target.putLong(offset).put((byte) (producers.isForgetful() ? 1 : 0)).putInt(entries.size());
         entries.forEach(entry -> put(target, entry));
+        evicted.forEach(
+                range -> target.putLong(range.first()).putLong(range.last()).putLong(range.lastSeenMs()));
         FileFormat.putCrc(target);
         return target.flip();
     }
@@ -47,6 +53,9 @@ final class ProducerSnapshot {
         int count = source.getInt();
         for (int i = 0; i < count; i++) {
             producers.insert(get(source, file));
+        }
+        while (source.remaining() >= RANGE_BYTES) {
+            producers.noteEvicted(new EvictedProducers.Range(source.getLong(), source.getLong(), source.getLong()));
         }
         return producers;
     }

@@ -6,57 +6,61 @@ import io.lograft.proto.batch.RecordBatch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
 /**
  * The idempotent producers that wrote to one log. An open-addressed table by producer id, made when the first producer
- * comes. Owned by the partition's loop.
+ * comes. Only the partition's loop changes entries; {@link ProducerBudget} evicts them from any thread.
  */
 final class ProducerTable implements ProducerStates {
-    /** A producer that has not written for this long is forgotten, as in Kafka. */
-    static final long EXPIRY_MS = 24L * 60 * 60 * 1000;
 
-    /** Above this many, the half that has been silent longest is forgotten. */
+    /** Above this many, the half with the lowest rank is evicted. */
     static final int MAX_PRODUCERS = 100_000;
 
     private static final int INITIAL_SLOTS = 8;
 
+    private final EvictedProducers evicted = new EvictedProducers();
+    private AtomicLong counter = new AtomicLong();
     private ProducerEntry[] slots;
     private int size;
     private boolean forgetful;
     private long newestMs;
 
+    /** No entry was last seen before this time. */
+    private long oldestMs = Long.MAX_VALUE;
+
     @Override
-    public int size() {
+    public synchronized int size() {
         return size;
     }
 
     @Override
-    public int epochOf(long producerId) {
+    public synchronized int epochOf(long producerId) {
         ProducerEntry entry = find(producerId);
         return entry == null ? -1 : entry.epoch;
     }
 
     /**
      * Whether producers may have been here that are not known any more. Until then the first batch of an unknown producer
-     * must have sequence 0; afterwards any is taken, as in Kafka.
+     * must have sequence 0; afterwards a {@linkplain RecordBatch#isResuming resuming} batch may have any.
      */
-    boolean isForgetful() {
+    synchronized boolean isForgetful() {
         return forgetful;
     }
 
-    void markForgetful() {
+    synchronized void markForgetful() {
         forgetful = true;
     }
 
     /** Null if the batch is the producer's next (or has no producer); otherwise what to answer instead of appending. */
-    AppendResult check(RecordBatch batch) {
+    synchronized AppendResult check(RecordBatch batch) {
         if (!batch.hasProducerId()) {
             return null;
         }
         ProducerEntry entry = find(batch.producerId());
         if (entry == null) {
-            return batch.baseSequence() == 0 || forgetful ? null : outOfOrder(batch, 0);
+            return checkUnknown(batch);
         }
         if (batch.producerEpoch() < entry.epoch) {
             return AppendResult.refused(
@@ -70,6 +74,18 @@ final class ProducerTable implements ProducerStates {
         return checkSequence(entry, batch);
     }
 
+    /** Accepting any sequence, as Kafka does, would let a batch overtake an earlier one that was refused. */
+    private AppendResult checkUnknown(RecordBatch batch) {
+        if (evicted.mayContain(batch.producerId())) {
+            return AppendResult.refused(
+                    ErrorCode.OUT_OF_ORDER_SEQUENCE,
+                    "the state of producer " + batch.producerId() + " may have been evicted to stay within"
+                            + " producer.state.bytes.max; this attempt was not written, an earlier one may have been;"
+                            + " continue with a new producer id, and reuse producers or raise the limit");
+        }
+        return batch.baseSequence() == 0 || (forgetful && batch.isResuming()) ? null : outOfOrder(batch, 0);
+    }
+
     private static AppendResult checkSequence(ProducerEntry entry, RecordBatch batch) {
         if (batch.baseSequence() == entry.nextSequence()) {
             return null;
@@ -79,7 +95,7 @@ final class ProducerTable implements ProducerStates {
             long base = entry.offset(repeated);
             return AppendResult.duplicateOf(base, base + batch.lastOffsetDelta() + 1);
         }
-        if (entry.isPast(batch.baseSequence())) {
+        if (entry.isBeforeWindow(batch.baseSequence())) {
             return AppendResult.refused(
                     ErrorCode.DUPLICATE_SEQUENCE,
                     "producer " + batch.producerId() + " sent sequence " + batch.baseSequence() + ", the next is "
@@ -94,7 +110,7 @@ final class ProducerTable implements ProducerStates {
                 ErrorCode.OUT_OF_ORDER_SEQUENCE,
                 "producer " + batch.producerId() + " (epoch " + batch.producerEpoch() + ") sent sequence "
                         + batch.baseSequence() + ", expected is " + expected
-                        + "; an earlier batch is missing, start over with a new producer epoch");
+                        + "; an earlier batch is missing or the producer's state expired; continue with a new producer id");
     }
 
     /** Base offsets of all batches that are remembered, ascending. */
@@ -106,7 +122,7 @@ final class ProducerTable implements ProducerStates {
     }
 
     /** Remembers a batch that is in the log. Where compaction left an empty one, there may have been producers. */
-    void update(RecordBatch batch, long nowMs) {
+    synchronized void update(RecordBatch batch, long nowMs) {
         if (!batch.hasProducerId()) {
             forgetful |= EmptyBatch.is(batch);
             return;
@@ -114,6 +130,7 @@ final class ProducerTable implements ProducerStates {
         ProducerEntry entry = find(batch.producerId());
         if (entry == null) {
             entry = new ProducerEntry(batch.producerId(), batch.producerEpoch());
+            entry.lastSeenMs = Math.max(newestMs, nowMs);
             insert(entry);
         } else if (entry.epoch != batch.producerEpoch()) {
             entry.begin(batch.producerEpoch());
@@ -124,9 +141,9 @@ final class ProducerTable implements ProducerStates {
         entry.lastSeenMs = newestMs;
     }
 
-    void insert(ProducerEntry entry) {
+    synchronized void insert(ProducerEntry entry) {
         if (size >= MAX_PRODUCERS) {
-            forgetHalf();
+            evict(size / 2);
         }
         if (slots == null) {
             slots = new ProducerEntry[INITIAL_SLOTS];
@@ -135,21 +152,26 @@ final class ProducerTable implements ProducerStates {
         }
         place(entry);
         size++;
+        counter.incrementAndGet();
+        entry.firstSeenMs = entry.lastSeenMs;
+        oldestMs = Math.min(oldestMs, entry.lastSeenMs);
         newestMs = Math.max(newestMs, entry.lastSeenMs);
     }
 
-    /** Forgets the producers that were silent for {@link #EXPIRY_MS}. */
-    void expire(long nowMs) {
-        List<ProducerEntry> entries = all();
-        int before = entries.size();
-        entries.removeIf(entry -> nowMs - entry.lastSeenMs > EXPIRY_MS);
-        if (entries.size() < before) {
-            forgetful = true;
-            rebuild(entries, slots.length);
+    /** Drops the producers whose last write was before this time. */
+    synchronized void expire(long beforeMs) {
+        evicted.expire(beforeMs);
+        if (oldestMs >= beforeMs) {
+            return;
         }
+        List<ProducerEntry> entries = all();
+        if (entries.removeIf(entry -> entry.lastSeenMs < beforeMs)) {
+            keepOnly(entries);
+        }
+        oldestMs = entries.stream().mapToLong(entry -> entry.lastSeenMs).min().orElse(Long.MAX_VALUE);
     }
 
-    List<ProducerEntry> all() {
+    synchronized List<ProducerEntry> all() {
         List<ProducerEntry> entries = new ArrayList<>(size + 1);
         if (slots != null) {
             for (ProducerEntry entry : slots) {
@@ -161,11 +183,44 @@ final class ProducerTable implements ProducerStates {
         return entries;
     }
 
-    private void forgetHalf() {
+    /** Moves this table's entries, present and future, to another counter. */
+    synchronized void countIn(AtomicLong other) {
+        counter.addAndGet(-size);
+        counter = other;
+        counter.addAndGet(size);
+    }
+
+    synchronized long[] ranks() {
+        return all().stream().mapToLong(ProducerEntry::rank).toArray();
+    }
+
+    /** Evicts up to this many entries, lowest rank first, and returns their number. */
+    synchronized int evict(int countMax) {
+        int count = Math.min(countMax, size);
+        if (count == 0) {
+            return 0;
+        }
         List<ProducerEntry> entries = all();
-        entries.sort(Comparator.comparingLong(entry -> -entry.lastSeenMs));
+        entries.sort(Comparator.comparingLong(ProducerEntry::rank).thenComparingLong(ProducerEntry::newestOffset));
+        for (ProducerEntry entry : entries.subList(0, count)) {
+            noteEvicted(new EvictedProducers.Range(entry.producerId, entry.producerId, entry.lastSeenMs));
+        }
+        keepOnly(entries.subList(count, entries.size()));
+        return count;
+    }
+
+    synchronized void noteEvicted(EvictedProducers.Range range) {
+        evicted.add(range);
+    }
+
+    synchronized List<EvictedProducers.Range> evictedRanges() {
+        return evicted.ranges();
+    }
+
+    private void keepOnly(List<ProducerEntry> entries) {
         forgetful = true;
-        rebuild(entries.subList(0, entries.size() / 2), slots.length);
+        counter.addAndGet(entries.size() - size);
+        rebuild(entries, Math.max(INITIAL_SLOTS, 4 * Integer.highestOneBit(entries.size())));
     }
 
     private void rebuild(List<ProducerEntry> entries, int length) {

@@ -120,12 +120,12 @@ final class SegmentRoller {
         next = null;
         savedPosition = SegmentHeader.BYTES;
         firstAppendMs = nowMs;
-        jobs.nameNext(old, frames, snapshot(nowMs), state.active);
+        jobs.nameNext(old, frames, snapshot(), state.active);
         closeIfDone(old);
     }
 
     /** Saves the newest segment's index and the producers' state if more than this much would have to be walked. */
-    void saveIfDue(long unsavedBytesMax, long nowMs) {
+    void saveIfDue(long unsavedBytesMax) {
         ActiveSegment active = state.active;
         if (active == null || active.sizeBytes() - savedPosition < unsavedBytesMax) {
             return;
@@ -134,19 +134,19 @@ final class SegmentRoller {
         int closed = index.closedBlocks();
         ByteBuffer frames =
                 IndexFile.encodeFrames(index, active.persistedBlocks(), closed, index.largestTimestamp(), false);
-        jobs.persist(active, frames, state.endOffset, snapshot(nowMs));
+        jobs.persist(active, frames, state.endOffset, snapshot());
         active.notePersisted(closed);
         savedPosition = active.sizeBytes();
     }
 
     /** Saves everything of the newest segment and lets go of it; {@code done} on the loop. */
-    void finish(long nowMs, Runnable done) {
+    void finish(Runnable done) {
         ActiveSegment active = state.active;
         SegmentIndex index = active.index();
         index.closeBlock();
         ByteBuffer frames = IndexFile.encodeFrames(
                 index, active.persistedBlocks(), index.blocks(), index.largestTimestamp(), false);
-        jobs.finish(active, frames, state.endOffset, snapshot(nowMs), done);
+        jobs.finish(active, frames, state.endOffset, snapshot(), done);
         state.idleBase = active.baseOffset();
         state.idleIndex = index;
         state.idlePersistedBlocks = index.blocks();
@@ -176,8 +176,7 @@ final class SegmentRoller {
         }
     }
 
-    private ByteBuffer snapshot(long nowMs) {
-        state.producers.expire(nowMs);
+    private ByteBuffer snapshot() {
         return ProducerSnapshot.encode(state.producers, state.endOffset);
     }
 }

@@ -35,6 +35,10 @@ final class LogFixture {
     long reserveBytes = 0;
     long reserveFileBytes = 0;
     CleanerOptions cleaner = CleanerOptions.DEFAULT;
+    long producerBytes = ProducerBudget.DEFAULT_BYTES_MAX;
+    long producerExpirationMs = ProducerBudget.DEFAULT_EXPIRATION_MS;
+    String topic = "events";
+    ProducerBudget producers;
     TailCache tailCache;
     DiskLogs store;
     SimLoop loop;
@@ -86,8 +90,16 @@ final class LogFixture {
                 node.newPool("readers", 2),
                 node.newPool("repair", 1),
                 node.newLoop("background"));
-        DiskLogsOptions options =
-                new DiskLogsOptions(DIRECTORY, DIRECTORY_ID, bootId, reserveBytes, reserveFileBytes, cleaner);
+        producers = new ProducerBudget(producerBytes, producerExpirationMs);
+        DiskLogsOptions options = new DiskLogsOptions(
+                DIRECTORY,
+                DIRECTORY_ID,
+                bootId,
+                reserveBytes,
+                reserveFileBytes,
+                cleaner,
+                producers,
+                LoopLogs.RETENTION_MS);
         try {
             store = DiskLogs.open(
                     options,
@@ -144,7 +156,7 @@ final class LogFixture {
     }
 
     Path directory() {
-        return DIRECTORY.resolve(PartitionDirectory.name("events", ID));
+        return DIRECTORY.resolve(PartitionDirectory.name(topic, ID));
     }
 
     List<String> files() {
@@ -167,7 +179,7 @@ final class LogFixture {
 
         OpenLog(TopicIdPartition id, LogConfig config, SimLoop owner) {
             this.owner = owner;
-            on(() -> log = store.open(id, "events", config, owner, this));
+            on(() -> log = store.open(id, topic, config, owner, this));
             position = log.positionOffset();
         }
 

@@ -91,6 +91,9 @@ class LogLifeTest {
     @Test
     void wrapsSequenceNumbers() {
         ProducerTable producers = new ProducerTable();
+        for (int back = 6; back > 1; back--) {
+            producers.update(RecordBatch.of(Batches.from(5, 0, Integer.MAX_VALUE - back, "a")), 0);
+        }
         ByteBuffer last = Batches.stamped(Batches.from(5, 0, Integer.MAX_VALUE - 1, "a", "b"), 10, 0);
         producers.update(RecordBatch.of(last), 0);
         assertEquals(null, producers.check(RecordBatch.of(Batches.from(5, 0, 0, "c"))));
@@ -100,31 +103,30 @@ class LogLifeTest {
         assertEquals(
                 ErrorCode.DUPLICATE_SEQUENCE,
                 producers
-                        .check(RecordBatch.of(Batches.from(5, 0, Integer.MAX_VALUE - 5, "c")))
+                        .check(RecordBatch.of(Batches.from(5, 0, Integer.MAX_VALUE - 6, "c")))
                         .error());
     }
 
     @Test
-    void forgetsSilentProducersAndThenTakesAnySequenceOfAnUnknownOne() {
+    void forgetsSilentProducers() {
         ProducerTable producers = new ProducerTable();
         for (int i = 0; i < 1000; i++) {
             producers.update(RecordBatch.of(Batches.stamped(Batches.from(i, 0, 0, "a"), i, 0)), i);
         }
         assertEquals(1000, producers.size());
-        producers.expire(ProducerTable.EXPIRY_MS + 500);
+        producers.expire(500);
         assertEquals(500, producers.size());
         assertEquals(-1, producers.epochOf(499));
         assertEquals(0, producers.epochOf(500));
-        assertEquals(null, producers.check(RecordBatch.of(Batches.from(1, 0, 17, "a"))));
     }
 
     @Test
     void aProducerThatWroteWhileTheClockWasBehindIsNotOld() {
-        long rightMs = 10 * ProducerTable.EXPIRY_MS;
+        long rightMs = 10 * ProducerBudget.DEFAULT_EXPIRATION_MS;
         ProducerTable producers = new ProducerTable();
         producers.update(RecordBatch.of(Batches.stamped(Batches.from(1, 0, 0, "a"), 0, 0)), rightMs);
         producers.update(RecordBatch.of(Batches.stamped(Batches.from(2, 0, 0, "b"), 1, 0)), 0);
-        producers.expire(rightMs + 1);
+        producers.expire(rightMs - 1);
         assertEquals(0, producers.epochOf(2));
     }
 

@@ -12,6 +12,8 @@ import java.util.zip.CRC32C;
  * Not thread-safe.
  */
 public final class RecordBatch {
+    private static final long RESUMING_BASE_OFFSET = -2;
+
     private final CRC32C crc = new CRC32C();
     private ByteBuffer buffer;
     private int start;
@@ -195,6 +197,19 @@ public final class RecordBatch {
 
     public int recordCount() {
         return buffer.getInt(start + BatchLayout.RECORD_COUNT);
+    }
+
+    /**
+     * Declares that all earlier batches of this producer in the partition were acknowledged, so a leader whose state of
+     * the producer has expired may accept any sequence. Uses the base offset, which the leader overwrites.
+     */
+    public void markResuming() {
+        buffer.putLong(start + BatchLayout.BASE_OFFSET, RESUMING_BASE_OFFSET);
+    }
+
+    /** Whether the sender called {@link #markResuming}. */
+    public boolean isResuming() {
+        return baseOffset() == RESUMING_BASE_OFFSET;
     }
 
     /** Sets, in place, what the leader assigns. The CRC leaves these fields out and stays right. */

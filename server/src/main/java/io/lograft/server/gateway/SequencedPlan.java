@@ -6,6 +6,7 @@ import io.lograft.base.Murmur2;
 import io.lograft.base.TopicId;
 import io.lograft.client.core.TopicView;
 import io.lograft.proto.batch.BatchBuilder;
+import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.v1.PartitionSequence;
 import io.lograft.proto.v1.ProducerState;
 import io.lograft.proto.v1.PublishRecord;
@@ -191,6 +192,8 @@ final class SequencedPlan {
                         state.getProducerId(),
                         (short) state.getProducerEpoch(),
                         sequences.getOrDefault(partition, 0)))));
+        // A caller only gets a state after everything before it was written.
+        batches.forEach(batch -> RecordBatch.of(batch.bytes()).markResuming());
         return batches;
     }
 

@@ -25,6 +25,9 @@ public final class InitProducerService implements CallAcceptor<InitProducerReque
     private static final int WAITING_MAX = 10_000;
     private static final long TIMEOUT_MS = 5_000;
 
+    /** A block is replaced at this age, because a log that evicted many producers may refuse all ids of old blocks. */
+    private static final long BLOCK_AGE_MS_MAX = 10_000;
+
     private final ControllerAccess controller;
     private final EventLoop owner;
     private final RequestListener listener;
@@ -33,6 +36,7 @@ public final class InitProducerService implements CallAcceptor<InitProducerReque
     private long next;
     private long end;
     private boolean asking;
+    private long blockReceivedMs;
 
     public InitProducerService(ControllerAccess controller, EventLoop owner, RequestListener listener) {
         this.controller = controller;
@@ -68,7 +72,8 @@ public final class InitProducerService implements CallAcceptor<InitProducerReque
                             .setProducerId(next++)
                             .build());
         }
-        if (!waiting.isEmpty() && !asking) {
+        boolean stale = owner.clock().monotonicMs() - blockReceivedMs > BLOCK_AGE_MS_MAX;
+        if ((stale || !waiting.isEmpty()) && !asking) {
             ask();
         }
     }
@@ -87,6 +92,7 @@ public final class InitProducerService implements CallAcceptor<InitProducerReque
                     return;
                 }
                 AllocateProducerIdsResponse block = reply.getAllocateProducerIds();
+                blockReceivedMs = owner.clock().monotonicMs();
                 next = block.getFirst();
                 end = next + block.getCount();
                 serve();

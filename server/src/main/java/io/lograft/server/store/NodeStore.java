@@ -13,6 +13,7 @@ import io.lograft.dataplane.log.DiskLogs;
 import io.lograft.dataplane.log.DiskLogsOptions;
 import io.lograft.dataplane.log.DiskThreads;
 import io.lograft.dataplane.log.LogStore;
+import io.lograft.dataplane.log.ProducerBudget;
 import io.lograft.dataplane.log.TailCache;
 import io.lograft.dataplane.log.UpkeepFigures;
 import io.lograft.server.dir.DataDirectories;
@@ -40,13 +41,14 @@ public final class NodeStore {
     private final ThreadWorkerPool repairer;
     private final LoopThread background;
     private final TailCache tailCache;
+    private final ProducerBudget producers;
     private final DataDirectories directories;
     private final AtomicInteger working;
     private final List<DiskLogs> disks = new ArrayList<>();
     private final List<LoopThread> loops = new ArrayList<>();
     private final List<ThreadWorkerPool> flushers = new ArrayList<>();
 
-    private NodeStore(DataDirectories directories, long tailCacheBytes, Clock clock, FatalHandler fatal) {
+    private NodeStore(DataDirectories directories, StoreOptions options, Clock clock, FatalHandler fatal) {
         this.directories = directories;
         this.working = new AtomicInteger(directories.all().size());
         this.clock = clock;
@@ -55,7 +57,8 @@ public final class NodeStore {
         this.repairer = new ThreadWorkerPool("repair", 1, fatal);
         this.background = new LoopThread("background", clock, fatal);
         loops.add(background);
-        this.tailCache = new TailCache(tailCacheBytes);
+        this.tailCache = new TailCache(options.tailCacheBytes());
+        this.producers = new ProducerBudget(options.producerStateBytesMax(), options.producerIdExpirationMs());
     }
 
     /**
@@ -66,7 +69,7 @@ public final class NodeStore {
     public static NodeStore open(
             DataDirectories directories, StoreOptions options, Disk disk, Clock clock, Rng rng, FatalHandler fatal)
             throws IOException {
-        NodeStore store = new NodeStore(directories, options.tailCacheBytes(), clock, fatal);
+        NodeStore store = new NodeStore(directories, options, clock, fatal);
         String bootId = BootId.read(disk);
         for (DataDirectory directory : directories.all()) {
             DiskLogsOptions ofDisk = new DiskLogsOptions(
@@ -75,7 +78,9 @@ public final class NodeStore {
                     bootId,
                     options.diskReserveBytes(),
                     RESERVE_FILE_BYTES,
-                    options.cleaner());
+                    options.cleaner(),
+                    store.producers,
+                    DiskLogsOptions.DEFAULT_UPKEEP_INTERVAL_MS);
             try {
                 store.add(ofDisk, disk, rng);
             } catch (IOException | LograftException refused) {
@@ -129,6 +134,16 @@ public final class NodeStore {
     /** Bytes that the tail cache holds. */
     public long tailCacheBytes() {
         return tailCache.usedBytes();
+    }
+
+    /** Bytes that the state of idempotent producers takes. */
+    public long producerStateBytes() {
+        return producers.usedBytes();
+    }
+
+    /** Producer entries evicted to stay within the bound, since the start. */
+    public long producerEvictions() {
+        return producers.evictions();
     }
 
     /** Data directories that were given up, at start or later. */

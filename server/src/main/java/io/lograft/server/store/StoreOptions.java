@@ -1,6 +1,7 @@
 package io.lograft.server.store;
 
 import io.lograft.dataplane.log.CleanerOptions;
+import io.lograft.dataplane.log.ProducerBudget;
 
 /**
  * Settings of a node's store.
@@ -8,5 +9,27 @@ import io.lograft.dataplane.log.CleanerOptions;
  * @param tailCacheBytes memory for the newest records
  * @param diskReserveBytes free space below which a disk takes no records
  * @param cleaner what compaction and scrubbing may take
+ * @param producerStateBytesMax memory for the state of idempotent producers, across all partitions
+ * @param producerIdExpirationMs how long after its last write to a partition a producer is remembered there
+ * @param diskStallTimeoutMs how long an append or sync may hang before the node halts; 0 for no limit
  */
-public record StoreOptions(long tailCacheBytes, long diskReserveBytes, CleanerOptions cleaner) {}
+public record StoreOptions(
+        long tailCacheBytes,
+        long diskReserveBytes,
+        CleanerOptions cleaner,
+        long producerStateBytesMax,
+        long producerIdExpirationMs,
+        long diskStallTimeoutMs) {
+    public static final long DEFAULT_DISK_STALL_TIMEOUT_MS = 60_000;
+
+    /** With the default limits for producer state and disk stalls. */
+    public StoreOptions(long tailCacheBytes, long diskReserveBytes, CleanerOptions cleaner) {
+        this(
+                tailCacheBytes,
+                diskReserveBytes,
+                cleaner,
+                ProducerBudget.DEFAULT_BYTES_MAX,
+                ProducerBudget.DEFAULT_EXPIRATION_MS,
+                DEFAULT_DISK_STALL_TIMEOUT_MS);
+    }
+}

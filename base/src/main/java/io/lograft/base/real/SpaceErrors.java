@@ -21,7 +21,7 @@ final class SpaceErrors {
         }
         String lower = text.toLowerCase(Locale.ROOT);
         boolean full = lower.contains("no space left on device")
-                || lower.contains("disk quota exceeded")
+                || lower.contains("quota exceeded")
                 || lower.contains("not enough space on the disk");
         return full ? new NoSpaceException("cannot write " + file + ": " + text, e) : e;
     }

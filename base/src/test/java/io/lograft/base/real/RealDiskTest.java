@@ -71,6 +71,9 @@ class RealDiskTest extends DiskContract {
         assertInstanceOf(
                 NoSpaceException.class,
                 SpaceErrors.recognised(new FileSystemException("/x", null, "Disk quota exceeded"), file));
+        assertInstanceOf(
+                NoSpaceException.class,
+                SpaceErrors.recognised(new FileSystemException("/x", null, "Disc quota exceeded"), file));
         IOException broken = new IOException("Input/output error");
         assertSame(broken, SpaceErrors.recognised(broken, file));
         IOException silent = new IOException();

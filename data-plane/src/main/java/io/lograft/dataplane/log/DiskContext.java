@@ -26,7 +26,8 @@ record DiskContext(
         DiskCleaner cleaner,
         DiskScrubber scrubber,
         ProducerBudget producers,
-        long upkeepIntervalMs) {
+        long upkeepIntervalMs,
+        StallDetector stalls) {
     void trackProducers(TopicIdPartition id, ProducerTable table) {
         producers.track(directory, id, table);
     }

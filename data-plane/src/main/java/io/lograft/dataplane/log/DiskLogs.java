@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -49,6 +50,11 @@ public final class DiskLogs implements LogStore {
     private final AtomicReference<String> failed = new AtomicReference<>();
     private final Latencies syncs = new Latencies();
     private volatile long recoveryMs;
+
+    /** The checkpoint is closed. Jobs of logs that are still open are dropped, as after a kill. */
+    private volatile boolean closed;
+
+    private volatile Runnable onAllLogsClosed = () -> {};
 
     /**
      * Takes the data directory and recovers what is in it; blocks until that is done. Nothing may run on the I/O loop
@@ -140,7 +146,8 @@ public final class DiskLogs implements LogStore {
                 new DiskCleaner(threads.background(), options.cleaner(), events),
                 new DiskScrubber(threads.background(), options.cleaner().scrubBytesPerSecond()),
                 options.producers(),
-                options.upkeepIntervalMs());
+                options.upkeepIntervalMs(),
+                new StallDetector());
         this.disposal = new PartitionDisposal(context, threads.io());
         this.repair = new PartitionRepair(context);
     }
@@ -223,6 +230,9 @@ public final class DiskLogs implements LogStore {
             idle.put(id, left);
         } else if (log != null && log.health().state() != Health.GOOD) {
             unusable.put(id, log.health());
+        }
+        if (open.isEmpty()) {
+            onAllLogsClosed.run();
         }
     }
 
@@ -307,6 +317,21 @@ public final class DiskLogs implements LogStore {
         threads.io().execute(() -> reply.accept(context.space().now()));
     }
 
+    /** Returns for how many calls of this method the oldest running append or sync has lasted. From one thread. */
+    public long checkForStall() {
+        return context.stalls().check();
+    }
+
+    /** Completes when no log is open. For the one thread that stops the node. */
+    public CompletableFuture<Void> allLogsClosed() {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        onAllLogsClosed = () -> done.complete(null);
+        if (open.isEmpty()) {
+            done.complete(null);
+        }
+        return done;
+    }
+
     /** Logs that are open. */
     public int openLogs() {
         return open.size();
@@ -321,6 +346,7 @@ public final class DiskLogs implements LogStore {
         context.cleaner()
                 .stop(() -> threads.io().execute(() -> {
                     context.space().stop();
+                    closed = true;
                     try {
                         finish();
                     } catch (IOException e) {
@@ -389,7 +415,7 @@ public final class DiskLogs implements LogStore {
 
         @Override
         public boolean isFailed() {
-            return failed.get() != null;
+            return closed || failed.get() != null;
         }
 
         @Override

@@ -16,6 +16,7 @@ final class FileDurability implements Durability {
     private final EventLoop loop;
     private final WorkerPool flushers;
     private final Latencies latencies;
+    private final StallDetector stalls;
     private final Owner owner;
     private int generation;
 
@@ -33,7 +34,8 @@ final class FileDurability implements Durability {
     }
 
     /** @param latencies takes how long each sync of a file took */
-    FileDurability(EventLoop loop, WorkerPool flushers, Latencies latencies, Owner owner) {
+    FileDurability(EventLoop loop, WorkerPool flushers, Latencies latencies, StallDetector stalls, Owner owner) {
+        this.stalls = stalls;
         this.loop = loop;
         this.flushers = flushers;
         this.latencies = latencies;
@@ -131,6 +133,7 @@ final class FileDurability implements Durability {
         }
 
         private void force() {
+            StallDetector.Call call = stalls.begin();
             try {
                 for (int i = 0; i < forcingCount; i++) {
                     forcedEnds[i] = forcing[i].writtenEnd();
@@ -140,6 +143,8 @@ final class FileDurability implements Durability {
                 }
             } catch (IOException e) {
                 failure = e;
+            } finally {
+                stalls.end(call);
             }
             loop.execute(finish);
         }

@@ -83,6 +83,7 @@ final class LogAppender {
     /** Writes to the newest segment; null if it went well. */
     private AppendResult write(ByteBuffer batches) {
         int position = batches.position();
+        StallDetector.Call call = loops.context().stalls().begin();
         try {
             state.active.append(batches, !host.config().flushAsync());
             return null;
@@ -98,6 +99,7 @@ final class LogAppender {
                     ErrorCode.STORAGE_ERROR,
                     "writing partition " + state.id + " failed: " + failed.getMessage() + "; its disk goes offline");
         } finally {
+            loops.context().stalls().end(call);
             batches.position(position);
         }
     }

@@ -16,6 +16,13 @@ final class PartitionDirectory {
     static final String DELETED_MARK = ".deleted~";
 
     private static final Pattern PLAIN = Pattern.compile("[a-zA-Z0-9._~-]+");
+
+    /**
+     * Topic names that get a leading {@code ~}: Windows reserves device names before a dot, and release 0.1.0 cannot read
+     * a checkpoint that names a directory starting with two dots.
+     */
+    private static final Pattern ESCAPED = Pattern.compile("(?i)(\\.|con|prn|aux|nul|com\\d|lpt\\d)\\.");
+
     private static final int TOPIC_CHARACTERS = 180;
     private static final int TOPIC_ID_CHARACTERS = 22;
 
@@ -23,12 +30,12 @@ final class PartitionDirectory {
 
     static String name(String topic, TopicIdPartition id) {
         String shown = topic.length() > TOPIC_CHARACTERS ? topic.substring(0, TOPIC_CHARACTERS) : topic;
-        return shown + "-" + id.partition() + "." + id.topicId();
+        return (ESCAPED.matcher(topic).lookingAt() ? "~" : "") + shown + "-" + id.partition() + "." + id.topicId();
     }
 
     /** Whether the name can be that of a directory here, and leads nowhere else. */
     static boolean isPlain(String name) {
-        return PLAIN.matcher(name).matches() && !name.startsWith("..");
+        return PLAIN.matcher(name).matches() && !name.chars().allMatch(character -> character == '.');
     }
 
     /** The partition whose directory has this name; null if it is not a partition directory's name. */

@@ -82,7 +82,11 @@ final class PartitionLog
         this.reader = new LogReader(state, loops, this);
         this.timestamps = new TimestampLookup(state, loops, this);
         this.durability = new FileDurability(
-                loops.loop(), loops.context().flushers(), loops.context().syncs(), this);
+                loops.loop(),
+                loops.context().flushers(),
+                loops.context().syncs(),
+                loops.context().stalls(),
+                this);
         this.roller = new SegmentRoller(state, jobs);
         this.upkeep = new LogUpkeep(state, loops, jobs, roller, reader, this);
         this.appender = new LogAppender(state, loops, roller, this);

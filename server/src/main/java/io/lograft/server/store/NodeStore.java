@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** All disks of a node, recovered, and their threads. Opened and closed by one thread. */
 public final class NodeStore {
     private static final int FLUSHERS = 8;
-    private static final int COLD_READERS = 2;
+
     private static final long CLOSE_MS = 2_000;
 
     /** Enough for the checkpoint of some thousand partitions; the store makes it larger where that is. */
@@ -53,7 +53,7 @@ public final class NodeStore {
         this.working = new AtomicInteger(directories.all().size());
         this.clock = clock;
         this.fatal = fatal;
-        this.readers = new ThreadWorkerPool("cold-read", COLD_READERS, fatal);
+        this.readers = new ThreadWorkerPool("cold-read", options.coldReaders(), fatal);
         this.repairer = new ThreadWorkerPool("repair", 1, fatal);
         this.background = new LoopThread("background", clock, fatal);
         loops.add(background);
@@ -94,7 +94,16 @@ public final class NodeStore {
         }
         FileHandles.report(
                 store.disks.stream().mapToLong(logs -> logs.found().size()).sum());
+        if (options.diskStallTimeoutMs() > 0) {
+            store.watchForStalls(options.diskStallTimeoutMs());
+        }
         return store;
+    }
+
+    private void watchForStalls(long timeoutMs) {
+        LoopThread loop = new LoopThread("disk-watchdog", clock, fatal);
+        loops.add(loop);
+        disks.forEach(new DiskWatchdog(loop, timeoutMs, fatal)::watch);
     }
 
     private void add(DiskLogsOptions options, Disk disk, Rng rng) throws IOException {
@@ -168,6 +177,7 @@ public final class NodeStore {
 
     /** Marks the stop as clean where all logs are closed, and ends the threads; waits for that, but not for ever. */
     public void close() {
+        disks.forEach(NodeStore::awaitLogsClosed);
         CountDownLatch left = new CountDownLatch(disks.size());
         disks.forEach(logs -> logs.close(left::countDown));
         try {
@@ -176,6 +186,17 @@ public final class NodeStore {
             Thread.currentThread().interrupt();
         }
         stopThreads();
+    }
+
+    /** Closing thousands of logs takes long. Waits as long as their number keeps falling. */
+    private static void awaitLogsClosed(DiskLogs disk) {
+        int before = Integer.MAX_VALUE;
+        for (int open = disk.openLogs(); open > 0 && open < before; open = disk.openLogs()) {
+            before = open;
+            disk.allLogsClosed()
+                    .completeOnTimeout(null, CLOSE_MS, TimeUnit.MILLISECONDS)
+                    .join();
+        }
     }
 
     private void stopThreads() {

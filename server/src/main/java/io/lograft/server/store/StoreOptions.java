@@ -12,6 +12,7 @@ import io.lograft.dataplane.log.ProducerBudget;
  * @param producerStateBytesMax memory for the state of idempotent producers, across all partitions
  * @param producerIdExpirationMs how long after its last write to a partition a producer is remembered there
  * @param diskStallTimeoutMs how long an append or sync may hang before the node halts; 0 for no limit
+ * @param coldReaders threads that serve reads which miss the tail cache
  */
 public record StoreOptions(
         long tailCacheBytes,
@@ -19,8 +20,10 @@ public record StoreOptions(
         CleanerOptions cleaner,
         long producerStateBytesMax,
         long producerIdExpirationMs,
-        long diskStallTimeoutMs) {
+        long diskStallTimeoutMs,
+        int coldReaders) {
     public static final long DEFAULT_DISK_STALL_TIMEOUT_MS = 60_000;
+    private static final int DEFAULT_COLD_READERS = 2;
 
     /** With the default limits for producer state and disk stalls. */
     public StoreOptions(long tailCacheBytes, long diskReserveBytes, CleanerOptions cleaner) {
@@ -30,6 +33,7 @@ public record StoreOptions(
                 cleaner,
                 ProducerBudget.DEFAULT_BYTES_MAX,
                 ProducerBudget.DEFAULT_EXPIRATION_MS,
-                DEFAULT_DISK_STALL_TIMEOUT_MS);
+                DEFAULT_DISK_STALL_TIMEOUT_MS,
+                DEFAULT_COLD_READERS);
     }
 }

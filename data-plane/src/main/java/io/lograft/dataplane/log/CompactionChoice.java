@@ -25,13 +25,22 @@ final class CompactionChoice {
         return due ? segments : List.of();
     }
 
+    /** The segments of a pass for tombstones; none unless they include everything that was compacted before. */
+    static List<Segment> forTombstones(LogState state, LogConfig config, long nowMs) {
+        List<Segment> segments = cleanable(state, config.compaction(), nowMs);
+        boolean covered = !segments.isEmpty()
+                && segments.get(0).baseOffset() < state.cleanedTo
+                && segments.get(segments.size() - 1).endOffset() >= Math.min(state.cleanedTo, state.newestBase());
+        return covered ? segments : List.of();
+    }
+
     /** Sealed, durable, committed, under their names, and older than the lag. */
     private static List<Segment> cleanable(LogState state, LogConfig.Compaction settings, long nowMs) {
         int count = 0;
         for (Segment segment : state.sealed) {
             boolean settled = segment.endOffset() <= Math.min(state.highWatermark, state.durableOffset)
                     && state.retiring(segment.baseOffset()) == null;
-            boolean young = settings.minLagMs() > 0 && segment.largestTimestampMs() > nowMs - settings.minLagMs();
+            boolean young = settings.minLagMs() > 0 && segment.agedFromMs(nowMs) > nowMs - settings.minLagMs();
             if (!settled || young) {
                 break;
             }
@@ -42,14 +51,12 @@ final class CompactionChoice {
 
     /** No record of the segment is older than this; rather too early than too late. */
     private static long earliestMs(List<Segment> segments, int at, LogConfig config) {
-        long own = segments.get(at).largestTimestampMs()
-                - Math.min(config.rollMs(), segments.get(at).largestTimestampMs());
-        return at == 0
-                ? own
-                : Math.max(
-                        own,
-                        Math.min(
-                                segments.get(at - 1).largestTimestampMs(),
-                                segments.get(at).largestTimestampMs()));
+        long latest = latestMs(segments.get(at));
+        long own = latest - Math.min(config.rollMs(), latest);
+        return at == 0 ? own : Math.max(own, Math.min(latestMs(segments.get(at - 1)), latest));
+    }
+
+    private static long latestMs(Segment segment) {
+        return Math.min(segment.largestTimestampMs(), segment.writtenMs());
     }
 }

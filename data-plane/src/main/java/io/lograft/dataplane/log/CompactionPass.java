@@ -29,6 +29,7 @@ final class CompactionPass implements AutoCloseable {
 
     private Phase phase = Phase.MAPPING;
     private long mappedEnd;
+    private long scannedHorizonMs = Long.MAX_VALUE;
     private int segment;
     private int group;
     private DiskFile source;
@@ -36,8 +37,9 @@ final class CompactionPass implements AutoCloseable {
     private BatchCompactor compactor;
     private StagedSegment staged;
 
-    /** MAPPING → COPYING ⇄ READY → DONE. READY: a segment waits to be taken or refused. */
+    /** SCANNING → DONE, or MAPPING → COPYING ⇄ READY → DONE. READY: a segment waits to be taken or refused. */
     enum Phase {
+        SCANNING,
         MAPPING,
         COPYING,
         READY,
@@ -46,10 +48,17 @@ final class CompactionPass implements AutoCloseable {
 
     CompactionPass(CompactionPlan plan, long memoryBytes) {
         this.plan = plan;
-        this.keys = new KeyOffsets(memoryBytes, plan.dirtyBytes() / SMALL_RECORD_BYTES);
+        this.keys = new KeyOffsets(memoryBytes, plan.scanOnly() ? 0 : plan.dirtyBytes() / SMALL_RECORD_BYTES);
         this.mappedEnd = plan.cleanedTo();
+        if (plan.scanOnly()) {
+            phase = Phase.SCANNING;
+            return;
+        }
         while (segment < plan.segments().size() && plan.segments().get(segment).endOffset() <= plan.cleanedTo()) {
             segment++;
+        }
+        if (segment == plan.segments().size()) {
+            beginCopying();
         }
     }
 
@@ -66,20 +75,24 @@ final class CompactionPass implements AutoCloseable {
         return mappedEnd;
     }
 
+    long deleteHorizonMs() {
+        return compactor == null ? scannedHorizonMs : compactor.deleteHorizonMs();
+    }
+
     long removedRecords() {
         return compactor == null ? 0 : compactor.removedRecords();
     }
 
     /** The segment that is being read, for the case that it is found damaged. */
     Segment current() {
-        return phase == Phase.MAPPING
+        return phase == Phase.MAPPING || phase == Phase.SCANNING
                 ? plan.segments().get(segment)
                 : groups.get(group).get(segment);
     }
 
     /** Goes on for about a MiB; returns the bytes that were read and written. */
     long step() throws IOException {
-        return phase == Phase.MAPPING ? map() : copy();
+        return phase == Phase.MAPPING || phase == Phase.SCANNING ? map() : copy();
     }
 
     private void open(Segment next) throws IOException {
@@ -105,9 +118,33 @@ final class CompactionPass implements AutoCloseable {
         SegmentWalker read = walker;
         long from = read.position();
         while (walker != null && read.position() - from < STEP_BYTES) {
-            mapNext();
+            if (phase == Phase.SCANNING) {
+                scanNext();
+            } else {
+                mapNext();
+            }
         }
         return read.position() - from;
+    }
+
+    private void scanNext() throws IOException {
+        if (!nextBatch()) {
+            closeSource();
+            segment++;
+            if (segment == plan.segments().size()) {
+                phase = Phase.DONE;
+            }
+            return;
+        }
+        RecordBatch batch = walker.batch();
+        RecordCursor cursor =
+                batch.hasDeleteHorizon() && batch.baseTimestamp() < scannedHorizonMs ? bounded.of(batch) : null;
+        while (cursor != null && cursor.next()) {
+            if (cursor.valueLength() < 0) {
+                scannedHorizonMs = batch.baseTimestamp();
+                return;
+            }
+        }
     }
 
     private void mapNext() throws IOException {

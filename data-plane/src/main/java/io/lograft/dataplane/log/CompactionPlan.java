@@ -13,6 +13,7 @@ import java.util.List;
  * @param cleanedTo below this nothing is repeated but what older passes left
  * @param nowMs wall-clock time of the plan
  * @param producerBatches base offsets of the batches by which producers are remembered, ascending
+ * @param scanOnly changes nothing, and only finds out when the next tombstone expires
  */
 record CompactionPlan(
         LogFiles files,
@@ -24,7 +25,8 @@ record CompactionPlan(
         long startOffset,
         long cleanedTo,
         long nowMs,
-        long[] producerBatches) {
+        long[] producerBatches,
+        boolean scanOnly) {
 
     /** Offset after the last record that may be touched. */
     long end() {
@@ -56,8 +58,9 @@ record CompactionPlan(
      * How a pass ended.
      *
      * @param cleanedTo everything below is compacted now
+     * @param deleteHorizonMs when the first remaining tombstone expires; {@link Long#MAX_VALUE} if none does
      */
-    record PassResult(Ending ending, long cleanedTo) {}
+    record PassResult(Ending ending, long cleanedTo, long deleteHorizonMs) {}
 
     /** Why a pass ended. */
     enum Ending {

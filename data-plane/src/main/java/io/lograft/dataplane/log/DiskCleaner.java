@@ -164,7 +164,8 @@ final class DiskCleaner {
     private void end(Ending ending) {
         CompactionPlan plan = pass.plan();
         long cleanedTo = pass.mappedEnd();
-        if (ending == Ending.COMPLETE) {
+        long deleteHorizonMs = pass.deleteHorizonMs();
+        if (ending == Ending.COMPLETE && !plan.scanOnly()) {
             removedRecords.addAndGet(pass.removedRecords());
             LOG.info(
                     "Compacted {} up to offset {}: {} records less.",
@@ -173,7 +174,7 @@ final class DiskCleaner {
                     pass.removedRecords());
         }
         drop();
-        CompactionPlan.PassResult result = new CompactionPlan.PassResult(ending, cleanedTo);
+        CompactionPlan.PassResult result = new CompactionPlan.PassResult(ending, cleanedTo, deleteHorizonMs);
         plan.loop().execute(() -> plan.owner().onPassEnded(plan, result));
         begin();
     }

@@ -31,6 +31,13 @@ final class LogRecovery {
     private long endOffset;
     private SegmentIndex lastIndex;
     private int persistedBlocks;
+
+    /** Creation time of the segment that was read last. */
+    private long createdMs;
+
+    /** Time of the last append to the newest segment. */
+    private long activeWrittenMs;
+
     private boolean walkedPastRecoveryPoint;
 
     /** What the directory holds is no longer what was listed at first. */
@@ -59,6 +66,8 @@ final class LogRecovery {
         this.checkpoint = checkpoint;
         this.trust = trust;
         this.nowMs = nowMs;
+        this.createdMs = nowMs;
+        this.activeWrittenMs = nowMs;
         this.epochs = checkpoint.epochs().copy();
         this.startOffset = checkpoint.startOffset();
     }
@@ -216,6 +225,7 @@ final class LogRecovery {
         Path path = files.log(base);
         try (DiskFile file = files.disk().openForRead(path)) {
             SegmentHeader header = files.readHeader(file, path);
+            createdMs = header.createdMs();
             long size = file.size();
             IndexFile.End end =
                     next == NOTHING_FOLLOWS || trust == Trust.NONE ? null : trustedEnd(header, base, size, next);
@@ -223,7 +233,12 @@ final class LogRecovery {
                 if (end.sizeBytes() < size) {
                     files.cutSpareRoom(base, end.sizeBytes());
                 }
-                sealed.add(new Segment(base, end.endOffset(), end.sizeBytes(), end.largestTimestampMs()));
+                sealed.add(new Segment(
+                        base,
+                        end.endOffset(),
+                        end.sizeBytes(),
+                        end.largestTimestampMs(),
+                        writtenMs(base, end.largestTimestampMs())));
                 endOffset = end.endOffset();
                 return null;
             }
@@ -320,8 +335,9 @@ final class LogRecovery {
             lastIndex = index;
             return;
         }
-        long largest = index.largestTimestamp() >= 0 ? index.largestTimestamp() : nowMs;
-        sealed.add(new Segment(base, endOffset, index.endPosition(), largest));
+        long writtenMs = writtenMs(base, index.largestTimestamp());
+        long largest = index.largestTimestamp() >= 0 ? index.largestTimestamp() : writtenMs;
+        sealed.add(new Segment(base, endOffset, index.endPosition(), largest, writtenMs));
         files.cutSpareRoom(base, index.endPosition());
         try (DiskFile file = files.disk().open(files.log(base), false)) {
             file.force();
@@ -329,6 +345,14 @@ final class LogRecovery {
             ByteBuffer frames = IndexFile.encodeFrames(index, 0, index.blocks(), largest, true);
             files.writeIndex(base, header.uuid(), frames, true, true);
         }
+    }
+
+    /** Estimates the time of a segment's last append. Asks the file system only if the timestamps are of no use. */
+    private long writtenMs(long base, long largestTimestampMs) throws IOException {
+        long estimate = Retention.isPlausible(largestTimestampMs, nowMs)
+                ? largestTimestampMs
+                : files.disk().lastModifiedMs(files.log(base));
+        return Math.max(createdMs, estimate);
     }
 
     /** The index up to the recovery point; empty if the file is missing, damaged or not to be trusted. */
@@ -484,6 +508,9 @@ final class LogRecovery {
         }
         ProducerTable producers = new ProducerReplay(files, nowMs).rebuild(snapshots, bases, lastIndex, endOffset);
         startOffset = Math.min(startOffset, endOffset);
+        if (lastIndex.blocks() > 0) {
+            activeWrittenMs = writtenMs(activeBase, lastIndex.largestTimestamp());
+        }
         return recovered(activeBase, producers);
     }
 
@@ -513,7 +540,9 @@ final class LogRecovery {
                 producers,
                 checkpoint.flushAsync(),
                 reported,
-                Math.min(checkpoint.cleanedTo(), endOffset));
+                Math.min(checkpoint.cleanedTo(), endOffset),
+                createdMs,
+                activeWrittenMs);
     }
 
     /** Nothing is left: an empty log, in a new directory if need be. */

@@ -44,6 +44,12 @@ final class LogState {
     /** Compaction has seen every key below. */
     long cleanedTo;
 
+    /** Wall-clock time of the newest segment's first append; of its creation, after a restart. */
+    long firstAppendMs;
+
+    /** Wall-clock time of the newest segment's last append; an estimate after a restart. */
+    long newestWrittenMs;
+
     LogState(TopicIdPartition id, LogFiles files, Tail tail) {
         this.id = id;
         this.files = files;
@@ -64,6 +70,8 @@ final class LogState {
         highWatermark = recovered.highWatermark();
         lastEpoch = epochs.epochBefore(endOffset);
         cleanedTo = recovered.cleanedTo();
+        firstAppendMs = recovered.activeCreatedMs();
+        newestWrittenMs = recovered.activeWrittenMs();
     }
 
     /** What a cut has left. */
@@ -91,6 +99,7 @@ final class LogState {
     List<Segment> beginAt(long offset) {
         startOffset = offset;
         epochs.trimTo(offset);
+        tail.dropBelow(offset);
         List<Segment> dropped = new ArrayList<>();
         while (!sealed.isEmpty() && sealed.get(0).endOffset() <= offset) {
             dropped.add(sealed.remove(0));
@@ -113,7 +122,9 @@ final class LogState {
                 producers,
                 flushAsync,
                 health,
-                cleanedTo);
+                cleanedTo,
+                firstAppendMs,
+                newestWrittenMs);
     }
 
     long newestBase() {

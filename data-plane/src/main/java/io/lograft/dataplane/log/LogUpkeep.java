@@ -15,6 +15,8 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
     /** A segment is read again at most once in so long. */
     private static final long SCRUB_CYCLE_MS = 24L * 60 * 60 * 1000;
 
+    private static final long UNKNOWN_HORIZON = Long.MIN_VALUE;
+
     private final LogState state;
     private final LoopLogs loops;
     private final LogJobs jobs;
@@ -23,6 +25,10 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
     private final Host host;
     private boolean compacting;
     private long pausedUntilMs = Long.MIN_VALUE;
+
+    /** When the next tombstone expires. Stored only in the batches, so a restart is followed by a scan. */
+    private long deleteHorizonMs = UNKNOWN_HORIZON;
+
     private boolean scrubbing;
     private long scrubbedTo;
     private long scrubCycleMs = Long.MIN_VALUE;
@@ -130,17 +136,21 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
     // ------------------------------------------------------------------------------------------------ compaction
 
     private void compact(long nowMs) {
-        if (host.isOpen() && roller.isDueByAge(host.config(), nowMs)) {
-            roller.rollWhenReady(nowMs);
+        if (roller.isDueByAge(host.config(), nowMs)) {
+            rollNewest(nowMs);
         }
         if (compacting || nowMs < pausedUntilMs) {
             return;
         }
         List<Segment> segments = CompactionChoice.of(state, host.config(), nowMs);
+        boolean scanOnly = segments.isEmpty() && deleteHorizonMs == UNKNOWN_HORIZON;
+        if (segments.isEmpty() && nowMs >= deleteHorizonMs) {
+            segments = CompactionChoice.forTombstones(state, host.config(), nowMs);
+        }
         if (segments.isEmpty()) {
             return;
         }
-        if (host.isIdle()) {
+        if (!scanOnly && !host.isOpen()) {
             host.prepare();
             return;
         }
@@ -157,7 +167,8 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
                         state.startOffset,
                         Math.max(state.cleanedTo, segments.get(0).baseOffset()),
                         nowMs,
-                        state.producers.batchOffsets()));
+                        state.producers.batchOffsets(),
+                        scanOnly));
     }
 
     @Override
@@ -178,6 +189,7 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
         sealed.addAll(state.sealed.subList(at + count, state.sealed.size()));
         state.sealed = sealed;
         state.layout++;
+        state.tail.dropBelow(replacement.endOffset());
         reader.forget();
         ActiveSegment open = new ActiveSegment(
                 compacted.file(),
@@ -212,6 +224,10 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
         if (result.ending() != CompactionPlan.Ending.COMPLETE) {
             boolean blocked = result.ending() == CompactionPlan.Ending.BLOCKED;
             pausedUntilMs = blocked ? plan.nowMs() + PAUSE_MS : Long.MIN_VALUE;
+            return;
+        }
+        deleteHorizonMs = result.deleteHorizonMs();
+        if (plan.scanOnly()) {
             return;
         }
         if (plan.generation() == state.generation && result.cleanedTo() > state.cleanedTo) {

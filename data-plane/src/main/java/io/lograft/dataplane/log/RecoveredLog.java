@@ -16,6 +16,8 @@ import java.util.List;
  * @param highWatermark as last noted, at most the end
  * @param flushAsync whether the checkpoint has it as acknowledged before durable
  * @param cleanedTo compaction has seen every key below
+ * @param activeCreatedMs no append to the newest segment was earlier
+ * @param activeWrittenMs time of the last append to it; an estimate after a restart
  */
 record RecoveredLog(
         TopicIdPartition id,
@@ -31,4 +33,6 @@ record RecoveredLog(
         ProducerTable producers,
         boolean flushAsync,
         LogHealth health,
-        long cleanedTo) {}
+        long cleanedTo,
+        long activeCreatedMs,
+        long activeWrittenMs) {}

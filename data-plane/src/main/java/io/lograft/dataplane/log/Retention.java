@@ -9,7 +9,7 @@ final class Retention {
         long total = state.totalBytes();
         long start = state.startOffset;
         for (Segment segment : state.sealed) {
-            boolean tooOld = config.retentionMs() >= 0 && segment.largestTimestampMs() < nowMs - config.retentionMs();
+            boolean tooOld = config.retentionMs() >= 0 && segment.agedFromMs(nowMs) < nowMs - config.retentionMs();
             boolean tooMuch = config.retentionBytes() >= 0 && total - segment.sizeBytes() >= config.retentionBytes();
             if ((!tooOld && !tooMuch) || segment.endOffset() > state.highWatermark) {
                 break;
@@ -26,8 +26,16 @@ final class Retention {
         return config.retentionMs() >= 0
                 && newest != null
                 && newest.blocks() > 0
-                && newest.largestTimestamp() >= 0
-                && newest.largestTimestamp() < nowMs - config.retentionMs()
+                && agedFromMs(newest.largestTimestamp(), state.newestWrittenMs, nowMs) < nowMs - config.retentionMs()
                 && state.endOffset <= state.highWatermark;
+    }
+
+    /** A segment ages from its largest timestamp or, while that is missing or in the future, from its last append. */
+    static long agedFromMs(long largestTimestampMs, long writtenMs, long nowMs) {
+        return isPlausible(largestTimestampMs, nowMs) ? largestTimestampMs : writtenMs;
+    }
+
+    static boolean isPlausible(long timestampMs, long nowMs) {
+        return timestampMs >= 0 && timestampMs <= nowMs;
     }
 }

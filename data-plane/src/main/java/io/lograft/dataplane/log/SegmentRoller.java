@@ -19,9 +19,6 @@ final class SegmentRoller {
     /** Wall-clock time at which no successor was to be had. */
     private long nextRefusedMs;
 
-    /** Wall-clock time of the active segment's first append; of its making, after a restart. */
-    private long firstAppendMs;
-
     /** Position up to which a saved index and snapshot spare recovery the walk. */
     private int savedPosition;
 
@@ -34,12 +31,13 @@ final class SegmentRoller {
     void begin(ActiveSegment active) {
         state.active = active;
         savedPosition = active.persistedBlocks() > 0 ? active.sizeBytes() : SegmentHeader.BYTES;
-        firstAppendMs = active.createdMs();
+        state.firstAppendMs = active.createdMs();
     }
 
     void onAppend(long nowMs) {
+        state.newestWrittenMs = nowMs;
         if (state.active.isEmpty()) {
-            firstAppendMs = nowMs;
+            state.firstAppendMs = nowMs;
         }
     }
 
@@ -56,7 +54,7 @@ final class SegmentRoller {
         }
         long sizeAfter = (long) active.sizeBytes() + bytes;
         boolean due = sizeAfter > config.segmentBytes()
-                || nowMs - firstAppendMs >= config.rollMs()
+                || nowMs - state.firstAppendMs >= config.rollMs()
                 || endOffset - active.baseOffset() > Integer.MAX_VALUE;
         if (due && next != null) {
             roll(nowMs);
@@ -70,7 +68,7 @@ final class SegmentRoller {
 
     /** Whether the active segment would be rolled by the next append because of its age. */
     boolean isDueByAge(LogConfig config, long nowMs) {
-        return !state.active.isEmpty() && nowMs - firstAppendMs >= config.rollMs();
+        return state.endOffset > state.newestBase() && nowMs - state.firstAppendMs >= config.rollMs();
     }
 
     /** Rolls now, or as soon as it is asked again with a successor at hand. */
@@ -109,8 +107,9 @@ final class SegmentRoller {
     private void roll(long nowMs) {
         ActiveSegment old = state.active;
         SegmentIndex index = old.index();
-        long largest = index.largestTimestamp() >= 0 ? index.largestTimestamp() : nowMs;
-        state.sealed.add(new Segment(old.baseOffset(), state.endOffset, old.sizeBytes(), largest));
+        long largest = index.largestTimestamp() >= 0 ? index.largestTimestamp() : state.newestWrittenMs;
+        state.sealed.add(
+                new Segment(old.baseOffset(), state.endOffset, old.sizeBytes(), largest, state.newestWrittenMs));
         index.closeBlock();
         ByteBuffer frames = IndexFile.encodeFrames(index, old.persistedBlocks(), index.blocks(), largest, true);
         old.retire();
@@ -119,7 +118,7 @@ final class SegmentRoller {
         state.active = next;
         next = null;
         savedPosition = SegmentHeader.BYTES;
-        firstAppendMs = nowMs;
+        state.firstAppendMs = nowMs;
         jobs.nameNext(old, frames, snapshot(), state.active);
         closeIfDone(old);
     }

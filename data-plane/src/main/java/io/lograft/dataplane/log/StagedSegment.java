@@ -69,7 +69,8 @@ final class StagedSegment {
                     .max()
                     .orElseThrow();
         }
-        Segment segment = new Segment(baseOffset, index.endOffset(), index.endPosition(), largest);
+        long writtenMs = sources.stream().mapToLong(Segment::writtenMs).max().orElseThrow();
+        Segment segment = new Segment(baseOffset, index.endOffset(), index.endPosition(), largest, writtenMs);
         return new CompactedSegment(sources, segment, file, header.uuid(), header.createdMs(), index);
     }
 

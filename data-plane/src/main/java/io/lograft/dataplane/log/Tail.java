@@ -94,6 +94,14 @@ final class Tail {
         }
     }
 
+    /** Drops every entry that holds anything below the offset. */
+    void dropBelow(long offset) {
+        while (count > 0 && startOffset() < offset) {
+            spareTurns++;
+            removeOldest();
+        }
+    }
+
     void clear() {
         truncateTo(Long.MIN_VALUE);
     }

@@ -145,9 +145,9 @@ final class CompactionTest {
         seal(log);
         rounds(2);
         assertEquals(List.of("a=null@1"), records(log));
-        fixture.scheduler.runFor(200_000);
+        fixture.scheduler.runFor(100_000);
         assertEquals(List.of("a=null@1"), records(log));
-        seal(log);
+        fixture.scheduler.runFor(100_000);
         rounds(2);
         assertEquals(List.of(), records(log));
     }

@@ -135,7 +135,7 @@ final class ScrubTest {
         LogFiles files = new LogFiles(
                 fixture.disk, fixture.node.clock(), fixture.node.rng("scrub"), fixture.directory(), LogFixture.ID);
         int size = Batches.endIn(RecoveryTest.bytes(fixture, first(LogFiles.LOG_SUFFIX)));
-        Segment segment = new Segment(0, files.segments().get(1), size, 0);
+        Segment segment = new Segment(0, files.segments().get(1), size, 0, 0);
         try (SegmentScrub scrub = new SegmentScrub(new ScrubTask(files, fixture.loop, null, segment, 0, 0))) {
             while (!scrub.isDone()) {
                 scrub.step();

@@ -32,6 +32,7 @@ public final class BatchCompactor implements AutoCloseable {
     private boolean passedUnread;
     private long removedRecords;
     private boolean changed;
+    private long deleteHorizonMs = Long.MAX_VALUE;
 
     /** Takes what is left, batch by batch: one whole batch between position and limit, good until it returns. */
     public interface Target {
@@ -62,6 +63,11 @@ public final class BatchCompactor implements AutoCloseable {
             return;
         }
         long horizon = horizon(batch);
+        if (horizon != BatchRewriter.SAME_HORIZON) {
+            deleteHorizonMs = Math.min(deleteHorizonMs, horizon);
+        } else if (tombstones && batch.hasDeleteHorizon() && !passedUnread) {
+            deleteHorizonMs = Math.min(deleteHorizonMs, batch.baseTimestamp());
+        }
         if (kept.cardinality() == records && horizon == BatchRewriter.SAME_HORIZON) {
             keep(batch);
             return;
@@ -85,6 +91,11 @@ public final class BatchCompactor implements AutoCloseable {
     /** Whether anything of the segment is not as it was. */
     public boolean hasChanged() {
         return changed;
+    }
+
+    /** When the first tombstone kept so far may be removed; {@link Long#MAX_VALUE} if none may. */
+    public long deleteHorizonMs() {
+        return deleteHorizonMs;
     }
 
     /** Records that were left out so far. */

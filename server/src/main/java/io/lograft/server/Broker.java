@@ -69,14 +69,14 @@ final class Broker {
     Broker(
             NodeOptions options,
             NodeThreads threads,
-            Net net,
+            NodeNetworks networks,
             Rng rng,
             SessionSettings settings,
             DataDirectories directories,
             Consumer<NodeFailure> onFailure) {
         this.options = options;
         this.threads = threads;
-        this.net = net;
+        this.net = networks.replication();
         this.settings = settings;
         this.directories = directories;
         this.onFailure = onFailure;
@@ -86,7 +86,7 @@ final class Broker {
                 profile(),
                 () -> replicas.storage(directories),
                 options.voters(),
-                net,
+                networks.control(),
                 threads.liveness(),
                 threads.intake(),
                 rng,

@@ -20,6 +20,7 @@ import io.lograft.proto.v1.DescribeStorageResponse;
 import io.lograft.server.bridge.ControllerAccess;
 import io.lograft.server.bridge.MetadataView;
 import io.lograft.server.grpc.GrpcServer;
+import io.lograft.server.memory.NodeMemory;
 import io.lograft.server.service.AdminCalls;
 import io.lograft.server.service.Barrier;
 import io.lograft.server.service.BrokerAddresses;
@@ -31,7 +32,6 @@ import io.lograft.server.service.DescribeTopicsService;
 import io.lograft.server.service.FetchService;
 import io.lograft.server.service.GroupServices;
 import io.lograft.server.service.ImageHints;
-import io.lograft.server.service.InFlightBudget;
 import io.lograft.server.service.LeaderHints;
 import io.lograft.server.service.ListOffsetsService;
 import io.lograft.server.service.ListReassignmentsService;
@@ -77,9 +77,9 @@ final class ClientServices {
      *
      * @param planner works out plans, which may take seconds
      */
-    void serve(GrpcServer port, InFlightBudget budget, EventLoop planner) {
+    void serve(GrpcServer port, NodeMemory memory, EventLoop planner) {
         Barrier barrier = new Barrier(controller, view);
-        serveLog(port, budget, BrokerAddresses.OF_CLIENT_PORTS);
+        serveLog(port, memory, BrokerAddresses.OF_CLIENT_PORTS);
         groups.serveClients(port);
         gateway.gateway().serve(port);
         new AdminCalls(controller, barrier, listener).serve(port);
@@ -131,15 +131,15 @@ final class ClientServices {
     }
 
     /** Registers with the node port what gateways use. */
-    void serveGateways(NetServer nodePort, InFlightBudget budget) {
-        serveLog(nodePort, budget, BrokerAddresses.OF_NODE_PORTS);
+    void serveGateways(NetServer nodePort, NodeMemory memory) {
+        serveLog(nodePort, memory, BrokerAddresses.OF_NODE_PORTS);
         groups.serveMembers(nodePort, BrokerAddresses.OF_NODE_PORTS);
     }
 
-    private void serveLog(NetServer port, InFlightBudget budget, BrokerAddresses addresses) {
+    private void serveLog(NetServer port, NodeMemory memory, BrokerAddresses addresses) {
         LeaderHints hints = new ImageHints(view::image, addresses);
-        port.serve(Rpc.PRODUCE, new ProduceService(dataPlane, hints, budget, listener));
-        port.serve(Rpc.FETCH, new FetchService(dataPlane, hints, listener));
+        port.serve(Rpc.PRODUCE, new ProduceService(dataPlane, hints, memory.produce(), listener));
+        port.serve(Rpc.FETCH, new FetchService(dataPlane, hints, memory, listener));
         port.serve(Rpc.DELETE_RECORDS, new DeleteRecordsService(dataPlane, hints, listener));
         port.serve(Rpc.LIST_OFFSETS, new ListOffsetsService(dataPlane, hints, listener));
         port.serve(Rpc.INIT_PRODUCER, gateway.producerIds());

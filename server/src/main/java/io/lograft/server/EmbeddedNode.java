@@ -1,6 +1,7 @@
 package io.lograft.server;
 
 import io.lograft.base.Address;
+import io.lograft.server.options.Machine;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.OptionsException;
 import java.nio.file.Path;
@@ -38,7 +39,12 @@ public final class EmbeddedNode implements AutoCloseable {
                 .map(option -> option.getKey() + "=" + option.getValue())
                 .collect(Collectors.toList());
         try {
-            NodeOptions checked = NodeOptions.read(null, Map.of(), given, Path.of(System.getProperty("user.home")));
+            NodeOptions checked = NodeOptions.read(
+                    null,
+                    Map.of(),
+                    given,
+                    Path.of(System.getProperty("user.home")),
+                    Machine.current().small());
             CompletableFuture<NodeFailure> fault = new CompletableFuture<>();
             Node node = new Node(
                     Wiring.wire(checked, (what, why) -> fault.complete(new NodeFailure(what + " (" + why + ")", why))));

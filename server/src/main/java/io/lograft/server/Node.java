@@ -79,6 +79,7 @@ final class Node {
     void start() throws NodeFailure {
         NodeOptions options = parts.options();
         warnOfPlaintext(options);
+        LOG.info("{} data loops, {}.", options.dataLoops(), options.memory());
         try {
             openFirstPorts(options);
         } catch (PortUnavailableException taken) {
@@ -151,7 +152,7 @@ final class Node {
 
     /** Options were changed while the node runs. On the intake loop, once everything is there. */
     private void adjust() {
-        parts.budget().limitTo(live.get(LimitOptions.IN_FLIGHT_BYTES_MAX));
+        parts.memory().produce().limitTo(live.get(LimitOptions.IN_FLIGHT_BYTES_MAX));
         int connections = live.get(LimitOptions.CONNECTIONS_MAX);
         int perIp = live.get(LimitOptions.CONNECTIONS_PER_IP_MAX);
         parts.nodePort().limitConnections(connections, perIp);
@@ -216,14 +217,17 @@ final class Node {
                 parts.gateway().orElseThrow(),
                 parts.metrics().requests());
         clientPort = parts.ports().clientPort(parts.threads().data());
-        clientServices.serve(clientPort, parts.budget(), parts.threads().planner());
-        clientServices.serveGateways(broker.deferred(), parts.budget());
+        clientServices.serve(clientPort, parts.memory(), parts.threads().planner());
+        clientServices.serveGateways(broker.deferred(), parts.memory());
         broker.deferred()
                 .serve(
                         Rpc.DESCRIBE_STORAGE,
                         new StorageService(
                                 dataPlane, logs, store.disks(), parts.directories()::unusable, broker.view()));
         figures.bind(parts.gateway().orElseThrow().gateway());
+        MemoryMetrics pools = new MemoryMetrics(parts.metrics(), live);
+        pools.bind(parts.memory(), List.of(clientPort, parts.nodePort()));
+        pools.bind(store, dataPlane.groups(), parts.gateway().orElseThrow().gateway());
         parts.voter().ifPresent(voter -> {
             broker.onControllerGone(voter::processGone);
             voter.listenTo(broker.session());
@@ -285,7 +289,7 @@ final class Node {
         GroupLag lag = new GroupLag(
                 coordinator,
                 broker.view()::image,
-                parts.net(),
+                parts.net().clients(),
                 httpLoop(),
                 () -> new LagSettings(live.get(GroupOptions.LAG_OF_PARTITIONS), live.get(GroupOptions.LAGS_MAX)),
                 parts.metrics().groups()::show);

@@ -1,12 +1,11 @@
 package io.lograft.server;
 
-import io.lograft.client.grpc.GrpcNet;
 import io.lograft.server.dir.DataDirectories;
 import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.http.HttpEndpoint;
+import io.lograft.server.memory.NodeMemory;
 import io.lograft.server.metrics.NodeMetrics;
 import io.lograft.server.options.NodeOptions;
-import io.lograft.server.service.InFlightBudget;
 import io.lograft.server.store.NodeStore;
 import io.lograft.server.store.StoreOptions;
 import java.io.IOException;
@@ -27,12 +26,12 @@ import java.util.concurrent.CompletableFuture;
 record NodeParts(
         NodeOptions options,
         NodeThreads threads,
-        GrpcNet net,
+        NodeNetworks net,
         Ports ports,
         GrpcServer nodePort,
         HttpEndpoint http,
         NodeMetrics metrics,
-        InFlightBudget budget,
+        NodeMemory memory,
         Optional<Voter> voter,
         Optional<Broker> broker,
         Optional<GatewayParts> gateway,

@@ -11,6 +11,7 @@ import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.grpc.PortLimits;
 import io.lograft.server.grpc.PortName;
 import io.lograft.server.grpc.PortUnavailableException;
+import io.lograft.server.memory.NodeMemory;
 import io.lograft.server.options.LimitOptions;
 import io.lograft.server.options.NodeOptions;
 import java.io.IOException;
@@ -22,9 +23,11 @@ import java.util.List;
 /** Makes a node's listening ports from its options. */
 final class Ports {
     private final NodeOptions options;
+    private final NodeMemory memory;
     private final MethodTable methods = methods();
 
-    Ports(NodeOptions options) {
+    Ports(NodeOptions options, NodeMemory memory) {
+        this.memory = memory;
         this.options = options;
     }
 
@@ -87,6 +90,6 @@ final class Ports {
                 options.get(LimitOptions.CONNECTION_IDLE_MAX),
                 callsMax,
                 (int) messageBytesMax,
-                Math.max(options.get(LimitOptions.UNFINISHED_BYTES_MAX), messageBytesMax));
+                memory);
     }
 }

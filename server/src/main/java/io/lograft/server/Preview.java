@@ -3,7 +3,6 @@ package io.lograft.server;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.OptionsException;
 import io.lograft.server.options.ReplicationOptions;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,7 +16,7 @@ public final class Preview {
 
     /**
      * Where the node would listen, how others would reach it, and where it would write: {@code advertised}, {@code bind},
-     * {@code ports}, {@code voters}, {@code directories}, {@code disk.reserve.bytes}.
+     * {@code ports}, {@code voters}, {@code directories}, {@code disk.reserve.bytes}, {@code memory}.
      *
      * @throws OptionsException with every mistake in the file or the environment
      */
@@ -40,12 +39,11 @@ public final class Preview {
         if (options.isController()) {
             directories.add(options.metadataDir());
         }
-        preview.put(
-                "directories",
-                directories.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+        preview.put("directories", directories.stream().map(Path::toString).collect(Collectors.joining("\0")));
         preview.put(
                 "disk.reserve.bytes",
                 options.get(ReplicationOptions.DISK_RESERVE).toString());
+        preview.put("memory", options.memory().toString());
         return preview;
     }
 }

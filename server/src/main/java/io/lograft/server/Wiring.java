@@ -15,12 +15,12 @@ import io.lograft.server.dir.DirectoryRefusedException;
 import io.lograft.server.gateway.Gateway;
 import io.lograft.server.gateway.GatewaySettings;
 import io.lograft.server.http.HttpEndpoint;
+import io.lograft.server.memory.NodeMemory;
 import io.lograft.server.metrics.Metric;
 import io.lograft.server.metrics.NodeMetrics;
 import io.lograft.server.options.LimitOptions;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.ReplicationOptions;
-import io.lograft.server.service.InFlightBudget;
 import io.lograft.server.service.InitProducerService;
 import io.lograft.server.store.NodeStore;
 import java.io.IOException;
@@ -43,16 +43,21 @@ final class Wiring {
         RealDisk disk = new RealDisk();
         List<AutoCloseable> held = new ArrayList<>();
         DataDirectories directories = claim(options, disk, rng, held);
-        NodeThreads threads =
-                NodeThreads.start(options.dataLoops(Runtime.getRuntime().availableProcessors()), clock, fatal);
-        Ports ports = new Ports(options);
-        GrpcNet net = new GrpcNet(threads.data(), ports.methodTable());
+        NodeThreads threads = NodeThreads.start(options.dataLoops(), clock, fatal);
+        NodeMemory memory = new NodeMemory(
+                options.get(LimitOptions.UNFINISHED_BYTES_MAX),
+                options.get(LimitOptions.RESPONSE_BYTES_MAX),
+                options.get(LimitOptions.IN_FLIGHT_BYTES_MAX),
+                options.get(LimitOptions.CONNECTION_STATE_BYTES_MAX));
+        Ports ports = new Ports(options, memory);
+        NodeNetworks net = NodeNetworks.on(threads.data(), ports.methodTable());
         SessionSettings sessions = sessions(options);
         NodeMetrics metrics = new NodeMetrics();
         metrics.bind(Metric.DISK_SYNCS, disk::syncs);
         CompletableFuture<NodeFailure> failure = new CompletableFuture<>();
-        Voter voter =
-                options.isController() ? new Voter(options, threads, disk, net, rng, clock, sessions, fatal) : null;
+        Voter voter = options.isController()
+                ? new Voter(options, threads, disk, net.control(), rng, clock, sessions, fatal)
+                : null;
         Broker broker = options.isBroker()
                 ? new Broker(options, threads, net, rng, sessions, directories, failure::complete)
                 : null;
@@ -64,10 +69,11 @@ final class Wiring {
                 ports.nodePort(threads.data()),
                 new HttpEndpoint(ports.bind(options.httpPort()), threads.http(), "Lograft node " + options.nodeId()),
                 metrics,
-                new InFlightBudget(options.get(LimitOptions.IN_FLIGHT_BYTES_MAX)),
+                memory,
                 Optional.ofNullable(voter),
                 Optional.ofNullable(broker),
-                Optional.ofNullable(broker).map(made -> gateway(options, threads, net, rng, made, metrics)),
+                Optional.ofNullable(broker)
+                        .map(made -> gateway(options, threads, net.clients(), rng, made, memory, metrics)),
                 directories,
                 (claimed, store) -> NodeStore.open(claimed, store, disk, clock, rng, fatal),
                 () -> giveBack(held),
@@ -75,11 +81,19 @@ final class Wiring {
     }
 
     private static GatewayParts gateway(
-            NodeOptions options, NodeThreads threads, GrpcNet net, Rng rng, Broker broker, NodeMetrics metrics) {
+            NodeOptions options,
+            NodeThreads threads,
+            GrpcNet net,
+            Rng rng,
+            Broker broker,
+            NodeMemory memory,
+            NodeMetrics metrics) {
         InitProducerService ids =
                 new InitProducerService(broker.session()::control, threads.intake(), metrics.requests());
-        GatewaySettings settings =
-                new GatewaySettings(List.of(options.nodeAddress()), options.get(LimitOptions.GATEWAY_BYTES_MAX));
+        GatewaySettings settings = new GatewaySettings(
+                List.of(options.nodeAddress()),
+                options.get(LimitOptions.GATEWAY_BYTES_MAX),
+                memory.subscriberResponses());
         return new GatewayParts(net, new Gateway(settings, net::onBehalfOf, rng, ids, metrics.requests()), ids);
     }
 

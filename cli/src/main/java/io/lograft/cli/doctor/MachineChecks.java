@@ -4,7 +4,6 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import io.lograft.base.Address;
 import io.lograft.base.Clock;
 import io.lograft.base.Version;
-import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
@@ -39,6 +38,7 @@ public final class MachineChecks {
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
             findings.add(Limits.files("files", unix.getMaxFileDescriptorCount()));
         }
+        findings.add(Finding.pass("memory", node.get("memory")));
         advertised(Address.parse(node.get("advertised")));
         for (String port : node.get("ports").split(",")) {
             port(Integer.parseInt(port));
@@ -49,7 +49,7 @@ public final class MachineChecks {
             }
         }
         DiskCheck disks = new DiskCheck(clock, Long.parseLong(node.get("disk.reserve.bytes")));
-        for (String directory : node.get("directories").split(File.pathSeparator)) {
+        for (String directory : node.get("directories").split("\0")) {
             findings.add(disks.of(Path.of(directory)));
         }
         return findings;

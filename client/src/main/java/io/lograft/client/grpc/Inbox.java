@@ -21,6 +21,9 @@ final class Inbox<M> {
     private boolean draining;
     private Runnable end;
 
+    /** Messages handled and not yet replaced. None is asked for while the owner does not read: it would be parsed and held. */
+    private int owed;
+
     Inbox(Consumer<M> handler, IntConsumer request) {
         this.handler = handler;
         this.request = request;
@@ -43,10 +46,9 @@ final class Inbox<M> {
     /** From now on drops what comes, but keeps asking, so that the peer's end is seen. */
     void discard() {
         discarding = true;
-        if (!parked.isEmpty() && end == null) {
-            request.accept(parked.size());
-        }
+        owed += parked.size();
         parked.clear();
+        requestOwed();
     }
 
     void take(M message) {
@@ -65,16 +67,24 @@ final class Inbox<M> {
         drain();
     }
 
+    private void requestOwed() {
+        if (owed > 0 && end == null && (reading || discarding)) {
+            int count = owed;
+            owed = 0;
+            request.accept(count);
+        }
+    }
+
     private void drain() {
         if (draining) {
             return;
         }
         draining = true;
+        requestOwed();
         while (reading && !discarding && !parked.isEmpty()) {
             handler.accept(parked.poll());
-            if (end == null) {
-                request.accept(1);
-            }
+            owed++;
+            requestOwed();
         }
         draining = false;
         if (end != null && !discarding) {

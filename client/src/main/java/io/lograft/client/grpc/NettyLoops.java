@@ -4,9 +4,11 @@ import io.lograft.base.Clock;
 import io.lograft.base.FatalHandler;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -15,8 +17,10 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.RejectedExecutionHandlers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -25,6 +29,9 @@ import java.util.concurrent.TimeUnit;
  */
 public final class NettyLoops implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_MS = 5_000;
+
+    /** How long a loop runs tasks before it polls its sockets. Netty's default of one second is a whole session timeout. */
+    private static final long TASK_QUANTUM_MS = 10;
 
     private final EventLoopGroup group;
     private final List<NettyLoop> loops;
@@ -43,7 +50,18 @@ public final class NettyLoops implements AutoCloseable {
     NettyLoops(String name, int count, Clock clock, FatalHandler onFault, boolean epoll) {
         this.epoll = epoll;
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-        group = new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory(name, true), io);
+        group = new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory(name, true), io) {
+            @Override
+            protected IoEventLoop newChild(Executor executor, IoHandlerFactory factory, Object... unused) {
+                return new SingleThreadIoEventLoop(
+                        this,
+                        executor,
+                        factory,
+                        Integer.MAX_VALUE,
+                        RejectedExecutionHandlers.reject(),
+                        TASK_QUANTUM_MS);
+            }
+        };
         List<NettyLoop> made = new ArrayList<>(count);
         group.forEach(executor -> made.add(new NettyLoop((io.netty.channel.EventLoop) executor, clock, onFault)));
         loops = List.copyOf(made);

@@ -46,8 +46,7 @@ public final class NodeConfigs {
             "group.state.bytes.max",
             "33554432",
             new ConfigType.Whole(1 << 20, 16L << 30, false),
-            "Memory for the members and offsets of the groups that this node coordinates; above it, new ones are"
-                    + " refused.");
+            "Memory for the groups that this node coordinates or replicates. New groups are refused above 90% of it, new members and offsets above 95%.");
     public static final ConfigKey GROUP_LAG_SERIES_MAX = new ConfigKey(
             "group.lag.series.max",
             "1000",

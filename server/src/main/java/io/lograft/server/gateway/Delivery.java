@@ -40,6 +40,7 @@ final class Delivery {
     private final LoopGateway here;
     private final Credit credit;
     private final Owner owner;
+    private final SendPermit permit;
     private final Map<TopicPartition, PartitionReading> open = new LinkedHashMap<>();
     private final ArrayDeque<Fetched> pieces = new ArrayDeque<>();
     private ConsumerCore consumer;
@@ -58,6 +59,7 @@ final class Delivery {
         this.here = here;
         this.credit = credit;
         this.owner = owner;
+        this.permit = new SendPermit(gateway.responses(), here.loop(), this::pump);
         readings.forEach(reading -> open.put(reading.partition(), reading));
     }
 
@@ -84,6 +86,7 @@ final class Delivery {
 
     void close() {
         closed = true;
+        permit.release();
         drop();
         charge();
         if (consumer != null) {
@@ -97,8 +100,9 @@ final class Delivery {
         if (!closed && canDeliver() && !open.isEmpty()) {
             fetch();
             take();
-            while (!closed && canDeliver() && !pieces.isEmpty()) {
+            while (!closed && canDeliver() && !pieces.isEmpty() && permit.acquire(messageBytes(pieces.peek()))) {
                 deliver(pieces.peek());
+                permit.release();
             }
         }
         if (!closed) {
@@ -109,7 +113,12 @@ final class Delivery {
     }
 
     private boolean canDeliver() {
-        return credit.any() && owner.canSend();
+        return credit.any() && owner.canSend() && !permit.isWaiting();
+    }
+
+    /** An estimate: a compressed record can be larger. The transport charges the real size. */
+    private static long messageBytes(Fetched piece) {
+        return Math.max(MESSAGE_BYTES, bytes(piece));
     }
 
     private void endThoseAtTheirStop() {

@@ -9,7 +9,8 @@ import io.lograft.base.Rng;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.InitProducerRequest;
 import io.lograft.proto.v1.InitProducerResponse;
-import io.lograft.server.service.InFlightBudget;
+import io.lograft.server.memory.InFlightBudget;
+import io.lograft.server.memory.MemoryPool;
 import io.lograft.server.service.RequestListener;
 import java.util.HashMap;
 import java.util.Map;
@@ -79,6 +80,10 @@ public final class Gateway {
     /** What fetched records take that cannot be delivered. */
     InFlightBudget fetched() {
         return fetched;
+    }
+
+    MemoryPool responses() {
+        return settings.responses();
     }
 
     OpenWork work() {

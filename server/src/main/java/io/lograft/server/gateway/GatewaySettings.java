@@ -1,6 +1,7 @@
 package io.lograft.server.gateway;
 
 import io.lograft.base.Address;
+import io.lograft.server.memory.MemoryPool;
 import java.util.List;
 
 /**
@@ -8,8 +9,9 @@ import java.util.List;
  *
  * @param nodes where to begin to look for the cluster: node ports, this node's own first
  * @param bytesMax what published records, and what fetched records, may take while they wait
+ * @param responses the pool for messages to subscribers
  */
-public record GatewaySettings(List<Address> nodes, long bytesMax) {
+public record GatewaySettings(List<Address> nodes, long bytesMax, MemoryPool responses) {
     public GatewaySettings {
         nodes = List.copyOf(nodes);
     }

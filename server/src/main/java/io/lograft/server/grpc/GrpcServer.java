@@ -1,6 +1,7 @@
 package io.lograft.server.grpc;
 
 import io.grpc.BindableService;
+import io.grpc.Codec;
 import io.grpc.DecompressorRegistry;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
@@ -50,7 +51,7 @@ public final class GrpcServer implements NetServer {
     private final NettyLoops loops;
     private final MethodTable methods;
     private final ConnectionGate gate;
-    private final UnfinishedMessages unfinished;
+    private final MemoryGate memory;
     private final PortLimits limits;
     private final Peers peers;
 
@@ -79,7 +80,7 @@ public final class GrpcServer implements NetServer {
         this.methods = methods;
         this.limits = limits;
         this.gate = new ConnectionGate(name.title(), limits);
-        this.unfinished = new UnfinishedMessages(name.title(), limits.unfinishedBytesMax(), loops);
+        this.memory = new MemoryGate(limits.memory(), peers, loops, limits.messageBytesMax());
     }
 
     @Override
@@ -110,8 +111,8 @@ public final class GrpcServer implements NetServer {
                 .workerEventLoopGroup(loops.group())
                 .channelFactory(gatedChannels())
                 .directExecutor()
-                .decompressorRegistry(DecompressorRegistry.emptyInstance())
-                .flowControlWindow(GrpcLimits.FLOW_CONTROL_WINDOW_BYTES)
+                .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false))
+                .flowControlWindow(RequestFlow.INITIAL_WINDOW_BYTES)
                 .withChildOption(ChannelOption.WRITE_BUFFER_WATER_MARK, GrpcLimits.waterMarks())
                 .maxInboundMessageSize(limits.messageBytesMax())
                 .maxInboundMetadataSize(GrpcLimits.METADATA_BYTES_MAX)
@@ -122,8 +123,7 @@ public final class GrpcServer implements NetServer {
                 .permitKeepAliveTime(KEEP_ALIVE_PERMITTED_S, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .keepAliveTime(KEEP_ALIVE_TIME_S, TimeUnit.SECONDS)
-                .addStreamTracerFactory(unfinished)
-                .intercept(unfinished);
+                .intercept(memory);
         served.values().forEach(ofService -> builder.addService(definition(ofService)));
         others.forEach(builder::addService);
         try {
@@ -138,7 +138,7 @@ public final class GrpcServer implements NetServer {
         ChannelFactory<ServerChannel> plain = new ReflectiveChannelFactory<>(loops.serverChannelType());
         return () -> {
             ServerChannel channel = plain.newChannel();
-            channel.pipeline().addFirst(gate);
+            channel.pipeline().addFirst(gate, memory);
             return channel;
         };
     }
@@ -169,9 +169,9 @@ public final class GrpcServer implements NetServer {
         return gate.open();
     }
 
-    /** Bytes of messages that are only partly received. */
-    public long unfinishedBytes() {
-        return unfinished.bytes();
+    /** The connections and calls that were refused or ended for lack of memory. */
+    public long memoryRejections() {
+        return memory.rejections();
     }
 
     /** Takes no more connections and calls, and waits up to a limit for the open ones, which it then ends. */

@@ -1,5 +1,7 @@
 package io.lograft.server.grpc;
 
+import io.lograft.server.memory.NodeMemory;
+
 /**
  * What the peers of one port may take.
  *
@@ -8,7 +10,7 @@ package io.lograft.server.grpc;
  * @param connectionIdleMaxMs a connection without a call is closed after this many ms
  * @param callsPerConnectionMax calls and streams open at once on a connection
  * @param messageBytesMax largest message taken
- * @param unfinishedBytesMax bytes of messages that are only partly received, over all connections
+ * @param memory the pools that connections, requests and responses are charged to
  */
 public record PortLimits(
         int connectionsMax,
@@ -16,4 +18,4 @@ public record PortLimits(
         long connectionIdleMaxMs,
         int callsPerConnectionMax,
         int messageBytesMax,
-        long unfinishedBytesMax) {}
+        NodeMemory memory) {}

@@ -337,7 +337,16 @@ public enum Metric {
             MetricSection.GROUPS,
             GAUGE,
             "lograft_group_state_bytes",
-            "Memory for members and offsets of the groups that this node coordinates, roughly."),
+            "Estimated memory of the groups that this node coordinates or replicates."),
+
+    MEMORY_USED(MetricSection.MEMORY, GAUGE, "lograft_memory_pool_used_bytes", "Bytes reserved or in use.", "pool"),
+    MEMORY_LIMIT(MetricSection.MEMORY, GAUGE, "lograft_memory_pool_limit_bytes", "Size of the pool.", "pool"),
+    MEMORY_WAITERS(MetricSection.MEMORY, GAUGE, "lograft_memory_pool_waiters", "Streams that wait for memory.", "pool"),
+    MEMORY_REJECTIONS(
+            MetricSection.MEMORY,
+            COUNTER,
+            "lograft_memory_rejections_total",
+            "Connections and calls that were refused or ended to stay within a pool."),
 
     GATEWAY_OPEN(
             MetricSection.GATEWAY,

@@ -12,6 +12,7 @@ public enum MetricSection {
     PARTITIONS("Single partitions", "Only with `metrics.partitions=true`."),
     REQUESTS("Requests"),
     STORAGE("Storage"),
+    MEMORY("Memory", "Reported by brokers. [Sizing](sizing.md) describes the pools."),
     CONTROLLER("Controller", "By the nodes with the role `controller`. One of them is the active controller."),
     RAFT("Raft", "By the nodes with the role `controller`: the quorum that keeps the metadata."),
     GROUPS(

@@ -1,7 +1,6 @@
 package io.lograft.server.options;
 
 import static io.lograft.server.options.Option.fixed;
-import static io.lograft.server.options.Option.liveBytes;
 import static io.lograft.server.options.Option.liveInteger;
 import static io.lograft.server.options.Option.liveMillis;
 
@@ -12,7 +11,7 @@ import java.util.List;
 public final class GroupOptions {
     public static final Option<Long> OFFSETS_RETENTION = liveMillis(NodeConfigs.OFFSETS_RETENTION);
     public static final Option<Integer> MEMBERS_MAX = liveInteger(NodeConfigs.GROUP_MEMBERS_MAX);
-    public static final Option<Long> STATE_BYTES_MAX = liveBytes(NodeConfigs.GROUP_STATE_BYTES_MAX);
+    public static final Option<Long> STATE_BYTES_MAX = Option.livePool(NodeConfigs.GROUP_STATE_BYTES_MAX);
     public static final Option<Integer> LAGS_MAX = liveInteger(NodeConfigs.GROUP_LAG_SERIES_MAX);
     public static final Option<Boolean> LAG_OF_PARTITIONS = fixed(
             "group.lag.partitions",

@@ -1,7 +1,6 @@
 package io.lograft.server.options;
 
 import static io.lograft.server.options.Option.fixed;
-import static io.lograft.server.options.Option.liveBytes;
 import static io.lograft.server.options.Option.liveInteger;
 
 import io.lograft.metadata.op.NodeConfigs;
@@ -27,18 +26,35 @@ public final class LimitOptions {
             "9MiB",
             "Largest message that a port takes: a produce request of 8 MiB with its envelope fits. Clients put batches of"
                     + " several partitions, up to 1 MiB, into one.");
-    public static final Option<Long> IN_FLIGHT_BYTES_MAX = liveBytes(NodeConfigs.IN_FLIGHT_BYTES_MAX);
-    public static final Option<Long> UNFINISHED_BYTES_MAX = fixed(
+    public static final Option<Long> IN_FLIGHT_BYTES_MAX = Option.livePool(NodeConfigs.IN_FLIGHT_BYTES_MAX);
+    public static final Option<Long> UNFINISHED_BYTES_MAX = Option.pool(
             "unfinished.bytes.max",
-            OptionTypes.bytes(16 << 20, 16L << 30),
-            "32MiB",
-            "Bytes of messages that are only partly received, over all connections of a port; past it the oldest of"
-                    + " them are ended.");
+            8 << 20,
+            16L << 30,
+            "Memory for requests that a port is receiving. Further requests wait, and a request that stalls meanwhile is ended.");
 
-    public static final Option<Long> GATEWAY_BYTES_MAX = fixed(
+    public static final Option<Long> RESPONSE_BYTES_MAX = Option.pool(
+            "response.bytes.max",
+            8 << 20,
+            16L << 30,
+            "Memory for fetch reads and for responses that clients have not read. Further reads wait, and a client that stops reading meanwhile is disconnected.");
+
+    public static final Option<Long> CONNECTION_STATE_BYTES_MAX = Option.pool(
+            "connection.state.bytes.max",
+            1 << 20,
+            16L << 30,
+            "Memory for the connections (8 KiB each), calls (4 KiB) and fetch subscriptions (512 bytes) of clients. Further ones are refused.");
+
+    public static final Option<Long> PRODUCER_STATE_BYTES_MAX = Option.pool(
+            "producer.state.bytes.max",
+            1 << 20,
+            16L << 30,
+            "Memory for the sequence numbers of idempotent producers. Above it, the producers that have been idle longest are evicted.");
+
+    public static final Option<Long> GATEWAY_BYTES_MAX = Option.pool(
             "gateway.bytes.max",
-            OptionTypes.bytes(16 << 20, 16L << 30),
-            "32MiB",
+            16 << 20,
+            16L << 30,
             "Bytes that this node holds as a gateway: of published records that wait for their acknowledgement, and of"
                     + " fetched records that wait for their subscriber, each.");
 
@@ -52,6 +68,9 @@ public final class LimitOptions {
                     MESSAGE_BYTES_MAX,
                     IN_FLIGHT_BYTES_MAX,
                     UNFINISHED_BYTES_MAX,
+                    RESPONSE_BYTES_MAX,
+                    CONNECTION_STATE_BYTES_MAX,
+                    PRODUCER_STATE_BYTES_MAX,
                     GATEWAY_BYTES_MAX));
 
     private LimitOptions() {}

@@ -20,15 +20,19 @@ import org.apache.logging.log4j.Logger;
 public final class LiveOptions {
     private static final Logger LOG = LogManager.getLogger(LiveOptions.class);
 
+    private static final List<Option<Long>> POOLS =
+            List.of(GroupOptions.STATE_BYTES_MAX, LimitOptions.IN_FLIGHT_BYTES_MAX);
+
     private final NodeOptions started;
     private final Runnable onChange;
-    private volatile Map<String, Object> set = Map.of();
+    private volatile Map<String, Object> set;
     private Map<String, String> texts = Map.of();
 
     /** @param onChange called on the intake loop when a value has changed */
     public LiveOptions(NodeOptions started, Runnable onChange) {
         this.started = started;
         this.onChange = onChange;
+        this.set = startedPools();
     }
 
     /** The value in force now. */
@@ -48,9 +52,38 @@ public final class LiveOptions {
         texts = now;
         Map<String, Object> values = new HashMap<>();
         now.forEach((name, text) -> value(name, text).ifPresent(value -> values.put(name, value)));
+        fitPools(values);
         set = Map.copyOf(values);
         LOG.info("Options that are set while the node runs: {}.", now.isEmpty() ? "none" : now);
         onChange.run();
+    }
+
+    private Map<String, Object> startedPools() {
+        Map<String, Object> pools = new HashMap<>();
+        POOLS.forEach(pool -> pools.put(pool.name(), started.get(pool)));
+        return pools;
+    }
+
+    /** The controller does not know this node's heap, so a value that does not fit is reduced here. */
+    private void fitPools(Map<String, Object> values) {
+        startedPools().forEach(values::putIfAbsent);
+        long spare = started.memory().spareHeapBytes();
+        for (Option<Long> pool : POOLS) {
+            spare += Math.max(0, started.get(pool) - (Long) values.get(pool.name()));
+        }
+        for (Option<Long> pool : POOLS) {
+            long wanted = (Long) values.get(pool.name());
+            long bytes = Math.min(wanted, started.get(pool) + spare);
+            spare -= Math.max(0, bytes - started.get(pool));
+            values.put(pool.name(), bytes);
+            if (bytes < wanted) {
+                LOG.warn(
+                        "{}={} does not fit into this node's heap; using {}. Lower it, or restart with a larger heap.",
+                        pool.name(),
+                        wanted,
+                        bytes);
+            }
+        }
     }
 
     private Optional<String> text(ClusterImage image, String name) {
@@ -80,10 +113,14 @@ public final class LiveOptions {
         List<ConfigEntry> entries = new ArrayList<>();
         for (Option<?> option : NodeOptions.TABLE.options()) {
             Optional<OptionSource> source = started.source(option);
+            String byDefault = started.memory()
+                    .defaultBytes(option)
+                    .map(OptionTypes::shown)
+                    .orElse(option.defaultShown());
             entries.add(ConfigEntry.newBuilder()
                     .setName(option.name())
-                    .setValue(source.map(OptionSource::text).orElse(option.defaultShown()))
-                    .setDefaultValue(option.defaultShown())
+                    .setValue(source.map(OptionSource::text).orElse(byDefault))
+                    .setDefaultValue(byDefault)
                     .setSource(source.map(LiveOptions::place).orElse(ConfigSource.CONFIG_SOURCE_DEFAULT))
                     .setSourceDetail(source.map(OptionSource::where).orElse(""))
                     .setReadOnly(!option.dynamic())

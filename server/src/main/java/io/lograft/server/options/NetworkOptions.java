@@ -41,7 +41,7 @@ public final class NetworkOptions {
     public static final Option<Integer> DATA_LOOPS = derived(
             "data.loops",
             OptionTypes.integer(1, 64),
-            "half the processors, at least 1",
+            "half the processors, but at most one per 192 MiB of heap",
             "Threads that own connections and partitions.");
 
     static final OptionSection SECTION = new OptionSection(

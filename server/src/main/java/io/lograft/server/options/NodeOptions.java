@@ -28,8 +28,12 @@ public final class NodeOptions {
     private final Path home;
     private final String advertisedHost;
     private final QuorumVoters voters;
+    private final Machine machine;
+    private final MemoryPlan memory;
 
-    private NodeOptions(OptionValues values, Path home) {
+    private NodeOptions(OptionValues values, Path home, Machine machine) {
+        this.machine = machine;
+        this.memory = new MemoryPlan(machine, values::find);
         this.values = values;
         this.home = home;
         this.advertisedHost = values.find(NetworkOptions.ADVERTISED_HOST).orElseGet(this::ownHost);
@@ -47,12 +51,22 @@ public final class NodeOptions {
      */
     public static NodeOptions read(Path file, Map<String, String> environment, List<String> overrides, Path home)
             throws OptionsException {
-        NodeOptions options = new NodeOptions(OptionValues.read(TABLE, file, environment, overrides), home);
+        return read(file, environment, overrides, home, Machine.current());
+    }
+
+    /** As above, with the defaults and limits of the given machine. */
+    public static NodeOptions read(
+            Path file, Map<String, String> environment, List<String> overrides, Path home, Machine machine)
+            throws OptionsException {
+        NodeOptions options = new NodeOptions(OptionValues.read(TABLE, file, environment, overrides), home, machine);
         List<String> problems = new ArrayList<>();
         options.checkPorts(problems);
         options.checkPlaintext(problems);
         options.checkVoters(problems);
         options.checkTimes(problems);
+        if (options.isBroker()) {
+            problems.addAll(options.memory.problems());
+        }
         if (!problems.isEmpty()) {
             throw new OptionsException(problems);
         }
@@ -134,9 +148,19 @@ public final class NodeOptions {
         return resolved.toAbsolutePath().normalize();
     }
 
-    /** The value of any option that has a fixed default. */
+    /** The value of any option that has a fixed default or sizes a memory pool. */
     public <T> T get(Option<T> option) {
-        return values.get(option);
+        return memory.bytes(option)
+                .map(bytes -> option.type().parse(bytes.toString()))
+                .orElseGet(() -> values.get(option));
+    }
+
+    public MemoryPlan memory() {
+        return memory;
+    }
+
+    public Machine machine() {
+        return machine;
     }
 
     /** Who set the option; none if nobody did. */
@@ -205,13 +229,12 @@ public final class NodeOptions {
     }
 
     public Address nodeAddress() {
-        return own(nodePort());
-    }
-
-    /** The node port as this process reaches it, whatever is advertised to others. */
-    public Address localNodeAddress() {
-        String loopback = bindAddress().equals("::") ? "::1" : "127.0.0.1";
-        return new Address(isWildcard() ? loopback : bindAddress(), nodePort());
+        // Other nodes already reach a voter there; advertised.host may be a mapping for clients only.
+        boolean mapped = values.find(NetworkOptions.ADVERTISED_PORT).isPresent();
+        return voters.find(nodeId().value())
+                .filter(voter -> mapped)
+                .map(Voter::node)
+                .orElseGet(() -> own(nodePort()));
     }
 
     public int clientPort() {
@@ -230,8 +253,8 @@ public final class NodeOptions {
         return values.get(NetworkOptions.HTTP_PORT);
     }
 
-    public int dataLoops(int processors) {
-        return values.find(NetworkOptions.DATA_LOOPS).orElse(Math.max(1, processors / 2));
+    public int dataLoops() {
+        return values.find(NetworkOptions.DATA_LOOPS).orElseGet(machine::dataLoops);
     }
 
     /** Environment variables that begin with {@code LOGRAFT_} and set no option, sorted. */

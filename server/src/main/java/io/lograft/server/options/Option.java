@@ -32,6 +32,16 @@ public record Option<T>(
         return new Option<>(name, type, null, defaultMeaning, false, description);
     }
 
+    /** The size of a memory pool, read once at start. {@link MemoryPlan} derives its default. */
+    static Option<Long> pool(String name, long minBytes, long maxBytes, String description) {
+        return derived(name, OptionTypes.bytes(minBytes, maxBytes), "", description);
+    }
+
+    /** The size of a memory pool that can be changed while the node runs. */
+    static Option<Long> livePool(ConfigKey key) {
+        return new Option<>(key.name(), liveBytes(key).type(), null, "", true, key.description());
+    }
+
     /** A whole number that can be changed while the node runs. */
     static Option<Integer> liveInteger(ConfigKey key) {
         ConfigType.Whole range = (ConfigType.Whole) key.type();
@@ -61,6 +71,6 @@ public record Option<T>(
 
     /** The default in words or as text. */
     public String defaultShown() {
-        return defaultText == null ? defaultMeaning : defaultText;
+        return defaultText == null ? MemoryPlan.defaultRule(this).orElse(defaultMeaning) : defaultText;
     }
 }

@@ -28,10 +28,10 @@ public final class ReplicationOptions {
             OptionTypes.millis(500, 600_000),
             "10000",
             "A follower that has not caught up with its leader for this long leaves the in-sync replicas.");
-    public static final Option<Long> TAIL_CACHE = fixed(
+    public static final Option<Long> TAIL_CACHE = Option.pool(
             "tail.cache.bytes",
-            OptionTypes.bytes(4 << 20, 64L << 30),
-            "8MiB",
+            4 << 20,
+            64L << 30,
             "Memory for the newest records of all partitions, from which followers and consumers are served; each 8 MiB keep them for a second at most.");
     public static final Option<Long> DISK_RESERVE = fixed(
             "disk.reserve.bytes",
@@ -39,10 +39,10 @@ public final class ReplicationOptions {
             "128MiB",
             "A disk with less free space than this refuses new records, and recovers by itself once there is more.");
 
-    public static final Option<Long> COMPACTION_MEMORY = fixed(
+    public static final Option<Long> COMPACTION_MEMORY = Option.pool(
             "compaction.memory.bytes",
-            OptionTypes.bytes(1 << 20, 1L << 30),
-            "16MiB",
+            1 << 20,
+            1L << 30,
             "Memory for the keys of a partition while it is compacted; one with more keys takes several passes.");
     public static final Option<Long> COMPACTION_RATE = liveBytes(NodeConfigs.COMPACTION_RATE);
     public static final Option<Long> SCRUB_RATE = liveBytes(NodeConfigs.SCRUB_RATE);

@@ -10,9 +10,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Where one subscription of a fetch stream stands. {@code IDLE → READING} by {@link #read}; {@code READING → NEWS} when
- * the read ends; {@code NEWS → IDLE} when its data is taken or given up. Owned by the stream's loop; the data plane's
- * answer comes from the partition's loop and changes over here.
+ * Where one subscription of a fetch stream stands. It has at most one read in progress, and holds no data. Owned by the stream's
+ * loop; the data plane's answer comes from the partition's loop and changes over here.
  */
 final class FetchPosition {
     private final FetchStream stream;
@@ -22,11 +21,13 @@ final class FetchPosition {
 
     private FetchSubscription source;
     private long nextOffset;
-    private boolean reading;
     private boolean closed;
-    private FetchData.Builder news;
-    private int newsBytes;
-    private long offsetAfterNews;
+
+    /** The memory of the current read; null between reads. */
+    private FetchWindow.Lease lease;
+
+    /** What the last read was refused, and the next one therefore waits for. */
+    private int neededBytes;
 
     FetchPosition(FetchStream stream, Subscribe request, TopicIdPartition id) {
         this.stream = stream;
@@ -44,75 +45,86 @@ final class FetchPosition {
         return stream.loop().clock().monotonicNs() - begunNs;
     }
 
-    /** Whether data, or the end, waits to be taken. */
-    boolean hasNews() {
-        return news != null;
+    /** Reserves what the next read is known to need; false if that has to wait for {@code granted}. */
+    boolean prepare(FetchWindow window, Runnable granted) {
+        lease = window.newLease();
+        return neededBytes == 0 || lease.reserve(neededBytes, granted);
     }
 
-    /** Bytes of batches that wait to be taken. */
-    int heldBytes() {
-        return newsBytes;
-    }
-
-    /** Reads on, unless a read is open. */
+    /** Starts the prepared read. */
     void read(int bytesMax) {
-        if (reading) {
-            return;
-        }
         if (source == null) {
             // Nothing was consumed under another epoch since the client asked: only its own word can have diverged.
             int lastEpoch = nextOffset == request.getOffset() ? request.getLastEpoch() : -1;
             source = stream.open(id, request.getLeaderEpoch(), nextOffset, lastEpoch);
         }
-        reading = true;
-        source.read(bytesMax, new Reader(source));
-    }
-
-    /** The data or the end; the position may read on after data. */
-    FetchData take() {
-        FetchData data = news.setSubscriptionId(request.getSubscriptionId()).build();
-        nextOffset = offsetAfterNews;
-        drop();
-        return data;
-    }
-
-    /** Gives up the data that waits; it is read again later. */
-    void goBack() {
-        drop();
-        source.close();
-        source = null;
+        // A read that waited must not ask for more than it waited for.
+        int bytes = neededBytes == 0 ? bytesMax : Math.min(bytesMax, neededBytes);
+        neededBytes = 0;
+        source.read(bytes, new Reader(lease));
     }
 
     void close() {
         closed = true;
-        drop();
+        if (lease != null) {
+            lease.close();
+        }
         if (source != null) {
             source.close();
         }
     }
 
-    private void drop() {
-        news = null;
-        newsBytes = 0;
-    }
-
-    private void onNews(FetchSubscription from, FetchData.Builder data, int bytes, long next) {
-        if (closed || from != source) {
+    private void onData(FetchData.Builder data, long next) {
+        if (closed) {
             return;
         }
-        reading = false;
-        news = data;
-        newsBytes = bytes;
-        offsetAfterNews = next;
-        stream.onRead(this);
+        if (!data.hasError() && !stream.hasCredit()) {
+            // Holding the data would let a consumer that has stopped keep memory: it is read again later.
+            source.close();
+            source = null;
+            retry(0);
+            return;
+        }
+        FetchWindow.Lease used = lease;
+        lease = null;
+        nextOffset = next;
+        stream.onRead(this, data.setSubscriptionId(subscriptionId()).build(), used);
+    }
+
+    private void retry(int bytes) {
+        if (!closed) {
+            lease.close();
+            lease = null;
+            neededBytes = bytes;
+            stream.onDeferred(this);
+        }
     }
 
     /** Takes one read's outcome, on the partition's loop. */
     private final class Reader implements FetchSubscription.Reader {
-        private final FetchSubscription from;
+        private final FetchWindow.Lease memory;
+        private volatile int askedBytes;
 
-        private Reader(FetchSubscription from) {
-            this.from = from;
+        private Reader(FetchWindow.Lease memory) {
+            this.memory = memory;
+        }
+
+        @Override
+        public boolean reserve(int bytes) {
+            askedBytes = bytes;
+            return memory.tryGrowTo(bytes);
+        }
+
+        @Override
+        public void onNoMemory() {
+            stream.loop().run(() -> retry(askedBytes));
+        }
+
+        @Override
+        public void onParked() {
+            if (memory.release()) {
+                stream.loop().run(stream::schedulePump);
+            }
         }
 
         @Override
@@ -121,14 +133,14 @@ final class FetchPosition {
             for (ByteBuffer batch : batches) {
                 bytes += batch.remaining();
             }
-            int total = bytes;
-            ByteString joined = Payloads.concatenate(batches, total);
+
+            ByteString joined = Payloads.concatenate(batches, bytes);
             FetchData.Builder data = FetchData.newBuilder()
                     .setHighWatermark(highWatermark)
                     .setLogStartOffset(logStartOffset)
                     .setBatches(joined)
                     .setDivergedEndOffset(-1);
-            stream.loop().run(() -> onNews(from, data, total, next));
+            stream.loop().run(() -> onData(data, next));
         }
 
         @Override
@@ -142,7 +154,7 @@ final class FetchPosition {
             if (end.error().refreshMetadata()) {
                 data.setLeader(Hints.message(stream.hint(id, end.leader())));
             }
-            stream.loop().run(() -> onNews(from, data, 0, nextOffset));
+            stream.loop().run(() -> onData(data, nextOffset));
         }
     }
 }

@@ -8,14 +8,19 @@ import io.lograft.base.StreamAcceptor;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.proto.v1.FetchRequest;
 import io.lograft.proto.v1.FetchResponse;
+import io.lograft.server.memory.NodeMemory;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Accepts fetch streams. Thread-safe. */
 public final class FetchService implements StreamAcceptor<FetchRequest, FetchResponse> {
     private final DataPlane dataPlane;
     private final LeaderHints hints;
     private final RequestListener listener;
+    private final NodeMemory memory;
+    private final AtomicInteger streams = new AtomicInteger();
 
-    public FetchService(DataPlane dataPlane, LeaderHints hints, RequestListener listener) {
+    public FetchService(DataPlane dataPlane, LeaderHints hints, NodeMemory memory, RequestListener listener) {
+        this.memory = memory;
         this.dataPlane = dataPlane;
         this.hints = hints;
         this.listener = listener;
@@ -23,6 +28,6 @@ public final class FetchService implements StreamAcceptor<FetchRequest, FetchRes
 
     @Override
     public LinkHandler<FetchRequest> accept(Link<FetchResponse> link, Peer peer, EventLoop loop) {
-        return new FetchStream(dataPlane, hints, listener, link, loop);
+        return new FetchStream(dataPlane, hints, memory, streams, listener, link, loop);
     }
 }

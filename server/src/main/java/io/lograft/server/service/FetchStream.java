@@ -13,42 +13,56 @@ import io.lograft.proto.v1.FetchData;
 import io.lograft.proto.v1.FetchRequest;
 import io.lograft.proto.v1.FetchResponse;
 import io.lograft.proto.v1.Subscribe;
+import io.lograft.server.memory.NodeMemory;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * One consumer's stream: any number of subscriptions that share the stream's credit in turn. A subscription has at most
- * one read open; it reads only while the stream has credit and the connection takes more, and what a read brings after
- * that is kept up to a limit, past which the subscription goes back and reads again later. So a stalled consumer costs
- * this limit and no more. Owned by the connection's loop.
+ * One consumer's stream: any number of subscriptions that share the stream's credit in turn. A read gets memory only while the
+ * stream has credit, the connection takes more and the stream is within its share of the node's response pool. A consumer without
+ * credit therefore holds no records on the node. Owned by the connection's loop.
  */
 final class FetchStream implements LinkHandler<FetchRequest> {
     private static final int SUBSCRIPTIONS_MAX = 10_000;
     private static final long CREDIT_MAX = 1L << 30;
     private static final int RESPONSE_BYTES_MAX = 1 << 20;
     private static final int READ_BYTES_MAX = 512 << 10;
-    private static final int READ_BYTES_MIN = 16 << 10;
-    private static final long HELD_BYTES_MAX = 2 << 20;
+    private static final int READ_BYTES_MIN = 64 << 10;
+    private static final long WINDOW_BYTES_MAX = 2 << 20;
+
+    /** The estimated state of a subscription. */
+    private static final int SUBSCRIPTION_BYTES = 512;
 
     private final DataPlane dataPlane;
     private final LeaderHints hints;
     private final RequestListener listener;
     private final Link<FetchResponse> link;
     private final EventLoop loop;
+    private final NodeMemory memory;
+    private final FetchWindow window;
+
+    /** The open fetch streams of the port. */
+    private final AtomicInteger streams;
+
+    /** The memory of the data in {@link #response}. */
+    private final List<FetchWindow.Lease> responseLeases = new ArrayList<>();
 
     private final Map<Integer, FetchPosition> positions = new HashMap<>();
-    /** Positions that could read now, or hold data to send; each at most once, in turn. */
+    /** Positions that could read now; each at most once, in turn. */
     private final LinkedHashSet<FetchPosition> turns = new LinkedHashSet<>();
 
     private FetchResponse.Builder response = FetchResponse.newBuilder();
     private int responseBytes;
     private long credit;
-    private long heldBytes;
+
     private boolean pumpScheduled;
-    /** Whose turn it is while the pump runs, else null. */
-    private FetchPosition current;
+    /** The position that waits for memory, else null. The others wait behind it. */
+    private FetchPosition waiting;
 
     private boolean reading = true;
     private boolean closed;
@@ -56,6 +70,8 @@ final class FetchStream implements LinkHandler<FetchRequest> {
     FetchStream(
             DataPlane dataPlane,
             LeaderHints hints,
+            NodeMemory memory,
+            AtomicInteger streams,
             RequestListener listener,
             Link<FetchResponse> link,
             EventLoop loop) {
@@ -64,6 +80,10 @@ final class FetchStream implements LinkHandler<FetchRequest> {
         this.listener = listener;
         this.link = link;
         this.loop = loop;
+        this.memory = memory;
+        this.window = new FetchWindow(memory.responses());
+        this.streams = streams;
+        streams.incrementAndGet();
     }
 
     @Override
@@ -88,7 +108,13 @@ final class FetchStream implements LinkHandler<FetchRequest> {
 
     @Override
     public void onClosed(Closed cause) {
+        if (closed) {
+            return;
+        }
         closed = true;
+        streams.decrementAndGet();
+        releaseResponse();
+        memory.connections().release((long) SUBSCRIPTION_BYTES * positions.size());
         positions.values().forEach(FetchPosition::close);
         positions.clear();
         turns.clear();
@@ -104,7 +130,10 @@ final class FetchStream implements LinkHandler<FetchRequest> {
     private void unsubscribe(int subscriptionId) {
         FetchPosition position = positions.remove(subscriptionId);
         if (position != null) {
-            heldBytes -= position.heldBytes();
+            memory.connections().release(SUBSCRIPTION_BYTES);
+            if (waiting == position) {
+                waiting = null;
+            }
             position.close();
             turns.remove(position);
         }
@@ -123,14 +152,19 @@ final class FetchStream implements LinkHandler<FetchRequest> {
                             + " open another stream");
             return;
         }
-        FetchPosition position = new FetchPosition(this, subscribe, id);
-        if (positions.putIfAbsent(subscribe.getSubscriptionId(), position) != null) {
+        if (positions.containsKey(subscribe.getSubscriptionId())) {
             end(
                     ErrorCode.INVALID_REQUEST,
                     "subscription_id " + subscribe.getSubscriptionId() + " is in use on the"
                             + " stream; each needs its own");
             return;
         }
+        if (!memory.connections().tryTake(SUBSCRIPTION_BYTES)) {
+            end(ErrorCode.THROTTLED, memory.connectionsFull());
+            return;
+        }
+        FetchPosition position = new FetchPosition(this, subscribe, id);
+        positions.put(subscribe.getSubscriptionId(), position);
         turns.add(position);
     }
 
@@ -142,20 +176,38 @@ final class FetchStream implements LinkHandler<FetchRequest> {
         return loop;
     }
 
-    /** A position has data, or its end, to send. */
-    void onRead(FetchPosition position) {
-        if (closed) {
-            return;
+    boolean hasCredit() {
+        return credit > 0;
+    }
+
+    /** A read brought data, or the end of its subscription. The lease now belongs to the stream. */
+    void onRead(FetchPosition position, FetchData data, FetchWindow.Lease lease) {
+        int bytes = data.getBatches().size();
+        if (responseBytes > 0 && responseBytes + bytes > RESPONSE_BYTES_MAX) {
+            flush();
         }
-        heldBytes += position.heldBytes();
-        if (position == current) {
-            return;
+        response.addData(data);
+        responseLeases.add(lease);
+        responseBytes += bytes > 0 ? bytes : Math.max(1, data.getSerializedSize());
+        credit -= bytes;
+        resizeWindow();
+        listener.onBytes(RequestKind.FETCH, bytes);
+        if (data.hasError()) {
+            unsubscribe(position.subscriptionId());
+            listener.onAnswered(RequestKind.FETCH, position.ageNs(), Messages.code(data.getError()));
+        } else {
+            turns.add(position);
         }
-        if (heldBytes > HELD_BYTES_MAX && position.heldBytes() > 0) {
-            heldBytes -= position.heldBytes();
-            position.goBack();
-        }
+        schedulePump();
+    }
+
+    /** A read brought nothing, and must be repeated when there is memory and credit. */
+    void onDeferred(FetchPosition position) {
         turns.add(position);
+        schedulePump();
+    }
+
+    void schedulePump() {
         if (!pumpScheduled) {
             pumpScheduled = true;
             loop.execute(this::scheduledPump);
@@ -167,24 +219,41 @@ final class FetchStream implements LinkHandler<FetchRequest> {
         pump();
     }
 
-    private boolean canSend() {
-        return credit > 0 && link.isReady();
+    /** An equal part of half the pool, so that consumers that stop reading cannot fill it. */
+    private long shareBytes() {
+        long share = memory.responses().limitBytes() / 2 / Math.max(1, streams.get());
+        return Math.max(READ_BYTES_MIN, Math.min(WINDOW_BYTES_MAX, share));
     }
 
-    /** Gives each position its turn, as long as there is credit and room in the connection. */
+    private void resizeWindow() {
+        window.resize(link.isReady() ? Math.min(credit, shareBytes()) : 0);
+    }
+
+    /** Reads one window's worth at most, so that the loop's other connections get their turn. */
     private void pump() {
-        while (!closed && canSend() && !turns.isEmpty()) {
-            current = nextTurn();
-            if (!current.hasNews()) {
-                current.read(Math.max(READ_BYTES_MIN, READ_BYTES_MAX / Math.max(1, positions.size())));
-            }
-            if (current.hasNews()) {
-                send(current);
+        flush();
+        while (!closed && waiting == null && !turns.isEmpty() && window.hasRoom()) {
+            FetchPosition next = nextTurn();
+            if (next.prepare(window, () -> loop.execute(() -> onReserved(next)))) {
+                read(next);
+            } else {
+                waiting = next;
             }
         }
-        current = null;
         flush();
         gateReading();
+    }
+
+    private void onReserved(FetchPosition position) {
+        if (!closed && waiting == position) {
+            waiting = null;
+            read(position);
+            pump();
+        }
+    }
+
+    private void read(FetchPosition position) {
+        position.read((int) Math.max(READ_BYTES_MIN, Math.min(shareBytes(), READ_BYTES_MAX / positions.size())));
     }
 
     private FetchPosition nextTurn() {
@@ -194,31 +263,20 @@ final class FetchStream implements LinkHandler<FetchRequest> {
         return position;
     }
 
-    private void send(FetchPosition position) {
-        heldBytes -= position.heldBytes();
-        int bytes = position.heldBytes();
-        if (responseBytes > 0 && responseBytes + bytes > RESPONSE_BYTES_MAX) {
-            flush();
-        }
-        FetchData data = position.take();
-        response.addData(data);
-        responseBytes += Math.max(bytes, 1);
-        credit -= bytes;
-        listener.onBytes(RequestKind.FETCH, bytes);
-        if (data.hasError()) {
-            positions.remove(position.subscriptionId());
-            listener.onAnswered(RequestKind.FETCH, position.ageNs(), Messages.code(data.getError()));
-        } else {
-            turns.add(position);
-        }
-    }
-
     private void flush() {
         if (!closed && responseBytes > 0) {
+            // The transport charges the queued bytes to the same pool.
             link.send(response.build());
-            response = FetchResponse.newBuilder();
-            responseBytes = 0;
+            releaseResponse();
         }
+        resizeWindow();
+    }
+
+    private void releaseResponse() {
+        response = FetchResponse.newBuilder();
+        responseBytes = 0;
+        responseLeases.forEach(FetchWindow.Lease::close);
+        responseLeases.clear();
     }
 
     /** A client that takes nothing is not listened to either. */

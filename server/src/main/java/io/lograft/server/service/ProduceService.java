@@ -8,15 +8,16 @@ import io.lograft.base.StreamAcceptor;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.proto.v1.ProduceRequest;
 import io.lograft.proto.v1.ProduceResponse;
+import io.lograft.server.memory.MemoryPool;
 
 /** Accepts produce streams. Thread-safe. */
 public final class ProduceService implements StreamAcceptor<ProduceRequest, ProduceResponse> {
     private final DataPlane dataPlane;
     private final LeaderHints hints;
-    private final InFlightBudget budget;
+    private final MemoryPool budget;
     private final RequestListener listener;
 
-    public ProduceService(DataPlane dataPlane, LeaderHints hints, InFlightBudget budget, RequestListener listener) {
+    public ProduceService(DataPlane dataPlane, LeaderHints hints, MemoryPool budget, RequestListener listener) {
         this.dataPlane = dataPlane;
         this.hints = hints;
         this.budget = budget;

@@ -16,6 +16,8 @@ import io.lograft.proto.v1.PartitionBatch;
 import io.lograft.proto.v1.ProduceRequest;
 import io.lograft.proto.v1.ProduceResponse;
 import io.lograft.proto.v1.ProduceResult;
+import io.lograft.server.memory.MemoryPool;
+import java.util.ArrayDeque;
 
 /**
  * One producer's stream: hands its batches to the data plane and sends back what became of them, as many results in a
@@ -25,23 +27,32 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
     private static final int BATCHES_MAX = 10_000;
     private static final long TIMEOUT_MAX_MS = 3_600_000;
 
+    /** What the pending reply of a batch takes, however small the batch is. */
+    private static final int BATCH_BYTES_MIN = 256;
+
     private final DataPlane dataPlane;
     private final LeaderHints hints;
-    private final InFlightBudget budget;
+    private final MemoryPool budget;
     private final RequestListener listener;
     private final Link<ProduceResponse> link;
     private final EventLoop loop;
 
+    /** Requests that wait for memory. The stream is not read meanwhile, so there is rarely more than one. */
+    private final ArrayDeque<ProduceRequest> waiting = new ArrayDeque<>(2);
+
+    /** For the first waiting request; null if there is none. */
+    private MemoryPool.Reservation awaited;
+
     private ProduceResponse.Builder response = ProduceResponse.newBuilder();
     private boolean flushScheduled;
-    private boolean waitingForBudget;
+    private boolean halfClosed;
     private boolean reading = true;
     private boolean closed;
 
     ProduceStream(
             DataPlane dataPlane,
             LeaderHints hints,
-            InFlightBudget budget,
+            MemoryPool budget,
             RequestListener listener,
             Link<ProduceResponse> link,
             EventLoop loop) {
@@ -57,25 +68,59 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
     public void onMessage(ProduceRequest request) {
         String malformed = malformed(request);
         if (malformed != null) {
-            closed = true;
+            onClosed(Closed.normally());
             link.closeWithError(ErrorCode.INVALID_REQUEST, malformed);
             return;
         }
-        Acks acks = acks(request);
-        boolean free = true;
-        for (PartitionBatch batch : request.getBatchesList()) {
-            free &= append(request, batch, acks);
-        }
-        if (!free && !waitingForBudget) {
-            waitingForBudget = true;
-            budget.whenFree(() -> loop.execute(this::budgetIsFree));
+        waiting.add(request);
+        appendWaiting();
+    }
+
+    private void appendWaiting() {
+        while (awaited == null && !waiting.isEmpty()) {
+            long bytes = 0;
+            for (PartitionBatch batch : waiting.element().getBatchesList()) {
+                bytes += charge(batch);
+            }
+            awaited = budget.newReservation();
+            if (awaited.reserve(bytes, () -> loop.execute(this::onReserved))) {
+                appendFirst();
+            }
         }
         gateReading();
     }
 
-    private void budgetIsFree() {
-        waitingForBudget = false;
-        gateReading();
+    private void onReserved() {
+        if (closed) {
+            return;
+        }
+        appendFirst();
+        appendWaiting();
+        if (halfClosed && waiting.isEmpty()) {
+            closed = true;
+            link.close();
+        }
+    }
+
+    private void appendFirst() {
+        ProduceRequest request = waiting.remove();
+        MemoryPool.Reservation reserved = awaited;
+        awaited = null;
+        Acks acks = acks(request);
+        for (PartitionBatch batch : request.getBatchesList()) {
+            append(request, batch, acks, reserved);
+        }
+    }
+
+    private static int charge(PartitionBatch batch) {
+        return Math.max(BATCH_BYTES_MIN, batch.getBatch().size());
+    }
+
+    /** A producer without acknowledgements closes as soon as it has sent: its last request must still be appended. */
+    @Override
+    public boolean onHalfClosed() {
+        halfClosed = true;
+        return !waiting.isEmpty();
     }
 
     @Override
@@ -85,7 +130,7 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
 
     /** Reads only while the node has room for batches, and the client takes its results. */
     private void gateReading() {
-        boolean read = !waitingForBudget && link.isReady();
+        boolean read = waiting.isEmpty() && link.isReady();
         if (read != reading && !closed) {
             reading = read;
             link.setReading(read);
@@ -95,6 +140,10 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
     @Override
     public void onClosed(Closed cause) {
         closed = true;
+        waiting.clear();
+        if (awaited != null) {
+            awaited.release();
+        }
     }
 
     private static String malformed(ProduceRequest request) {
@@ -119,17 +168,16 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
         };
     }
 
-    /** False if the node now holds more than it should. */
-    private boolean append(ProduceRequest request, PartitionBatch batch, Acks acks) {
+    private void append(ProduceRequest request, PartitionBatch batch, Acks acks, MemoryPool.Reservation reserved) {
         int bytes = batch.getBatch().size();
-        Reply reply = new Reply(request.getCorrelationId(), batch, acks, bytes);
+        Reply reply = new Reply(request.getCorrelationId(), batch, acks, reserved);
         TopicIdPartition id = Messages.partition(batch.getTopicId(), batch.getPartition());
-        boolean free = budget.take(bytes);
+
         listener.onBytes(RequestKind.PRODUCE, bytes);
         if (id == null) {
             reply.onError(
                     ErrorCode.INVALID_REQUEST, "topic_id is not 16 bytes, or partition too large", LeaderHint.UNKNOWN);
-            return free;
+            return;
         }
         dataPlane.produce(
                 id,
@@ -138,7 +186,6 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
                 Integer.toUnsignedLong(request.getTimeoutMs()),
                 Payloads.arrayOf(batch.getBatch()),
                 reply);
-        return free;
     }
 
     private void answer(ProduceResult result) {
@@ -168,14 +215,16 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
         private final int partition;
         private final boolean wanted;
         private final int bytes;
+        private final MemoryPool.Reservation reserved;
         private final long arrivedNs = loop.clock().monotonicNs();
 
-        private Reply(long correlationId, PartitionBatch batch, Acks acks, int bytes) {
+        private Reply(long correlationId, PartitionBatch batch, Acks acks, MemoryPool.Reservation reserved) {
             this.correlationId = correlationId;
             this.topicId = batch.getTopicId();
             this.partition = batch.getPartition();
             this.wanted = acks != Acks.NONE;
-            this.bytes = bytes;
+            this.bytes = charge(batch);
+            this.reserved = reserved;
         }
 
         @Override
@@ -201,7 +250,7 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
         }
 
         private void answered(ErrorCode error, ProduceResult.Builder result) {
-            budget.release(bytes);
+            reserved.release(bytes);
             listener.onAnswered(RequestKind.PRODUCE, loop.clock().monotonicNs() - arrivedNs, error);
             if (wanted) {
                 ProduceResult built = result.build();

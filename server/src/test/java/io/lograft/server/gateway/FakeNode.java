@@ -28,6 +28,7 @@ import io.lograft.proto.v1.ProduceResult;
 import io.lograft.proto.v1.Subscribe;
 import io.lograft.proto.v1.WatchMetadataRequest;
 import io.lograft.proto.v1.WatchMetadataResponse;
+import io.lograft.server.memory.MemoryPool;
 import io.lograft.server.service.RequestKind;
 import io.lograft.server.service.RequestListener;
 import java.nio.ByteBuffer;
@@ -49,6 +50,7 @@ final class FakeNode implements RequestListener {
     final Address clientPort;
     final List<String> principals = new ArrayList<>();
     final List<ErrorCode> answered = new ArrayList<>();
+    final MemoryPool responses = new MemoryPool(1 << 20);
     Gateway gateway;
     int fetchStreams;
 
@@ -79,7 +81,7 @@ final class FakeNode implements RequestListener {
         bench.serveGroups(inside);
         inside.start();
         gateway = new Gateway(
-                new GatewaySettings(List.of(nodePort), gatewayBytesMax),
+                new GatewaySettings(List.of(nodePort), gatewayBytesMax, responses),
                 principal -> {
                     principals.add(principal);
                     return bench.network.net(node);

@@ -20,6 +20,7 @@ import io.lograft.proto.v1.SubscribeCredit;
 import io.lograft.proto.v1.SubscribeRequest;
 import io.lograft.proto.v1.SubscribeResponse;
 import io.lograft.proto.v1.SubscribeStart;
+import io.lograft.server.memory.MemoryPool;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -54,6 +55,21 @@ class SubscribeTest {
         assertEquals(ErrorCode.NONE, subscriber.closed.code());
         assertEquals(0, bench.node(2).gateway.openWork());
         assertEquals(0, bench.node(2).gateway.fetchedBytes());
+    }
+
+    @Test
+    void recordsAreNotCopiedForASubscriberUntilThereIsMemory() {
+        write(0, 0, 100);
+        MemoryPool.Reservation others = bench.node(2).responses.newReservation();
+        others.charge(1 << 20);
+
+        var subscriber = subscribe(2, all().setStop(LATEST));
+        assertEquals(List.of(), values(subscriber, 0));
+
+        others.release();
+        bench.scheduler.runFor(1_000);
+        assertEquals(numbers(0, 100), values(subscriber, 0));
+        assertEquals(0, bench.node(2).responses.usedBytes());
     }
 
     @Test

@@ -23,6 +23,7 @@ import io.lograft.proto.v1.DeleteTopicRequest;
 import io.lograft.proto.v1.DescribeClusterResponse;
 import io.lograft.proto.v1.WatchMetadataRequest;
 import io.lograft.proto.v1.WatchMetadataResponse;
+import io.lograft.server.memory.NodeMemory;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -102,7 +103,7 @@ class GrpcServerContractTest
         GrpcServer server = new GrpcServer(
                 new PortName("test port", "test.port"),
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                new PortLimits(100, 100, 60_000, 100, 9 << 20, 32 << 20),
+                new PortLimits(100, 100, 60_000, 100, 9 << 20, new NodeMemory(32 << 20, 32 << 20, 32 << 20, 32 << 20)),
                 serverLoops,
                 methods);
         registration.accept(server);

@@ -20,6 +20,7 @@ import io.lograft.proto.v1.DescribeClusterRequest;
 import io.lograft.proto.v1.DescribeClusterResponse;
 import io.lograft.proto.v1.ProduceRequest;
 import io.lograft.proto.v1.ProduceResponse;
+import io.lograft.server.memory.NodeMemory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -47,10 +48,11 @@ class HostilePeersTest {
     private final GrpcNet net = new GrpcNet(clientLoops, MethodTable.ofPublicApi());
     private final AtomicInteger messages = new AtomicInteger();
     private final AtomicInteger handlersClosed = new AtomicInteger();
+    private final NodeMemory memory = new NodeMemory(UNFINISHED_MAX, 8 << 20, 1 << 20, 1 << 20);
     private final GrpcServer server = new GrpcServer(
             new PortName("test port", "test.port"),
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            new PortLimits(20, 10, 60_000, 20, MESSAGE_MAX, UNFINISHED_MAX),
+            new PortLimits(20, 10, 60_000, 20, MESSAGE_MAX, memory),
             loops,
             MethodTable.ofPublicApi());
 
@@ -70,6 +72,8 @@ class HostilePeersTest {
     @AfterEach
     void stop() throws InterruptedException {
         net.close();
+        await("every connection and call is released")
+                .until(() -> memory.connections().bytesInFlight() == 0);
         server.stop(0);
         clientLoops.close();
         loops.close();
@@ -115,7 +119,7 @@ class HostilePeersTest {
         try (RawHttp2 peer = new RawHttp2(server.port())) {
             peer.begin().call(1, PRODUCE).partOfMessage(1, 0x7fff_ffffL, 100);
             assertTrue(peer.seesStreamEnd());
-            assertEquals(0, server.unfinishedBytes());
+            assertEquals(0, memory.clientRequests().usedBytes());
             awaitHandlersClosed(1);
         }
         assertServes();
@@ -139,15 +143,16 @@ class HostilePeersTest {
             peer.begin();
             for (int i = 0; i < 15; i++) {
                 int stream = 1 + 2 * i;
-                peer.call(stream, PRODUCE).partOfMessage(stream, 500_000, 200_000);
+                peer.call(stream, PRODUCE).partOfMessage(stream, 500_000, 60_000);
             }
-            assertTrue(peer.seesStreamEnd(), "the oldest was not ended");
-            await().until(() -> server.unfinishedBytes() <= UNFINISHED_MAX);
-            assertTrue(server.unfinishedBytes() > UNFINISHED_MAX / 2);
-            awaitHandlersClosed(10);
+            assertTrue(peer.seesStreamEnd(), "no stream was ended");
+            // One message is reserved, eight wait within their initial windows, and six are refused.
+            await().until(() -> handlersClosed.get() >= 6);
+            assertTrue(memory.clientRequests().messages().usedBytes() <= UNFINISHED_MAX);
+            await("the stalled message gives way").until(() -> handlersClosed.get() >= 7);
             assertServes();
         }
-        await().until(() -> server.unfinishedBytes() == 0);
+        await().until(() -> memory.clientRequests().usedBytes() == 0);
         awaitHandlersClosed(15);
         assertServes();
     }

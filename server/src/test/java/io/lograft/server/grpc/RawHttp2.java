@@ -44,8 +44,8 @@ final class RawHttp2 implements AutoCloseable {
         return this;
     }
 
-    /** Opens a call. */
-    RawHttp2 call(int stream, String method) throws IOException {
+    /** Opens a call; further headers are given as name, value. */
+    RawHttp2 call(int stream, String method, String... more) throws IOException {
         ByteArrayOutputStream headers = new ByteArrayOutputStream();
         headers.write(0x83); // :method POST
         headers.write(0x86); // :scheme http
@@ -55,6 +55,11 @@ final class RawHttp2 implements AutoCloseable {
         headers.write(0x00);
         string(headers, "te");
         string(headers, "trailers");
+        for (int i = 0; i < more.length; i += 2) {
+            headers.write(0x00);
+            string(headers, more[i]);
+            string(headers, more[i + 1]);
+        }
         frame(HEADERS, END_HEADERS, stream, headers.toByteArray());
         return this;
     }

@@ -113,4 +113,16 @@ class LiveOptionsTest {
                         .sorted()
                         .toList());
     }
+
+    @Test
+    void aPoolGrowsOnlyAsFarAsTheHeapAllows() throws Exception {
+        NodeOptions options =
+                NodeOptions.read(null, Map.of(), List.of(), directory, new Machine(256 << 20, 256 << 20, 256 << 20, 2));
+        LiveOptions live = new LiveOptions(options, () -> changes++);
+        assertEquals(25 << 20, live.get(LimitOptions.IN_FLIGHT_BYTES_MAX));
+
+        set(live, cluster(), "in.flight.bytes.max", "1073741824");
+
+        assertEquals(33 << 20, live.get(LimitOptions.IN_FLIGHT_BYTES_MAX));
+    }
 }

@@ -152,10 +152,15 @@ class NodeOptionsTest {
 
     @Test
     void clientsAreToldTheAdvertisedPortWhileTheNodeListensOnItsOwn() throws OptionsException {
-        NodeOptions options = read(null, Map.of(), "advertised.host=gateway.example", "advertised.port=19092");
+        NodeOptions options = read(
+                null,
+                Map.of(),
+                "advertised.host=gateway.example",
+                "advertised.port=19092",
+                "quorum.voters=1@inside:9094");
 
         assertEquals(new Address("gateway.example", 19092), options.clientAddress());
         assertEquals(9092, options.clientPort());
-        assertEquals(new Address("127.0.0.1", 9093), options.localNodeAddress());
+        assertEquals(new Address("inside", 9093), options.nodeAddress());
     }
 }

@@ -160,7 +160,12 @@ final class FakeDataPlane implements DataPlane {
             }
             Reader told = reader;
             reader = null;
-            told.onBatches(taken, offset, batches.size(), 0);
+            if (told.reserve(bytes)) {
+                told.onBatches(taken, offset, batches.size(), 0);
+            } else {
+                offset -= taken.size();
+                told.onNoMemory();
+            }
         }
 
         private void end(End why) {

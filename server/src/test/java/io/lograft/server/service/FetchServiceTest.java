@@ -12,6 +12,8 @@ import io.lograft.proto.v1.FetchData;
 import io.lograft.proto.v1.FetchRequest;
 import io.lograft.proto.v1.FetchResponse;
 import io.lograft.proto.v1.Subscribe;
+import io.lograft.server.memory.MemoryPool;
+import io.lograft.server.memory.NodeMemory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +26,7 @@ class FetchServiceTest {
     private static final int MIB = 1 << 20;
 
     private final ServiceBench bench = new ServiceBench();
+    private final NodeMemory memory = new NodeMemory(MIB, 16 * MIB, MIB, MIB);
 
     @Test
     void pushesWhatIsThereAndWhatComesLater() {
@@ -92,7 +95,7 @@ class FetchServiceTest {
                 bench.dataPlane.commit(partition(i), 1, 16 * KIB);
             }
         });
-        assertTrue(bench.dataPlane.openReads() < partitions, "those past the limit have gone back");
+        assertEquals(0, memory.responses().usedBytes());
         client.say(
                 FetchRequest.newBuilder().setCreditBytes(partitions * 17 * KIB).build());
         Map<Integer, List<Long>> all = new HashMap<>();
@@ -175,8 +178,60 @@ class FetchServiceTest {
         assertEquals(0, bench.dataPlane.openReads());
     }
 
+    @Test
+    void aReadWaitsForMemoryAndThenLosesNothing() {
+        MemoryPool.Reservation others = memory.responses().newReservation();
+        others.charge(15 * MIB);
+        bench.dataPlane.commit(partition(0), 2, 8 * MIB);
+        ServiceBench.Conversation<FetchRequest, FetchResponse> client = open();
+
+        client.say(subscribe(32 * MIB, 1, 0, 0));
+        assertEquals(List.of(), client.heard);
+        assertEquals(1, memory.responses().waiters());
+
+        bench.onNode(others::release);
+        assertEquals(
+                List.of(0L, 1L),
+                client.heard.stream()
+                        .map(response -> response.getData(0)
+                                .getBatches()
+                                .asReadOnlyByteBuffer()
+                                .getLong())
+                        .toList());
+        assertEquals(0, memory.responses().usedBytes());
+    }
+
+    @Test
+    void aStreamThatEndsWhileItWaitsLeavesNothingReserved() {
+        memory.responses().newReservation().charge(15 * MIB);
+        bench.dataPlane.commit(partition(0), 1, 8 * MIB);
+        ServiceBench.Conversation<FetchRequest, FetchResponse> client = open();
+        client.say(subscribe(MIB, 1, 0, 0));
+
+        client.close();
+
+        assertEquals(0, memory.responses().waiters());
+        assertEquals(0, memory.connections().bytesInFlight());
+    }
+
+    @Test
+    void subscriptionsAreBoundedOverAllStreams() {
+        FetchRequest.Builder many = FetchRequest.newBuilder();
+        for (int i = 0; i < 1_500; i++) {
+            many.addSubscribe(subscription(i, i, 0));
+        }
+        open().say(many.build());
+        ServiceBench.Conversation<FetchRequest, FetchResponse> second = bench.open(Rpc.FETCH);
+
+        second.say(many.build());
+
+        assertEquals(ErrorCode.THROTTLED, second.closed.code());
+        assertEquals(1_500 * 512, memory.connections().bytesInFlight());
+    }
+
     private ServiceBench.Conversation<FetchRequest, FetchResponse> open() {
-        bench.serve(server -> server.serve(Rpc.FETCH, new FetchService(bench.dataPlane, (id, told) -> told, bench)));
+        bench.serve(server ->
+                server.serve(Rpc.FETCH, new FetchService(bench.dataPlane, (id, told) -> told, memory, bench)));
         return bench.open(Rpc.FETCH);
     }
 

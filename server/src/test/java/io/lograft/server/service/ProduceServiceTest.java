@@ -17,18 +17,19 @@ import io.lograft.proto.v1.PartitionBatch;
 import io.lograft.proto.v1.ProduceRequest;
 import io.lograft.proto.v1.ProduceResponse;
 import io.lograft.proto.v1.ProduceResult;
+import io.lograft.server.memory.MemoryPool;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ProduceServiceTest {
     private final ServiceBench bench = new ServiceBench();
-    private final InFlightBudget budget = new InFlightBudget(1_000);
+    private final MemoryPool budget = new MemoryPool(1_000);
 
     @Test
     void handsTheVeryArrayOfTheBatchOverAndAnswersInOneMessagePerTurn() {
         ServiceBench.Conversation<ProduceRequest, ProduceResponse> client = open();
-        byte[] first = new byte[100];
-        byte[] second = new byte[200];
+        byte[] first = new byte[300];
+        byte[] second = new byte[400];
         client.say(request(7, Acks.ACKS_ALL)
                 .addBatches(batch(0, first))
                 .addBatches(batch(1, second))
@@ -36,7 +37,7 @@ class ProduceServiceTest {
         assertSame(first, bench.dataPlane.produced.get(0).batch().array());
         assertSame(second, bench.dataPlane.produced.get(1).batch().array());
         assertEquals(partition(1), bench.dataPlane.produced.get(1).id());
-        assertEquals(300, budget.bytesInFlight());
+        assertEquals(700, budget.usedBytes());
         bench.onNode(() -> {
             bench.dataPlane.produced.get(1).reply().onAppended(20);
             bench.dataPlane.produced.get(0).reply().onAppended(10);
@@ -49,7 +50,7 @@ class ProduceServiceTest {
         assertEquals(
                 List.of(7L, 7L),
                 results.stream().map(ProduceResult::getCorrelationId).toList());
-        assertEquals(0, budget.bytesInFlight());
+        assertEquals(0, budget.usedBytes());
         assertEquals(List.of(ErrorCode.NONE, ErrorCode.NONE), bench.answered.get(RequestKind.PRODUCE));
     }
 
@@ -79,7 +80,7 @@ class ProduceServiceTest {
         assertEquals(
                 ErrorCode.INVALID_REQUEST.number(),
                 client.heard.get(0).getResults(0).getError().getCodeValue());
-        assertEquals(10, budget.bytesInFlight());
+        assertEquals(256, budget.usedBytes());
     }
 
     @Test
@@ -88,7 +89,7 @@ class ProduceServiceTest {
         client.say(request(1, Acks.ACKS_NONE).addBatches(batch(0, new byte[10])).build());
         bench.onNode(() -> bench.dataPlane.produced.get(0).reply().onAppended(0));
         assertTrue(client.heard.isEmpty());
-        assertEquals(0, budget.bytesInFlight());
+        assertEquals(0, budget.usedBytes());
     }
 
     @Test
@@ -101,7 +102,7 @@ class ProduceServiceTest {
     }
 
     @Test
-    void aNodeThatHoldsTooMuchReadsNoMoreUntilHalfOfItIsAnswered() {
+    void aNodeThatHoldsTooMuchAppendsNoMoreUntilSomeIsAnswered() {
         ServiceBench.Conversation<ProduceRequest, ProduceResponse> client = open();
         for (int i = 0; i < 20; i++) {
             client.say(request(i, Acks.ACKS_ALL)
@@ -109,13 +110,13 @@ class ProduceServiceTest {
                     .build());
         }
         int held = bench.dataPlane.produced.size();
-        assertTrue(held >= 4 && held < 20, () -> held + " batches were taken");
-        assertEquals(held * 300L, budget.bytesInFlight());
+        assertEquals(2, held);
+        assertEquals(held * 300L, budget.usedBytes());
         for (int i = 0; i < 20; i++) {
             int next = i;
             bench.onNode(() -> bench.dataPlane.produced.get(next).reply().onAppended(next));
         }
-        assertEquals(0, budget.bytesInFlight());
+        assertEquals(0, budget.usedBytes());
         assertEquals(
                 20,
                 client.heard.stream().mapToInt(ProduceResponse::getResultsCount).sum());
@@ -127,8 +128,27 @@ class ProduceServiceTest {
         client.say(request(1, Acks.ACKS_ALL).addBatches(batch(0, new byte[10])).build());
         client.close();
         bench.onNode(() -> bench.dataPlane.produced.get(0).reply().onAppended(0));
-        assertEquals(0, budget.bytesInFlight());
+        assertEquals(0, budget.usedBytes());
         assertFalse(bench.answered.get(RequestKind.PRODUCE).isEmpty());
+    }
+
+    @Test
+    void manyProducersTogetherStayWithinThePool() {
+        open();
+        for (int i = 0; i < 50; i++) {
+            bench.open(Rpc.PRODUCE)
+                    .say(request(i, Acks.ACKS_ALL)
+                            .addBatches(batch(i, new byte[300]))
+                            .build());
+        }
+
+        for (int i = 0; i < 50; i++) {
+            assertEquals(Math.min(50, i + 2), bench.dataPlane.produced.size());
+            FakeDataPlane.Produced next = bench.dataPlane.produced.get(i);
+            assertEquals(partition(i), next.id());
+            bench.onNode(() -> next.reply().onAppended(0));
+        }
+        assertEquals(0, budget.usedBytes());
     }
 
     private ServiceBench.Conversation<ProduceRequest, ProduceResponse> open() {

@@ -32,13 +32,13 @@ import io.lograft.server.bridge.DeferredServices;
 import io.lograft.server.bridge.MetadataView;
 import io.lograft.server.bridge.RecoveredReplicas;
 import io.lograft.server.bridge.TopicCatalogFeed;
+import io.lograft.server.memory.NodeMemory;
 import io.lograft.server.service.AdminCalls;
 import io.lograft.server.service.Barrier;
 import io.lograft.server.service.BrokerAddresses;
 import io.lograft.server.service.FetchService;
 import io.lograft.server.service.GroupServices;
 import io.lograft.server.service.ImageHints;
-import io.lograft.server.service.InFlightBudget;
 import io.lograft.server.service.InitProducerService;
 import io.lograft.server.service.LeaderHints;
 import io.lograft.server.service.ListOffsetsService;
@@ -264,8 +264,10 @@ final class SimulatedNode {
     private void serveClients(SimNetServer port, NodeDataPlane plane, BrokerSession session, SimLoop intake) {
         RequestListener listener = new Uncounted();
         LeaderHints hints = new ImageHints(view::image, BrokerAddresses.OF_CLIENT_PORTS);
-        port.serve(Rpc.PRODUCE, new ProduceService(plane, hints, new InFlightBudget(IN_FLIGHT_BYTES), listener));
-        port.serve(Rpc.FETCH, new FetchService(plane, hints, listener));
+        // The response pool is small enough that fetches wait for each other.
+        NodeMemory memory = new NodeMemory(IN_FLIGHT_BYTES, 256 << 10, IN_FLIGHT_BYTES, IN_FLIGHT_BYTES);
+        port.serve(Rpc.PRODUCE, new ProduceService(plane, hints, memory.produce(), listener));
+        port.serve(Rpc.FETCH, new FetchService(plane, hints, memory, listener));
         port.serve(Rpc.LIST_OFFSETS, new ListOffsetsService(plane, hints, listener));
         port.serve(Rpc.INIT_PRODUCER, new InitProducerService(session::control, intake, listener));
         port.serve(Rpc.WATCH_METADATA, new WatchMetadataService(view, BrokerAddresses.OF_CLIENT_PORTS));

@@ -1,10 +1,10 @@
-package io.lograft.server.service;
+package io.lograft.server.memory;
 
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Bytes of one kind that a node holds for its clients, over all connections: batches until they are answered, for one.
+ * Bytes of one kind that a node holds for its clients, over all connections: published records until they are answered, for one.
  * Whoever finds it exceeded stops reading and is told when half of it is free again. Thread-safe.
  */
 public final class InFlightBudget {
@@ -27,6 +27,15 @@ public final class InFlightBudget {
     /** Counts bytes that were received; false if there are now too many, in which case the caller should wait. */
     public boolean take(long count) {
         return bytes.addAndGet(count) <= bytesMax;
+    }
+
+    /** Counts the bytes only if they fit. */
+    public boolean tryTake(long count) {
+        if (take(count)) {
+            return true;
+        }
+        release(count);
+        return false;
     }
 
     public void release(long count) {

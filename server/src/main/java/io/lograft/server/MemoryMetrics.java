@@ -1,0 +1,67 @@
+package io.lograft.server;
+
+import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.server.gateway.Gateway;
+import io.lograft.server.grpc.GrpcServer;
+import io.lograft.server.memory.MemoryPool;
+import io.lograft.server.memory.NodeMemory;
+import io.lograft.server.memory.ReceiveMemory;
+import io.lograft.server.metrics.Metric;
+import io.lograft.server.metrics.NodeMetrics;
+import io.lograft.server.options.GroupOptions;
+import io.lograft.server.options.LimitOptions;
+import io.lograft.server.options.LiveOptions;
+import io.lograft.server.options.ReplicationOptions;
+import io.lograft.server.store.NodeStore;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/** Reports the use and the limit of every memory pool. */
+@NullMarked
+final class MemoryMetrics {
+    private final NodeMetrics metrics;
+    private final LiveOptions options;
+
+    MemoryMetrics(NodeMetrics metrics, LiveOptions options) {
+        this.metrics = metrics;
+        this.options = options;
+    }
+
+    void bind(NodeMemory memory, List<GrpcServer> ports) {
+        pool("client_requests", memory.clientRequests());
+        pool("forwarded_requests", memory.forwardedRequests());
+        pool("cluster_requests", memory.clusterRequests());
+        pool("responses", memory.responses());
+        pool("subscriber_responses", memory.subscriberResponses());
+        pool("cluster_responses", memory.clusterResponses());
+        pool("produce", memory.produce());
+        pool("connections", memory.connections()::bytesInFlight, memory.connections()::bytesMax);
+        metrics.bind(
+                Metric.MEMORY_REJECTIONS,
+                () -> ports.stream().mapToLong(GrpcServer::memoryRejections).sum());
+    }
+
+    void bind(NodeStore store, GroupCoordinator groups, Gateway gateway) {
+        pool("tail_cache", store::tailCacheBytes, () -> options.get(ReplicationOptions.TAIL_CACHE));
+        pool("group_state", groups::stateBytes, () -> options.get(GroupOptions.STATE_BYTES_MAX));
+        pool("gateway_published", gateway::publishedBytes, () -> options.get(LimitOptions.GATEWAY_BYTES_MAX));
+        pool("gateway_fetched", gateway::fetchedBytes, () -> options.get(LimitOptions.GATEWAY_BYTES_MAX));
+    }
+
+    private void pool(String name, ReceiveMemory pool) {
+        pool(name, pool::usedBytes, pool::limitBytes);
+        metrics.bindAll(
+                Metric.MEMORY_WAITERS, into -> into.value(pool.messages().waiters(), name));
+    }
+
+    private void pool(String name, MemoryPool pool) {
+        pool(name, pool::usedBytes, pool::limitBytes);
+        metrics.bindAll(Metric.MEMORY_WAITERS, into -> into.value(pool.waiters(), name));
+    }
+
+    private void pool(String name, LongSupplier used, LongSupplier limit) {
+        metrics.bindAll(Metric.MEMORY_USED, into -> into.value((double) used.getAsLong(), name));
+        metrics.bindAll(Metric.MEMORY_LIMIT, into -> into.value((double) limit.getAsLong(), name));
+    }
+}

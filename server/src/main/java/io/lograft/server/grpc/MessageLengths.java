@@ -1,0 +1,46 @@
+package io.lograft.server.grpc;
+
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayDeque;
+import org.jspecify.annotations.NullMarked;
+
+/** Finds the length prefixes of gRPC messages in the DATA frames of one stream. Owned by the connection's loop. */
+@NullMarked
+final class MessageLengths {
+    /** A compression flag and a 32-bit length. */
+    static final int PREFIX_BYTES = 5;
+
+    private final ArrayDeque<Long> found = new ArrayDeque<>(2);
+    private int prefixRead;
+    private int length;
+    private long bodyLeft;
+
+    /** Reads the next frame without consuming it. */
+    void scan(ByteBuf frame) {
+        int at = frame.readerIndex();
+        while (at < frame.writerIndex()) {
+            if (bodyLeft > 0) {
+                int skipped = (int) Math.min(bodyLeft, frame.writerIndex() - at);
+                bodyLeft -= skipped;
+                at += skipped;
+                continue;
+            }
+            // The fifth byte shifts the flag out.
+            length = (length << 8) | frame.getUnsignedByte(at++);
+            if (++prefixRead == PREFIX_BYTES) {
+                prefixRead = 0;
+                bodyLeft = Integer.toUnsignedLong(length);
+                found.add(PREFIX_BYTES + bodyLeft);
+            }
+        }
+    }
+
+    boolean hasNext() {
+        return !found.isEmpty();
+    }
+
+    /** The size of the next message, including its prefix. */
+    long next() {
+        return found.remove();
+    }
+}

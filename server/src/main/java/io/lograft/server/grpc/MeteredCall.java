@@ -1,0 +1,239 @@
+package io.lograft.server.grpc;
+
+import com.google.protobuf.MessageLite;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.Status;
+import io.lograft.base.ErrorCode;
+import io.lograft.client.grpc.GrpcStatus;
+import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A call whose requests and responses are charged to the node's memory. The port may end it while a handler is using it; the
+ * handler then sees it as cancelled. Owned by the connection's loop; only gRPC's health service sends from other threads.
+ */
+@NullMarked
+final class MeteredCall<Q, P> extends SimpleForwardingServerCall<Q, P> {
+    /** A call that was ended and still holds memory after this many checks has a peer that does not read its socket. */
+    private static final int LINGER_CHECKS = 4;
+
+    private final MeteredConnection connection;
+    private final TransportStream stream;
+    private final CallPools pools;
+    private final RequestFlow requests;
+    private final ResponseFlow responses;
+    private volatile boolean closed;
+    private volatile boolean ended;
+    private int checksSinceEnd;
+
+    MeteredCall(
+            ServerCall<Q, P> call,
+            MeteredConnection connection,
+            TransportStream stream,
+            CallPools pools,
+            int messageBytesMax) {
+        super(call);
+        this.connection = connection;
+        this.stream = stream;
+        this.pools = pools;
+        this.requests = new RequestFlow(stream, pools.requests(), messageBytesMax, () -> call.request(1));
+        this.responses = new ResponseFlow(stream, pools.responses());
+        // With this threshold gRPC's onReady means that the socket has taken everything.
+        call.setOnReadyThreshold(1);
+    }
+
+    /** Starts the handler. {@code onGone} runs when the call holds no memory any more. */
+    ServerCall.Listener<Q> start(ServerCallHandler<Q, P> handler, Metadata headers, Runnable onGone) {
+        return new Events(handler.startCall(this, headers), onGone);
+    }
+
+    void beforeData(ByteBuf frame) {
+        requests.beforeData(frame);
+    }
+
+    void afterData() {
+        if (!requests.afterData()) {
+            end("too many requests wait for memory (unfinished.bytes.max="
+                    + pools.requests().messages().limitBytes() + "); retry later, or give the node more memory");
+        }
+        if (requests.holdsMemory()) {
+            connection.watch();
+        }
+    }
+
+    void onWindowUpdate() {
+        responses.onWindowUpdate();
+    }
+
+    /** Ends the call if it has stalled with memory that others need. Returns whether it must be checked again. */
+    boolean checkProgress() {
+        if (ended) {
+            if (++checksSinceEnd == LINGER_CHECKS) {
+                stream.closeConnection();
+            }
+        } else if (requests.checkStalled()) {
+            end("the request stalled while others waited for its memory (unfinished.bytes.max="
+                    + pools.requests().messages().limitBytes() + "); send it again");
+        } else if (pools.fromClient() && responses.checkStalled()) {
+            abort(
+                    "the client stopped reading while others waited for memory (response.bytes.max); it can reconnect and resume");
+        }
+        return ended || requests.holdsMemory() || responses.holdsMemory();
+    }
+
+    private void end(String why) {
+        if (closed || responses.holdsMemory()) {
+            // The status would wait behind the queued responses.
+            abort(why);
+        } else if (markEnded(why)) {
+            delegate().close(GrpcStatus.toStatus(ErrorCode.THROTTLED, why), GrpcStatus.trailers(ErrorCode.THROTTLED));
+        }
+    }
+
+    private void abort(String why) {
+        if (markEnded(why)) {
+            stream.loop().execute(() -> {
+                stream.reset();
+                if (!closed) {
+                    // gRPC learns of the reset from a write that fails.
+                    delegate().close(Status.RESOURCE_EXHAUSTED, new Metadata());
+                }
+            });
+        }
+    }
+
+    private boolean markEnded(String why) {
+        if (ended) {
+            return false;
+        }
+        ended = true;
+        connection.onEnded(getMethodDescriptor().getFullMethodName(), why);
+        return true;
+    }
+
+    @Override
+    public void request(int count) {
+        stream.loop().run(() -> {
+            requests.request(count);
+            if (requests.holdsMemory()) {
+                connection.watch();
+            }
+        });
+    }
+
+    @Override
+    public void sendHeaders(Metadata headers) {
+        if (!ended) {
+            delegate().sendHeaders(headers);
+        }
+    }
+
+    @Override
+    public void sendMessage(P message) {
+        if (ended) {
+            return;
+        }
+        if (stream.loop().inLoop() && message instanceof MessageLite sized) {
+            if (pools.fromClient() && !responses.admits(sized.getSerializedSize())) {
+                end("responses that clients have not read take "
+                        + pools.responses().usedBytes() + " bytes, more than response.bytes.max allows; retry later");
+                return;
+            }
+            responses.onQueued(sized.getSerializedSize());
+            connection.watch();
+        }
+        delegate().sendMessage(message);
+    }
+
+    @Override
+    public void close(Status status, Metadata trailers) {
+        if (!ended) {
+            closed = true;
+            delegate().close(status, trailers);
+        }
+    }
+
+    @Override
+    public void setOnReadyThreshold(int bytes) {
+        // ResponseFlow decides readiness.
+    }
+
+    @Override
+    public boolean isReady() {
+        return !ended && !closed && responses.isReady();
+    }
+
+    @Override
+    public boolean isCancelled() {
+        return ended || delegate().isCancelled();
+    }
+
+    private final class Events extends SimpleForwardingServerCallListener<Q> {
+        private final Runnable onGone;
+        private boolean started;
+
+        Events(ServerCall.Listener<Q> handler, Runnable onGone) {
+            super(handler);
+            this.onGone = onGone;
+        }
+
+        @Override
+        public void onMessage(Q message) {
+            requests.onDelivered();
+            if (!ended) {
+                super.onMessage(message);
+            }
+        }
+
+        @Override
+        public void onHalfClose() {
+            if (!ended) {
+                super.onHalfClose();
+            }
+            if (getMethodDescriptor().getType().clientSendsOneMessage()) {
+                requests.onHandled();
+            }
+        }
+
+        @Override
+        public void onReady() {
+            boolean wasReady = started && responses.isReady();
+            started = true;
+            if (MeteredCall.this.delegate().isReady()) {
+                responses.onDrained();
+            }
+            if (!wasReady && isReady()) {
+                super.onReady();
+            }
+        }
+
+        @Override
+        public void onComplete() {
+            onClosed();
+            responses.onDrained();
+            onGone.run();
+            super.onComplete();
+        }
+
+        @Override
+        public void onCancel() {
+            onClosed();
+            super.onCancel();
+            // Frames that flow control has already released stay queued for the socket.
+            stream.loop()
+                    .execute(() -> stream.whenFlushed(() -> {
+                        responses.onDrained();
+                        onGone.run();
+                    }));
+        }
+
+        private void onClosed() {
+            closed = true;
+            requests.close();
+        }
+    }
+}

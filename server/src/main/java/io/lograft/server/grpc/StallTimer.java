@@ -1,0 +1,56 @@
+package io.lograft.server.grpc;
+
+import io.lograft.server.memory.MemoryPool;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Decides when a stream that holds memory without making progress must give it up. That happens only while others need the
+ * memory: soon if stalled streams hold a significant part of the pool, otherwise after a long time. Owned by the connection's loop.
+ */
+@NullMarked
+final class StallTimer {
+    /** Time is counted in checks, so that a pause of this node is not held against its peers. */
+    static final long CHECK_INTERVAL_MS = 250;
+
+    private static final int STALLED_CHECKS = 8;
+    private static final int ABANDONED_CHECKS = 120;
+
+    private final MemoryPool pool;
+    private final MemoryPool.Reservation held;
+    private long lastProgress;
+    private int checks;
+
+    StallTimer(MemoryPool pool, MemoryPool.Reservation held) {
+        this.pool = pool;
+        this.held = held;
+    }
+
+    /** Takes one sample of a number that changes whenever the stream makes progress. */
+    void check(long progress) {
+        checks = progress == lastProgress ? Math.min(checks + 1, ABANDONED_CHECKS) : 0;
+        lastProgress = progress;
+        held.setStalled(isStalled());
+    }
+
+    void reset() {
+        checks = 0;
+    }
+
+    boolean isStalled() {
+        return checks >= STALLED_CHECKS;
+    }
+
+    /** Whether the stream blocks others, and has done so for a long time. */
+    boolean isAbandoned() {
+        return checks >= ABANDONED_CHECKS && held.bytes() > 0 && pool.isExhausted();
+    }
+
+    /** Whether the stream must be ended. */
+    boolean mustYield() {
+        return isAbandoned()
+                || (isStalled()
+                        && held.bytes() > 0
+                        && pool.isExhausted()
+                        && pool.stalledBytes() > pool.limitBytes() / 8);
+    }
+}

@@ -311,6 +311,11 @@ final class MemoryLog implements ReplicaLog, SimBroker.Readable {
     public ProducerStates producers() {
         return new ProducerStates() {
             @Override
+            public AppendResult check(RecordBatch batch) {
+                return checkSequence(batch);
+            }
+
+            @Override
             public int size() {
                 return producers.size();
             }

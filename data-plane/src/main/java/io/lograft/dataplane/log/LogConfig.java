@@ -12,6 +12,7 @@ package io.lograft.dataplane.log;
  * @param compact {@code cleanup.policy} contains compact
  * @param delete {@code cleanup.policy} contains delete
  * @param compaction what compaction goes by; of no effect without {@code compact}
+ * @param timestamps which record timestamps the leader accepts or assigns
  */
 public record LogConfig(
         int segmentBytes,
@@ -22,7 +23,64 @@ public record LogConfig(
         boolean flushAsync,
         boolean compact,
         boolean delete,
-        Compaction compaction) {
+        Compaction compaction,
+        Timestamps timestamps) {
+    /**
+     * The {@code message.timestamp.*} settings.
+     *
+     * @param logAppendTime the leader assigns timestamps, and the bounds do not apply
+     * @param beforeMaxMs how far a timestamp may be behind the leader's clock; {@link Long#MAX_VALUE} for no bound
+     * @param afterMaxMs how far it may be ahead; {@link Long#MAX_VALUE} for no bound
+     */
+    public record Timestamps(boolean logAppendTime, long beforeMaxMs, long afterMaxMs) {
+        public static final Timestamps DEFAULT = new Timestamps(false, Long.MAX_VALUE, Long.MAX_VALUE);
+
+        /** Whether any timestamp can be refused. */
+        public boolean isBounded() {
+            return !logAppendTime && (beforeMaxMs != Long.MAX_VALUE || afterMaxMs != Long.MAX_VALUE);
+        }
+
+        /** Why a record's timestamp is refused; null if it is accepted. As in Kafka, -1 (none) always is. */
+        public String problem(long timestampMs, long nowMs) {
+            if (!isBounded() || timestampMs == -1) {
+                return null;
+            }
+            boolean early = beforeMaxMs != Long.MAX_VALUE && timestampMs < nowMs - beforeMaxMs;
+            boolean late = timestampMs > nowMs && timestampMs - nowMs > afterMaxMs;
+            if (!early && !late) {
+                return null;
+            }
+            return "a record's timestamp " + timestampMs + " differs from the broker's time " + nowMs + " by more than "
+                    + (early
+                            ? "message.timestamp.before.max.ms=" + beforeMaxMs
+                            : "message.timestamp.after.max.ms=" + afterMaxMs)
+                    + "; check the producer's clock and that it sends milliseconds, or raise the setting";
+        }
+    }
+
+    /** With the default timestamp settings. */
+    public LogConfig(
+            int segmentBytes,
+            long segmentMs,
+            long retentionMs,
+            long retentionBytes,
+            int maxMessageBytes,
+            boolean flushAsync,
+            boolean compact,
+            boolean delete,
+            Compaction compaction) {
+        this(
+                segmentBytes,
+                segmentMs,
+                retentionMs,
+                retentionBytes,
+                maxMessageBytes,
+                flushAsync,
+                compact,
+                delete,
+                compaction,
+                Timestamps.DEFAULT);
+    }
 
     /**
      * Settings of compaction; names and meaning as in Kafka.

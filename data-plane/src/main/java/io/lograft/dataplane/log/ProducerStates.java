@@ -1,5 +1,7 @@
 package io.lograft.dataplane.log;
 
+import io.lograft.proto.batch.RecordBatch;
+
 /** Sequence state of the idempotent producers that wrote to a log; owned by the partition's loop. */
 public interface ProducerStates {
     /** Number of producers that are remembered. */
@@ -7,4 +9,7 @@ public interface ProducerStates {
 
     /** Epoch of a producer's newest batch, -1 if the producer is not remembered. */
     int epochOf(long producerId);
+
+    /** Null if the batch is the producer's next (or has no producer); otherwise what to answer instead of appending. */
+    AppendResult check(RecordBatch batch);
 }

@@ -53,8 +53,8 @@ final class ProducerTable implements ProducerStates {
         forgetful = true;
     }
 
-    /** Null if the batch is the producer's next (or has no producer); otherwise what to answer instead of appending. */
-    synchronized AppendResult check(RecordBatch batch) {
+    @Override
+    public synchronized AppendResult check(RecordBatch batch) {
         if (!batch.hasProducerId()) {
             return null;
         }

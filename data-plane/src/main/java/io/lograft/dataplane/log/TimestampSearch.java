@@ -1,12 +1,15 @@
 package io.lograft.dataplane.log;
 
 import io.lograft.base.DiskFile;
-import io.lograft.proto.batch.Compression;
+import io.lograft.base.LograftException;
 import io.lograft.proto.batch.RecordBatch;
-import io.lograft.proto.batch.RecordCursor;
+import io.lograft.proto.batch.RecordDecompressor;
+import io.lograft.proto.batch.RecordScanner;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Looks for the first record with a time stamp in one segment. Runs on a cold reader. */
 final class TimestampSearch {
@@ -14,6 +17,7 @@ final class TimestampSearch {
     private final long timestampMs;
     private final long startOffset;
     private final long boundOffset;
+    private final RecordScanner scanner = new RecordScanner();
 
     /** A record that was found. */
     record Found(long offset, long timestampMs) {}
@@ -69,19 +73,19 @@ final class TimestampSearch {
         return null;
     }
 
-    /** A compressed batch stays closed: its first offset is given, which is at most a batch too early. */
+    /** For a stored batch that cannot be read the answer is its first offset, which skips no record. */
     private Found inBatch(RecordBatch batch) {
-        if (batch.compression() != Compression.NONE) {
-            long offset = Math.max(batch.baseOffset(), startOffset);
-            return new Found(offset, batch.maxTimestamp());
+        List<Found> found = new ArrayList<>(1);
+        try {
+            scanner.scan(batch, RecordDecompressor.MAX_LIMIT_BYTES, (offset, recordMs, hasKey) -> {
+                if (offset >= startOffset && offset < boundOffset && recordMs >= timestampMs) {
+                    found.add(new Found(offset, recordMs));
+                }
+                return found.isEmpty();
+            });
+        } catch (LograftException unreadable) {
+            return new Found(Math.max(batch.baseOffset(), startOffset), batch.maxTimestamp());
         }
-        RecordCursor cursor = new RecordCursor().reset(batch);
-        while (cursor.next()) {
-            boolean inRange = cursor.offset() >= startOffset && cursor.offset() < boundOffset;
-            if (inRange && cursor.timestamp() >= timestampMs) {
-                return new Found(cursor.offset(), cursor.timestamp());
-            }
-        }
-        return null;
+        return found.isEmpty() ? null : found.get(0);
     }
 }

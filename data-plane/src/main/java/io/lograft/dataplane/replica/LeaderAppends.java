@@ -9,6 +9,7 @@ import io.lograft.dataplane.log.AppendResult;
 import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.proto.batch.BatchCheck;
+import io.lograft.proto.batch.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
@@ -65,11 +66,12 @@ final class LeaderAppends {
             return;
         }
         BatchCheck check = context.validator().fromClient(batch, config.maxMessageBytes());
-        if (check.good() && config.compact()) {
-            check = context.recordKeys().check(batch);
+        if (check.good()) {
+            check = context.recordValidator()
+                    .check(batch, config, context.loop().clock().wallMs());
         }
         if (!check.good()) {
-            refuse(reply, check.error(), check.message());
+            refuseUnlessWritten(new PendingProduce(acks, context.nowMs() + timeoutMs, batch, reply), check);
             return;
         }
         if (diskFull != null) {
@@ -92,6 +94,19 @@ final class LeaderAppends {
         }
         armDeadline();
         log.prepare();
+    }
+
+    /** A retry gets its original offset, even if the clock or the topic's settings would refuse the batch by now. */
+    private void refuseUnlessWritten(PendingProduce produce, BatchCheck check) {
+        boolean intact = context.validator()
+                .fromClient(produce.batch(), Integer.MAX_VALUE)
+                .good();
+        AppendResult earlier = intact ? log.producers().check(RecordBatch.of(produce.batch())) : null;
+        if (earlier != null && earlier.duplicate()) {
+            await(produce, earlier);
+        } else {
+            refuse(produce.reply(), check.error(), check.message());
+        }
     }
 
     /** The log takes appends: what was queued goes first, unless replicas are missing by now. */

@@ -23,7 +23,7 @@ public final class ReplicaContext {
     private final Counters counters;
     private final AdmissionQueue.Budget admissionBudget;
     private final BatchValidator validator = new BatchValidator();
-    private final RecordKeys recordKeys = new RecordKeys();
+    private final RecordValidator recordValidator = new RecordValidator();
 
     private Map<Integer, BrokerPeer> peers = Map.of();
     private long ownBrokerEpoch = -1;
@@ -78,8 +78,8 @@ public final class ReplicaContext {
         return controller;
     }
 
-    RecordKeys recordKeys() {
-        return recordKeys;
+    RecordValidator recordValidator() {
+        return recordValidator;
     }
 
     public Counters counters() {

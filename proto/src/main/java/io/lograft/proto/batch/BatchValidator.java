@@ -4,7 +4,7 @@ import io.lograft.base.ErrorCode;
 import java.nio.ByteBuffer;
 
 /**
- * What a broker checks of batches that it did not make itself: the header and the checksum, never the records. Checks
+ * Checks the header and checksum of batches that a broker receives; {@link RecordScanner} checks the records. Checks
  * read nothing outside the buffer and take no memory. Not thread-safe: one per loop.
  */
 public final class BatchValidator {

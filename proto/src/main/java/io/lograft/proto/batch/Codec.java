@@ -24,6 +24,9 @@ interface Codec extends AutoCloseable {
      */
     void decompress(byte[] source, int from, int length, BoundedBytes into) throws IOException;
 
+    /** Starts to decompress these bytes block by block. */
+    Blocks blocks(byte[] source, int from, int length) throws IOException;
+
     /** Frees what was kept. */
     @Override
     default void close() {}

@@ -57,6 +57,11 @@ final class GzipCodec implements Codec {
         }
     }
 
+    @Override
+    public Blocks blocks(byte[] source, int from, int length) throws IOException {
+        return Blocks.of(new GZIPInputStream(new ByteArrayInputStream(source, from, length), READ_BYTES));
+    }
+
     /** Fills what room there is. */
     private static void readAhead(GZIPInputStream in, BoundedBytes into) throws IOException {
         while (into.room() > 0) {

@@ -8,6 +8,7 @@ import net.jpountz.lz4.LZ4Compressor;
 import net.jpountz.lz4.LZ4Exception;
 import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4SafeDecompressor;
+import net.jpountz.xxhash.StreamingXXHash32;
 import net.jpountz.xxhash.XXHash32;
 import net.jpountz.xxhash.XXHashFactory;
 
@@ -70,40 +71,62 @@ final class Lz4Codec implements Codec {
 
     @Override
     public void decompress(byte[] source, int from, int length, BoundedBytes into) throws IOException {
-        new Reader(source, from, from + length, into).frames();
+        blocks(source, from, length).drainTo(into);
+    }
+
+    @Override
+    public Blocks blocks(byte[] source, int from, int length) {
+        return new Reader(source, from, from + length);
     }
 
     /** Where the reading of frames has got to. */
-    private final class Reader {
+    private final class Reader implements Blocks {
         private final byte[] source;
         private final int end;
-        private final BoundedBytes into;
+        private StreamingXXHash32 contentHash;
+        private boolean inFrame;
+        private boolean done;
         private int at;
         private int flags;
         private int blockMax;
 
-        private Reader(byte[] source, int from, int end, BoundedBytes into) {
+        private Reader(byte[] source, int from, int end) {
             this.source = source;
             this.at = from;
             this.end = end;
-            this.into = into;
         }
 
-        private void frames() throws IOException {
-            do {
-                frame();
-            } while (at < end);
+        @Override
+        public boolean next(BoundedBytes into) throws IOException {
+            if (done) {
+                return false;
+            }
+            if (!inFrame) {
+                header();
+                inFrame = true;
+                contentHash = has(CONTENT_CHECKSUM_FLAG)
+                        ? XXHashFactory.safeInstance().newStreamingHash32(0)
+                        : null;
+            }
+            int size = number();
+            if (size == 0) {
+                endFrame();
+                return !done;
+            }
+            int from = into.size();
+            block(size, into);
+            if (contentHash != null) {
+                contentHash.update(into.array(), from, into.size() - from);
+            }
+            return true;
         }
 
-        private void frame() throws IOException {
-            int contentFrom = into.size();
-            header();
-            for (int size = number(); size != 0; size = number()) {
-                block(size);
+        private void endFrame() throws IOException {
+            if (contentHash != null) {
+                verify(contentHash.getValue(), "content");
             }
-            if (has(CONTENT_CHECKSUM_FLAG)) {
-                verify(into.array(), contentFrom, into.size() - contentFrom, "content");
-            }
+            inFrame = false;
+            done = at == end;
         }
 
         private void header() throws IOException {
@@ -138,7 +161,7 @@ final class Lz4Codec implements Codec {
             return (flags & flag) != 0;
         }
 
-        private void block(int sizeField) throws IOException {
+        private void block(int sizeField, BoundedBytes into) throws IOException {
             int size = sizeField & ~STORED;
             need(size);
             if (size > blockMax) {
@@ -147,16 +170,16 @@ final class Lz4Codec implements Codec {
             if (sizeField < 0) {
                 into.put(source, at, size);
             } else {
-                blockInto(size);
+                blockInto(size, into);
             }
             at += size;
             if (has(BLOCK_CHECKSUM_FLAG)) {
-                verify(source, at - size, size, "block");
+                verify(hash.hash(source, at - size, size, 0), "block");
             }
         }
 
         /** One byte can say 255 at most; a block that turns out larger than the limit is refused there. */
-        private void blockInto(int size) throws IOException {
+        private void blockInto(int size, BoundedBytes into) throws IOException {
             int possible = (int) Math.min(blockMax, 255L * size);
             int allowed = Math.min(possible, into.limit() - into.size());
             into.ensureRoom(allowed);
@@ -170,8 +193,8 @@ final class Lz4Codec implements Codec {
             }
         }
 
-        private void verify(byte[] bytes, int from, int length, String what) throws IOException {
-            if (number() != hash.hash(bytes, from, length, 0)) {
+        private void verify(int computed, String what) throws IOException {
+            if (number() != computed) {
                 throw new IOException("the checksum of the LZ4 " + what + " does not match");
             }
         }

@@ -218,6 +218,18 @@ public final class RecordBatch {
         buffer.putInt(start + BatchLayout.LEADER_EPOCH, leaderEpoch);
     }
 
+    /** Sets the largest timestamp in place and updates the CRC. */
+    public void setMaxTimestamp(long timestampMs) {
+        buffer.putLong(start + BatchLayout.MAX_TIMESTAMP, timestampMs);
+        buffer.putInt(start + BatchLayout.CRC, computeCrc());
+    }
+
+    /** Gives all records this timestamp, in place, and updates the CRC. */
+    public void setLogAppendTime(long timestampMs) {
+        buffer.putShort(start + BatchLayout.ATTRIBUTES, (short) (attributes() | BatchLayout.LOG_APPEND_TIME_FLAG));
+        setMaxTimestamp(timestampMs);
+    }
+
     /** Sets, in place, who produced the batch, and the CRC anew. For a producer that starts over under another epoch. */
     public void setProducer(long producerId, short producerEpoch, int baseSequence) {
         buffer.putLong(start + BatchLayout.PRODUCER_ID, producerId);

@@ -80,11 +80,11 @@ public final class RecordDecompressor {
         return "the batch at offset " + batch.baseOffset();
     }
 
-    private static String reason(IOException damaged) {
+    static String reason(IOException damaged) {
         return damaged.getMessage() == null ? "it ends too early" : damaged.getMessage();
     }
 
-    private static byte[] source(RecordBatch batch) {
+    static byte[] source(RecordBatch batch) {
         ByteBuffer buffer = batch.buffer();
         if (buffer.hasArray()) {
             return buffer.array();
@@ -94,12 +94,12 @@ public final class RecordDecompressor {
         return copy;
     }
 
-    private static int from(RecordBatch batch) {
+    static int from(RecordBatch batch) {
         ByteBuffer buffer = batch.buffer();
         return buffer.hasArray() ? buffer.arrayOffset() + batch.position() + BatchLayout.RECORDS : 0;
     }
 
-    private static int length(RecordBatch batch) {
+    static int length(RecordBatch batch) {
         return batch.sizeInBytes() - BatchLayout.RECORDS;
     }
 }

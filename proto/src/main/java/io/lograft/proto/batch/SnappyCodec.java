@@ -25,8 +25,12 @@ final class SnappyCodec implements Codec {
     @Override
     public int compressedMax(int length) {
         int blocks = length / BLOCK_BYTES + 1;
-        return Math.toIntExact(
-                HEADER_BYTES + blocks * (long) (Integer.BYTES + Snappy.maxCompressedLength(BLOCK_BYTES)));
+        try {
+            return Math.toIntExact(
+                    HEADER_BYTES + blocks * (long) (Integer.BYTES + Snappy.maxCompressedLength(BLOCK_BYTES)));
+        } catch (SnappyError noNativeLibrary) {
+            throw new LinkageError(noNativeLibrary.getMessage(), noNativeLibrary);
+        }
     }
 
     @Override
@@ -46,16 +50,41 @@ final class SnappyCodec implements Codec {
 
     @Override
     public void decompress(byte[] source, int from, int length, BoundedBytes into) throws IOException {
-        int end = from + length;
-        if (!isHeader(source, from, end)) {
-            block(source, from, length, into);
-            return;
+        blocks(source, from, length).drainTo(into);
+    }
+
+    @Override
+    public Blocks blocks(byte[] source, int from, int length) {
+        return new Reader(source, from, from + length);
+    }
+
+    private static final class Reader implements Blocks {
+        private final byte[] source;
+        private final int end;
+        private int at;
+        private boolean unframed;
+
+        Reader(byte[] source, int from, int end) {
+            this.source = source;
+            this.at = from;
+            this.end = end;
+            this.unframed = !isHeader(source, from, end);
         }
-        int at = from;
-        while (at < end) {
+
+        @Override
+        public boolean next(BoundedBytes into) throws IOException {
+            if (unframed) {
+                block(source, at, end - at, into);
+                unframed = false;
+                at = end;
+                return true;
+            }
+            if (at == end) {
+                return false;
+            }
             if (isHeader(source, at, end)) {
                 at += HEADER_BYTES;
-                continue;
+                return true;
             }
             if (end - at < Integer.BYTES) {
                 throw new IOException((end - at) + " bytes follow its last block");
@@ -67,6 +96,7 @@ final class SnappyCodec implements Codec {
             }
             block(source, at, block, into);
             at += block;
+            return true;
         }
     }
 

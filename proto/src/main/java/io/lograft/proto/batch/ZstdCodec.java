@@ -1,12 +1,15 @@
 package io.lograft.proto.batch;
 
+import com.github.luben.zstd.RecyclingBufferPool;
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdCompressCtx;
 import com.github.luben.zstd.ZstdException;
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 
 /**
- * Zstandard frames. Decompressing works in one go, straight into the result: a stream would need a window of its own,
+ * Zstandard frames. {@link #decompress} works in one go, straight into the result: a stream would need a window of its own,
  * whose size the sender chooses (128 MiB and more).
  */
 final class ZstdCodec implements Codec {
@@ -48,6 +51,13 @@ final class ZstdCodec implements Codec {
             int tried = into.room();
             into.ensureRoom((int) Math.max(tried + 1L, Math.min(into.limit(), 4L * tried)));
         }
+    }
+
+    /** The window is native memory, of which only the part that the output has reached is touched. */
+    @Override
+    public Blocks blocks(byte[] source, int from, int length) throws IOException {
+        return Blocks.of(new ZstdInputStreamNoFinalizer(
+                new ByteArrayInputStream(source, from, length), RecyclingBufferPool.INSTANCE));
     }
 
     /** False if there is too little room. */

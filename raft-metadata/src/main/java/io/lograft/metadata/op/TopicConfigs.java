@@ -18,6 +18,9 @@ public final class TopicConfigs {
     static final String MAX_MESSAGE_BYTES = "max.message.bytes";
     static final String MIN_INSYNC_REPLICAS = "min.insync.replicas";
     static final String FLUSH = "flush";
+    static final String TIMESTAMP_TYPE = "message.timestamp.type";
+    static final String TIMESTAMP_BEFORE_MAX_MS = "message.timestamp.before.max.ms";
+    static final String TIMESTAMP_AFTER_MAX_MS = "message.timestamp.after.max.ms";
 
     private static final int DEFAULT_MIN_ISR = 2;
     private static final String WEEK_MS = "604800000";
@@ -76,6 +79,21 @@ public final class TopicConfigs {
                             "1048588",
                             new ConfigType.Whole(1024, 8 << 20, false),
                             "Largest record batch in bytes, as it is stored."),
+                    new ConfigKey(
+                            TIMESTAMP_TYPE,
+                            "CreateTime",
+                            new ConfigType.Choice(List.of("CreateTime", "LogAppendTime")),
+                            "CreateTime keeps the producer's timestamps; LogAppendTime replaces them with the leader's time."),
+                    new ConfigKey(
+                            TIMESTAMP_BEFORE_MAX_MS,
+                            "9223372036854775807",
+                            new ConfigType.Whole(0, Long.MAX_VALUE, false),
+                            "With CreateTime, refuses timestamps more than this many ms behind the leader's clock."),
+                    new ConfigKey(
+                            TIMESTAMP_AFTER_MAX_MS,
+                            "9223372036854775807",
+                            new ConfigType.Whole(0, Long.MAX_VALUE, false),
+                            "With CreateTime, refuses timestamps more than this many ms ahead of the leader's clock."),
                     new ConfigKey(
                             MIN_INSYNC_REPLICAS,
                             Integer.toString(DEFAULT_MIN_ISR),

@@ -17,6 +17,9 @@ import java.util.Map;
  * @param minCompactionLagMs records younger than this are not compacted
  * @param maxCompactionLagMs records older than this are compacted whatever the ratio
  * @param deleteRetentionMs how long the tombstone of a deleted key is kept
+ * @param logAppendTime {@code message.timestamp.type} is LogAppendTime
+ * @param timestampBeforeMaxMs how far a record's timestamp may be behind the leader's clock
+ * @param timestampAfterMaxMs how far it may be ahead
  */
 public record TopicSettings(
         long retentionMs,
@@ -30,7 +33,10 @@ public record TopicSettings(
         double minCleanableDirtyRatio,
         long minCompactionLagMs,
         long maxCompactionLagMs,
-        long deleteRetentionMs) {
+        long deleteRetentionMs,
+        boolean logAppendTime,
+        long timestampBeforeMaxMs,
+        long timestampAfterMaxMs) {
     /** Of a topic with these settings set; they were checked when they were set. */
     public static TopicSettings of(Map<String, String> configs) {
         String policy = value(configs, TopicConfigs.CLEANUP_POLICY);
@@ -46,7 +52,10 @@ public record TopicSettings(
                 Double.parseDouble(value(configs, TopicConfigs.MIN_CLEANABLE_DIRTY_RATIO)),
                 Long.parseLong(value(configs, TopicConfigs.MIN_COMPACTION_LAG_MS)),
                 Long.parseLong(value(configs, TopicConfigs.MAX_COMPACTION_LAG_MS)),
-                Long.parseLong(value(configs, TopicConfigs.DELETE_RETENTION_MS)));
+                Long.parseLong(value(configs, TopicConfigs.DELETE_RETENTION_MS)),
+                value(configs, TopicConfigs.TIMESTAMP_TYPE).equals("LogAppendTime"),
+                Long.parseLong(value(configs, TopicConfigs.TIMESTAMP_BEFORE_MAX_MS)),
+                Long.parseLong(value(configs, TopicConfigs.TIMESTAMP_AFTER_MAX_MS)));
     }
 
     private static String value(Map<String, String> configs, String key) {

@@ -126,7 +126,9 @@ public final class DataPlaneFeed implements MetadataWatcher {
                         settings.minCleanableDirtyRatio(),
                         settings.minCompactionLagMs(),
                         settings.maxCompactionLagMs(),
-                        settings.deleteRetentionMs()));
+                        settings.deleteRetentionMs()),
+                new LogConfig.Timestamps(
+                        settings.logAppendTime(), settings.timestampBeforeMaxMs(), settings.timestampAfterMaxMs()));
     }
 
     private static Map<Integer, BrokerPeer> peers(ClusterImage image) {

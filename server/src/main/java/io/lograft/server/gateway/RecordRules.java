@@ -3,6 +3,8 @@ package io.lograft.server.gateway;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.client.core.TopicView;
+import io.lograft.dataplane.log.LogConfig;
+import io.lograft.metadata.op.TopicSettings;
 import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.v1.PublishRecord;
 
@@ -50,6 +52,21 @@ final class RecordRules {
                             + batchBytesMax(topic) + "; send a smaller one, or raise that setting");
         }
         return null;
+    }
+
+    /**
+     * Why the leader would refuse any batch with this record; null if it would not. Records of several callers share a batch,
+     * and one caller's mistake must not fail the others.
+     */
+    static LograftException topicRuleProblem(OutgoingRecord record, TopicSettings settings, long nowMs) {
+        String problem = settings.compact() && record.key() == null
+                ? "the record has no key, and the topic is compacted (cleanup.policy); give every record a key"
+                : new LogConfig.Timestamps(
+                                settings.logAppendTime(),
+                                settings.timestampBeforeMaxMs(),
+                                settings.timestampAfterMaxMs())
+                        .problem(record.timestampMs(), nowMs);
+        return problem == null ? null : new LograftException(ErrorCode.INVALID_BATCH, problem);
     }
 
     private static LograftException refused(String why) {

@@ -7,6 +7,7 @@ import io.lograft.base.TopicPartition;
 import io.lograft.client.core.ProducerCore;
 import io.lograft.client.core.RecordCallback;
 import io.lograft.client.core.TopicView;
+import io.lograft.metadata.op.TopicSettings;
 import io.lograft.proto.v1.PublishRecord;
 import java.util.List;
 
@@ -14,11 +15,13 @@ import java.util.List;
 final class RecordSender {
     private final ProducerCore producer;
     private final TopicView topic;
+    private final TopicSettings settings;
     private final Clock clock;
 
     RecordSender(ProducerCore producer, TopicView topic, Clock clock) {
         this.producer = producer;
         this.topic = topic;
+        this.settings = TopicSettings.of(topic.configs());
         this.clock = clock;
     }
 
@@ -29,8 +32,12 @@ final class RecordSender {
     }
 
     private void send(PublishRecord record, int index, Statuses statuses) {
-        OutgoingRecord outgoing = OutgoingRecord.of(record, clock.wallMs());
+        long nowMs = clock.wallMs();
+        OutgoingRecord outgoing = OutgoingRecord.of(record, nowMs);
         LograftException problem = RecordRules.problem(record, outgoing, topic);
+        if (problem == null) {
+            problem = RecordRules.topicRuleProblem(outgoing, settings, nowMs);
+        }
         if (problem != null) {
             statuses.failed(index, problem);
             return;

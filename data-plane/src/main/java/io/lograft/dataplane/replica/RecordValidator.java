@@ -1,0 +1,71 @@
+package io.lograft.dataplane.replica;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
+import io.lograft.dataplane.log.LogConfig;
+import io.lograft.dataplane.log.compaction.BoundedRecords;
+import io.lograft.proto.batch.BatchCheck;
+import io.lograft.proto.batch.RecordBatch;
+import io.lograft.proto.batch.RecordScanner;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The leader's check of the records in a produced batch: their structure, keys on a compacted topic, and timestamps. Also
+ * sets the header's largest timestamp, on which retention and lookups by time rely. One per loop.
+ */
+@NullMarked
+final class RecordValidator {
+    /** Bounds the time for which one highly compressed batch occupies the loop. */
+    private static final int DECOMPRESSED_BYTES_MAX = 256 << 20;
+
+    private final RecordBatch view = new RecordBatch();
+    private final RecordScanner scanner = new RecordScanner();
+    private long largestTimestampMs;
+
+    /** Checks a batch whose header and CRC are valid. May change its header in place. */
+    BatchCheck check(ByteBuffer batch, LogConfig config, long nowMs) {
+        view.wrap(batch, batch.position());
+        largestTimestampMs = Long.MIN_VALUE;
+        try {
+            scanner.scan(
+                    view,
+                    config.compact() ? BoundedRecords.BYTES_MAX : DECOMPRESSED_BYTES_MAX,
+                    (offset, timestampMs, hasKey) -> {
+                        checkRecord(offset, timestampMs, hasKey, config, nowMs);
+                        return true;
+                    });
+        } catch (LograftException refused) {
+            if (refused.code() != ErrorCode.UNSUPPORTED_COMPRESSION
+                    || config.compact()
+                    || config.timestamps().isBounded()) {
+                boolean lowerLimit = config.compact() && refused.code() == ErrorCode.BATCH_TOO_LARGE;
+                return new BatchCheck(
+                        refused.code(), (lowerLimit ? "the topic is compacted, and " : "") + refused.getMessage());
+            }
+            // A broker that cannot load the codec still stores batches to which no topic rule applies.
+            largestTimestampMs = view.maxTimestamp();
+        }
+        if (config.timestamps().logAppendTime()) {
+            view.setLogAppendTime(nowMs);
+        } else if (view.maxTimestamp() != largestTimestampMs) {
+            view.setMaxTimestamp(largestTimestampMs);
+        }
+        return BatchCheck.GOOD;
+    }
+
+    private void checkRecord(long offset, long timestampMs, boolean hasKey, LogConfig config, long nowMs) {
+        if (config.compact() && !hasKey) {
+            throw new LograftException(
+                    ErrorCode.INVALID_BATCH,
+                    "record " + (offset - view.baseOffset())
+                            + " of the batch has no key, and the topic is compacted (cleanup.policy): the"
+                            + " last record of each key is kept; give every record a key");
+        }
+        String problem = config.timestamps().problem(timestampMs, nowMs);
+        if (problem != null) {
+            throw new LograftException(ErrorCode.INVALID_BATCH, problem);
+        }
+        largestTimestampMs = Math.max(largestTimestampMs, timestampMs);
+    }
+}

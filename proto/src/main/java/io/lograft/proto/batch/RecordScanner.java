@@ -1,0 +1,192 @@
+package io.lograft.proto.batch;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Checks the structure of a batch's records and reports their offsets and timestamps. Unlike {@link RecordCursor} it skips
+ * keys, values and headers, so it holds only one decompressed block at a time. Not thread-safe.
+ */
+@NullMarked
+public final class RecordScanner {
+    /** Only an unframed Snappy batch, which is a single block, comes near this. LZ4 blocks have at most 4 MiB. */
+    private static final int BLOCK_BYTES_MAX = 16 << 20;
+
+    private static final byte[] NO_BYTES = {};
+    private static final Blocks NO_BLOCKS = into -> false;
+
+    private final Map<Compression, Codec> codecs = new EnumMap<>(Compression.class);
+    private final BoundedBytes block = new BoundedBytes(BLOCK_BYTES_MAX);
+    private Blocks blocks = NO_BLOCKS;
+    private byte[] bytes = NO_BYTES;
+    private int at;
+    private int end;
+
+    /** Position of {@code bytes[0]} within the decompressed records. */
+    private long origin;
+
+    private long decompressedBytesMax;
+
+    /** Receives the records of a batch in order. */
+    public interface Visitor {
+        /** Returns whether the scan should continue. */
+        boolean visit(long offset, long timestampMs, boolean hasKey);
+    }
+
+    /**
+     * Visits the records of a batch.
+     *
+     * @throws LograftException {@link ErrorCode#INVALID_BATCH} if they are malformed, {@link ErrorCode#BATCH_TOO_LARGE} if
+     *     they decompress to more than the limit, {@link ErrorCode#UNSUPPORTED_COMPRESSION} if the codec is unavailable
+     */
+    public void scan(RecordBatch batch, long decompressedBytesMax, Visitor visitor) {
+        this.decompressedBytesMax = decompressedBytesMax;
+        try (Blocks opened = open(batch)) {
+            blocks = opened;
+            scanRecords(batch, visitor);
+        } catch (IOException malformed) {
+            throw new LograftException(
+                    ErrorCode.INVALID_BATCH,
+                    "the records of the batch are malformed: " + RecordDecompressor.reason(malformed)
+                            + "; correct the producer's encoding of record format v2",
+                    malformed);
+        } catch (BoundedBytes.FullException full) {
+            throw tooLarge("one block of the batch", BLOCK_BYTES_MAX);
+        } finally {
+            blocks = NO_BLOCKS;
+            bytes = NO_BYTES;
+            block.clear();
+        }
+    }
+
+    private Blocks open(RecordBatch batch) throws IOException {
+        Compression compression = batch.compression();
+        if (compression == null) {
+            throw new IOException("compression codec " + batch.codecNumber() + " is unknown");
+        }
+        bytes = RecordDecompressor.source(batch);
+        at = RecordDecompressor.from(batch);
+        origin = -at;
+        int length = RecordDecompressor.length(batch);
+        if (compression == Compression.NONE) {
+            end = at + length;
+            return NO_BLOCKS;
+        }
+        end = at;
+        return codecs.computeIfAbsent(compression, kind -> Codecs.make(kind, kind.defaultLevel()))
+                .blocks(bytes, at, length);
+    }
+
+    private void scanRecords(RecordBatch batch, Visitor visitor) throws IOException {
+        boolean appendTime = batch.isLogAppendTime();
+        long baseTimestampMs = appendTime ? batch.maxTimestamp() : batch.baseTimestamp();
+        long baseOffset = batch.baseOffset();
+        int lastDelta = batch.lastOffsetDelta();
+        int count = batch.recordCount();
+        long previousDelta = -1;
+        for (int i = 0; i < count; i++) {
+            int length = readNumber("record length", 1, Integer.MAX_VALUE);
+            long recordEnd = position() + length;
+            skip(1); // attributes
+            long timestampDelta = readVarlong();
+            previousDelta = readNumber("offset delta", previousDelta + 1, lastDelta);
+            boolean hasKey = skipField("key length", -1, recordEnd);
+            skipField("value length", -1, recordEnd);
+            skipHeaders(recordEnd);
+            if (!visitor.visit(
+                    baseOffset + previousDelta, baseTimestampMs + (appendTime ? 0 : timestampDelta), hasKey)) {
+                return;
+            }
+        }
+        if (hasMore()) {
+            throw new IOException("bytes follow the last of its " + count + " records");
+        }
+    }
+
+    private void skipHeaders(long recordEnd) throws IOException {
+        for (int left = readNumber("header count", 0, recordEnd - position()); left > 0; left--) {
+            skipField("header key length", 0, recordEnd);
+            skipField("header value length", -1, recordEnd);
+        }
+        if (position() != recordEnd) {
+            throw new IOException("a record's fields end at byte " + position() + ", its length says " + recordEnd);
+        }
+    }
+
+    /** Returns false if the field is null. */
+    private boolean skipField(String name, int lengthMin, long recordEnd) throws IOException {
+        int length = readNumber(name, lengthMin, recordEnd - position());
+        skip(Math.max(0, length));
+        return length >= 0;
+    }
+
+    private int readNumber(String name, long min, long max) throws IOException {
+        long value = readVarlong();
+        if (value < min || value > max) {
+            throw new IOException(name + " " + value + " is not between " + min + " and " + max);
+        }
+        return (int) value;
+    }
+
+    private long readVarlong() throws IOException {
+        long raw = 0;
+        for (int shift = 0; shift < Long.SIZE; shift += 7) {
+            if (at == end) {
+                requireMore();
+            }
+            byte next = bytes[at++];
+            raw |= (next & 0x7FL) << shift;
+            if (next >= 0) {
+                return (raw >>> 1) ^ -(raw & 1);
+            }
+        }
+        throw new IOException("a varint has more than 10 bytes");
+    }
+
+    private void skip(int length) throws IOException {
+        int left = length;
+        while (left > end - at) {
+            left -= end - at;
+            at = end;
+            requireMore();
+        }
+        at += left;
+    }
+
+    private long position() {
+        return origin + at;
+    }
+
+    private void requireMore() throws IOException {
+        if (!hasMore()) {
+            throw new IOException("they end at byte " + position() + ", before the last record does");
+        }
+    }
+
+    private boolean hasMore() throws IOException {
+        while (at == end) {
+            block.clear();
+            if (!blocks.next(block)) {
+                return false;
+            }
+            origin += end;
+            bytes = block.array();
+            at = 0;
+            end = block.size();
+            if (origin + end > decompressedBytesMax) {
+                throw tooLarge("the batch", decompressedBytesMax);
+            }
+        }
+        return true;
+    }
+
+    private static LograftException tooLarge(String what, long limit) {
+        return new LograftException(
+                ErrorCode.BATCH_TOO_LARGE,
+                what + " decompresses to more than " + limit + " bytes; send fewer records in one batch");
+    }
+}

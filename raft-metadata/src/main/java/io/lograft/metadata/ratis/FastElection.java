@@ -1,6 +1,8 @@
 package io.lograft.metadata.ratis;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.logging.log4j.LogManager;
@@ -17,8 +19,9 @@ import org.apache.ratis.server.protocol.TermIndex;
  * Lets a follower campaign at once when it is known, not merely feared, that the leader's process is gone: a connection to
  * it was refused. Uses what Ratis has for handing leadership over, as if the dead leader had asked for it. Always safe: an
  * election is decided by votes and logs; at worst a living leader is replaced. The surviving voters stand one after the other,
- * lowest id first, so that the vote is not split; a later one stands only if none before it has won: its log may be behind, for
- * it may just have come back. If nobody wins this way, Raft's own timeout decides. On the watchdog's thread.
+ * lowest id first, so that the vote is not split; a later one stands only if none before it has won. A survivor whose log is behind
+ * does not stand: it would lose, and raise the term, after which Ratis refuses this shortcut to the others.
+ * If nobody wins this way, Raft's own timeout decides. On the watchdog's thread.
  */
 final class FastElection {
     private static final Logger LOG = LogManager.getLogger(FastElection.class);
@@ -30,10 +33,12 @@ final class FastElection {
     private final RaftServer server;
     private final RaftServer.Division division;
     private final ScheduledExecutorService timer;
+    private final long surveyMs;
     private boolean tried;
     private long triedAtNanos;
 
-    FastElection(RaftServer server, RaftServer.Division division, ScheduledExecutorService timer) {
+    FastElection(RaftServer server, RaftServer.Division division, ScheduledExecutorService timer, RaftOptions options) {
+        this.surveyMs = options.electionTimeoutMinMs() / 2;
         this.server = server;
         this.division = division;
         this.timer = timer;
@@ -48,15 +53,21 @@ final class FastElection {
         }
         tried = true;
         triedAtNanos = nowNanos;
-        timer.schedule(() -> stand(leader), TURN_MS * survivorsBefore(leader), TimeUnit.MILLISECONDS);
-    }
-
-    private long survivorsBefore(RaftPeerId leader) {
-        int own = RatisMetadataLog.nodeIdOf(server.getId());
-        return division.getRaftConf().getCurrentPeers().stream()
+        TermIndex own = division.getRaftLog().getLastEntryTermIndex();
+        List<RaftPeerId> others = division.getRaftConf().getCurrentPeers().stream()
                 .map(RaftPeer::getId)
-                .filter(peer -> !peer.equals(leader) && RatisMetadataLog.nodeIdOf(peer) < own)
+                .filter(peer -> !peer.equals(leader) && !peer.equals(server.getId()))
+                .toList();
+        Map<RaftPeerId, TermIndex> ends = LogSurvey.ask(division, others, surveyMs);
+        if (own == null || ends.values().stream().anyMatch(end -> end.compareTo(own) > 0)) {
+            return;
+        }
+        int ownId = RatisMetadataLog.nodeIdOf(server.getId());
+        long before = others.stream()
+                .filter(peer -> RatisMetadataLog.nodeIdOf(peer) < ownId
+                        && ends.getOrDefault(peer, own).equals(own))
                 .count();
+        timer.schedule(() -> stand(leader), TURN_MS * before, TimeUnit.MILLISECONDS);
     }
 
     private void stand(RaftPeerId gone) {
@@ -77,7 +88,9 @@ final class FastElection {
                 .setLeaderLastEntry(newest.toProto())
                 .build();
         try {
-            server.startLeaderElection(request);
+            if (!server.startLeaderElection(request).getServerReply().getSuccess()) {
+                LOG.info("Another election has begun; member {} does not start one.", server.getId());
+            }
         } catch (IOException leftToTheTimeout) {
             LOG.info("The election is left to Raft's own timeout: {}.", leftToTheTimeout.toString());
         }

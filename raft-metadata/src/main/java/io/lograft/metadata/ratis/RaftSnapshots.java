@@ -1,5 +1,7 @@
 package io.lograft.metadata.ratis;
 
+import io.lograft.base.Disk;
+import io.lograft.base.DiskFile;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.metadata.image.ClusterImage;
@@ -37,13 +39,20 @@ final class RaftSnapshots {
     private static final int BUFFER_BYTES = 64 * 1024;
 
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
+    private final Disk disk;
+    private Path receivingDirectory;
     private Path stateMachineDirectory;
     private Path logDirectory;
 
     /** An image and the log entry that it holds all up to. */
     record Loaded(ClusterImage image, TermIndex appliedUpTo) {}
 
+    RaftSnapshots(Disk disk) {
+        this.disk = disk;
+    }
+
     void init(RaftStorage raftStorage) throws IOException {
+        receivingDirectory = raftStorage.getStorageDir().getTmpDir().toPath();
         stateMachineDirectory = raftStorage.getStorageDir().getStateMachineDir().toPath();
         logDirectory = raftStorage.getStorageDir().getCurrentDir().toPath();
         deleteTemporaries();
@@ -95,7 +104,7 @@ final class RaftSnapshots {
         }
         Files.move(temporary, target.toPath(), StandardCopyOption.ATOMIC_MOVE);
         MD5Hash md5 = MD5FileUtil.computeAndSaveMd5ForFile(target);
-        syncDirectory();
+        disk.syncDirectory(stateMachineDirectory);
         storage.updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(target.toPath(), md5), appliedUpTo));
     }
 
@@ -144,9 +153,28 @@ final class RaftSnapshots {
         }
     }
 
-    private void syncDirectory() throws IOException {
-        try (FileChannel directory = FileChannel.open(stateMachineDirectory, StandardOpenOption.READ)) {
-            directory.force(true);
+    /** Makes a received snapshot durable. Ratis does not sync it before it deletes the older snapshots and the log. */
+    void syncReceived() throws IOException {
+        if (disk.exists(receivingDirectory)) {
+            syncTree(receivingDirectory);
         }
+    }
+
+    /** Makes the rename durable by which Ratis installed a received snapshot. */
+    void syncInstalled() throws IOException {
+        disk.syncDirectory(stateMachineDirectory.getParent());
+    }
+
+    private void syncTree(Path path) throws IOException {
+        if (!disk.isDirectory(path)) {
+            try (DiskFile file = disk.open(path, false)) {
+                file.force();
+            }
+            return;
+        }
+        for (String name : disk.list(path)) {
+            syncTree(path.resolve(name));
+        }
+        disk.syncDirectory(path);
     }
 }

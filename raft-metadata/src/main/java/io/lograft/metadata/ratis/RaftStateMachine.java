@@ -1,5 +1,6 @@
 package io.lograft.metadata.ratis;
 
+import io.lograft.base.Disk;
 import io.lograft.base.FatalHandler;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.log.AppendOutcome;
@@ -8,6 +9,7 @@ import io.lograft.metadata.log.ApplyResult;
 import io.lograft.metadata.log.MetadataLogListener;
 import io.lograft.metadata.log.MetadataStateMachine;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +41,7 @@ final class RaftStateMachine extends BaseStateMachine {
     private static final Logger LOG = LogManager.getLogger(RaftStateMachine.class);
 
     private final MetadataStateMachine machine = new MetadataStateMachine();
-    private final RaftSnapshots snapshots = new RaftSnapshots();
+    private final RaftSnapshots snapshots;
     private final MetadataLogListener listener;
     private final Runnable onDirectory;
     private final Runnable onRemoved;
@@ -51,7 +53,9 @@ final class RaftStateMachine extends BaseStateMachine {
      * @param onDirectory called when the Raft directory exists, and before this member can vote
      * @param onRemoved called when Raft has ended here because this member is none any more
      */
-    RaftStateMachine(MetadataLogListener listener, Runnable onDirectory, Runnable onRemoved, FatalHandler fatal) {
+    RaftStateMachine(
+            Disk disk, MetadataLogListener listener, Runnable onDirectory, Runnable onRemoved, FatalHandler fatal) {
+        this.snapshots = new RaftSnapshots(disk);
         this.listener = listener;
         this.onDirectory = onDirectory;
         this.onRemoved = onRemoved;
@@ -107,6 +111,12 @@ final class RaftStateMachine extends BaseStateMachine {
     /** Ratis asserts that this state is reached before it loads a snapshot that the leader sent. */
     @Override
     public void pause() {
+        try {
+            snapshots.syncReceived();
+        } catch (IOException failed) {
+            fatal.fatal("the metadata snapshot that the leader sent cannot be synced", failed);
+            throw new UncheckedIOException(failed);
+        }
         if (getLifeCycleState() == LifeCycle.State.RUNNING) {
             getLifeCycle().transition(LifeCycle.State.PAUSING);
             getLifeCycle().transition(LifeCycle.State.PAUSED);
@@ -116,6 +126,7 @@ final class RaftStateMachine extends BaseStateMachine {
     @Override
     public void reinitialize() throws IOException {
         try {
+            snapshots.syncInstalled();
             setLastAppliedTermIndex(TermIndex.INITIAL_VALUE);
             load();
         } catch (IOException | RuntimeException unreadable) {
@@ -166,12 +177,6 @@ final class RaftStateMachine extends BaseStateMachine {
                     defect);
             throw defect;
         }
-    }
-
-    /** A linearizable read of nothing: its completion is what a barrier waits for. */
-    @Override
-    public CompletableFuture<Message> query(Message request) {
-        return CompletableFuture.completedFuture(Message.EMPTY);
     }
 
     @Override

@@ -69,7 +69,7 @@ final class RaftWatchdog {
             thread.setDaemon(true);
             return thread;
         });
-        this.election = new FastElection(server, division, timer);
+        this.election = new FastElection(server, division, timer, options);
         this.snapshotIndex = division.getInfo().getLastAppliedIndex();
     }
 

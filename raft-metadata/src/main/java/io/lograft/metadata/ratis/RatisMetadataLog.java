@@ -3,6 +3,7 @@ package io.lograft.metadata.ratis;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.FatalHandler;
 import io.lograft.base.LograftException;
+import io.lograft.base.real.RealDisk;
 import io.lograft.metadata.identity.LogEnd;
 import io.lograft.metadata.identity.QuorumIdentity;
 import io.lograft.metadata.identity.QuorumVoters;
@@ -26,6 +27,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
@@ -63,6 +66,8 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong nextCallId = new AtomicLong();
     private final FollowerRepair repair = new FollowerRepair();
+    private final CommitBarriers barriers = new CommitBarriers(this);
+    private volatile RaftPortGuard port;
 
     private volatile RaftServer server;
     private volatile RaftServer.Division division;
@@ -101,15 +106,19 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
     public void start(MetadataLogListener listener) {
         RatisProcess.keepRatisFromExiting();
         RaftPort.requireFree(options);
-        RaftStateMachine machine = new RaftStateMachine(listener, this::directoryExists, this::endedByOthers, fatal);
+        RaftStateMachine machine =
+                new RaftStateMachine(new RealDisk(), listener, this::directoryExists, this::endedByOthers, fatal);
         stateMachine = machine;
+        port = new RaftPortGuard();
+        Parameters parameters = repair.parameters();
+        GrpcConfigKeys.Server.setServicesCustomizer(parameters, port);
         try {
             RaftServer built = RaftServer.newBuilder()
                     .setServerId(self)
                     .setGroup(voters.firstGroup())
                     .setStateMachine(machine)
                     .setProperties(RatisSettings.of(options, identity.raftDirectory(), voters.foundedAlone()))
-                    .setParameters(repair.parameters())
+                    .setParameters(parameters)
                     .setOption(RaftStorage.StartupOption.RECOVER)
                     .setThreadGroup(new RatisProcess.FatalThreads(self.toString(), fatal))
                     .build();
@@ -166,8 +175,7 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
             return;
         }
         Message message = Message.valueOf(UnsafeByteOperations.unsafeWrap(entry));
-        submit(RaftClientRequest.writeRequestType(), message)
-                .whenComplete((reply, failure) -> callback.onOutcome(outcome(reply, failure)));
+        submit(message).whenComplete((reply, failure) -> callback.onOutcome(outcome(reply, failure)));
     }
 
     /**
@@ -191,25 +199,16 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
 
     @Override
     public void barrier(BarrierCallback callback) {
-        Leadership before = leadership();
-        if (!before.ready()) {
-            callback.onBarrier(false);
-            return;
-        }
-        // A member leads in a term without interruption or not at all: ready before and after means ready throughout.
-        submit(RaftClientRequest.readRequestType(), Message.EMPTY).whenComplete((reply, failure) -> {
-            Leadership after = leadership();
-            callback.onBarrier(failure == null && reply.isSuccess() && after.ready() && after.term() == before.term());
-        });
+        barriers.pass(callback);
     }
 
-    private CompletableFuture<RaftClientReply> submit(RaftClientRequest.Type type, Message message) {
+    private CompletableFuture<RaftClientReply> submit(Message message) {
         RaftClientRequest request = RaftClientRequest.newBuilder()
                 .setClientId(clientId)
                 .setServerId(self)
                 .setGroupId(groupId)
                 .setCallId(nextCallId.incrementAndGet())
-                .setType(type)
+                .setType(RaftClientRequest.writeRequestType())
                 .setMessage(message)
                 .build();
         try {
@@ -321,6 +320,7 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
         RaftServer current = server;
         server = null;
         RatisProcess.closeWithin(current, options.closeTimeoutMs());
+        port.close();
     }
 
     /** Where this member's log stands. */
@@ -363,6 +363,9 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
             LeadershipTransfer.await(current, division, clientId, nextCallId.incrementAndGet());
             RatisProcess.closeWithin(current, division == null ? FAILED_START_CLOSE_MS : options.closeTimeoutMs());
             machine.noteEnd();
+        }
+        if (port != null) {
+            port.close();
         }
     }
 

@@ -65,7 +65,7 @@ final class RatisVoters {
     static RaftPeer peer(Voter voter) {
         return RaftPeer.newBuilder()
                 .setId(QuorumIdentity.peerId(voter.id(), voter.generation()))
-                .setAddress(voter.raft().toString())
+                .setAddress(PeerNames.target(voter.raft()))
                 .setClientAddress(voter.node().toString())
                 .build();
     }
@@ -75,7 +75,7 @@ final class RatisVoters {
         long generation = generationOf(peer.getId());
         Optional<Voter> founder = generation == 0 ? configured.find(id) : Optional.empty();
         return founder.orElseGet(() -> {
-            Address raft = Address.parse(peer.getAddress());
+            Address raft = PeerNames.address(peer.getAddress());
             String node = peer.getClientAddress();
             boolean ofEarlierVersion = node == null || node.isEmpty();
             return new Voter(

@@ -1,0 +1,66 @@
+package io.lograft.metadata.ratis;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import org.jspecify.annotations.NullMarked;
+
+/** Asks other voters where their logs end. Blocks the calling thread for a limited time. */
+@NullMarked
+final class LogSurvey {
+    private static final Logger LOG = LogManager.getLogger(LogSurvey.class);
+
+    private LogSurvey() {}
+
+    /** The last entries of the peers that answer in time. */
+    static Map<RaftPeerId, TermIndex> ask(RaftServer.Division division, List<RaftPeerId> peers, long limitMs) {
+        Map<RaftPeerId, TermIndex> ends = new ConcurrentHashMap<>();
+        CountDownLatch done = new CountDownLatch(peers.size());
+        for (RaftPeerId peer : peers) {
+            Thread thread = new Thread(
+                    () -> {
+                        ask(division, peer).ifPresent(end -> ends.put(peer, end));
+                        done.countDown();
+                    },
+                    "raft-survey");
+            thread.setDaemon(true);
+            thread.start();
+        }
+        try {
+            if (!done.await(limitMs, TimeUnit.MILLISECONDS)) {
+                LOG.debug("Only {} of {} answered within {} ms.", ends.keySet(), peers, limitMs);
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return Map.copyOf(ends);
+    }
+
+    /** A pre-vote for an empty log is refused and changes nothing, and the reply holds the peer's last entry. */
+    private static Optional<TermIndex> ask(RaftServer.Division division, RaftPeerId peer) {
+        RequestVoteRequestProto request = RequestVoteRequestProto.newBuilder()
+                .setServerRequest(ClientProtoUtils.toRaftRpcRequestProtoBuilder(division.getMemberId(), peer))
+                .setCandidateTerm(division.getInfo().getCurrentTerm())
+                .setPreVote(true)
+                .build();
+        try {
+            return Optional.of(TermIndex.valueOf(
+                    division.getRaftServer().getServerRpc().requestVote(request).getLastEntry()));
+        } catch (IOException | StatusRuntimeException unreachable) {
+            LOG.debug("Voter {} did not answer: {}", peer, unreachable.toString());
+            return Optional.empty();
+        }
+    }
+}

@@ -38,7 +38,17 @@ read_java_version() {
   fi
 }
 
+# Under the C locale, or one that is not installed, the JVM decodes arguments and file names as ASCII. On macOS it never does.
+use_utf8_locale() {
+  local two_bytes=$'\303\251'
+  [[ "$OSTYPE" != darwin* ]] && [ "${#two_bytes}" = 2 ] || return 0
+  case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
+    C | POSIX | *[Uu][Tt][Ff]*8*) { export LANG=C.UTF-8 LC_ALL=C.UTF-8; } 2>/dev/null ;;
+  esac
+}
+
 find_java() {
+  use_utf8_locale
   if [ -n "${JAVA_HOME:-}" ]; then
     java=$JAVA_HOME/bin/java
     [ -x "$java" ] || fail "no Java at JAVA_HOME=$JAVA_HOME (no bin/java there). Set JAVA_HOME to a JDK of version 17 or newer, or unset it."

@@ -2,8 +2,8 @@
 rem Starts the lograft command, or one node of a cluster (lograft server), on Windows: the same commands as bin/lograft.
 rem
 rem   JAVA_HOME          the Java to use (17 or newer); otherwise the one on the PATH
-rem   LOGRAFT_HEAP_OPTS  instead of the profile's heap, for example "-Xms1g -Xmx1g"
-rem   LOGRAFT_JVM_OPTS   further JVM options; they come last, so they win
+rem   LOGRAFT_HEAP_OPTS  replaces the default heap options, for example "-Xms1g -Xmx1g"
+rem   LOGRAFT_JVM_OPTS   further JVM options; they override the defaults, including heap and collector
 setlocal EnableExtensions DisableDelayedExpansion
 
 for %%I in ("%~dp0..") do set "home=%%~fI"
@@ -45,11 +45,12 @@ shift /1
 goto scan
 :scanned
 
+set "collector=-XX:+UseSerialGC"
+set "node_heap=-XX:MaxRAMPercentage=30 -XX:ErgoHeapSizeLimit=8g"
 if "%command%"=="server" goto server
 if "%command%"=="perf" goto perf
 set "heap=-Xms32m -Xmx192m -Xmn20m"
-set options=-XX:+UseSerialGC
-set options=%options% -XX:TieredStopAtLevel=1
+set options=-XX:TieredStopAtLevel=1
 set options=%options% -XX:-UsePerfData
 set options=%options% -Dio.netty.processId=1
 set options=%options% -Dio.netty.machineId=00:00:00:00:00:00:00:01
@@ -60,16 +61,15 @@ goto run
 
 :perf
 set "heap=-Xms256m -Xmx512m -Xmn128m"
-set options=-XX:+UseSerialGC
-set options=%options% -Dlog4j.provider=org.apache.logging.log4j.simple.internal.SimpleProvider
+set options=-Dlog4j.provider=org.apache.logging.log4j.simple.internal.SimpleProvider
 set options=%options% -Dorg.apache.logging.log4j.simplelog.level=WARN
 goto run
 
 :server
-set "heap=-Xms112m -Xmx192m -Xmn96m -XX:SurvivorRatio=3"
-set options=-XX:+UseSerialGC
-set options=%options% -XX:MaxDirectMemorySize=64m
-set options=%options% -XX:ReservedCodeCacheSize=64m
+set "heap=-Xms112m -Xmx256m -Xmn96m -XX:SurvivorRatio=3"
+if not "%lograft_size%"=="small" set "heap=%node_heap%"
+if not "%lograft_size%"=="small" set "collector=-XX:MaxGCPauseMillis=50"
+set options=-Djdk.nio.maxCachedBufferSize=1048576
 set options=%options% -XX:+ExitOnOutOfMemoryError
 set options=%options% -XX:+PerfDisableSharedMem
 set options=%options% -XX:MaxInlineLevel=9
@@ -84,9 +84,23 @@ set options=%options% -Djava.util.logging.config.file="%home%\conf\logging.prope
 :run
 rem Netty and protobuf use native code and sun.misc.Unsafe; from 24 on the JVM warns unless told that this is meant.
 if %major% GEQ 24 set options=%options% --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
+if "%command%"=="doctor" set "heap=%node_heap%"
+rem The JVM refuses two collectors, and heap sizes that contradict each other.
+set own=- %JAVA_TOOL_OPTIONS% %JDK_JAVA_OPTIONS% %_JAVA_OPTIONS% %LOGRAFT_HEAP_OPTS% %LOGRAFT_JVM_OPTS%
+set "own=%own:"=%"
+if not "%own:+UseG1GC=%"=="%own%" set "collector="
+if not "%own:+UseZGC=%"=="%own%" set "collector="
+if not "%own:+UseParallelGC=%"=="%own%" set "collector="
+if not "%own:+UseShenandoahGC=%"=="%own%" set "collector="
+if not "%own:+UseSerialGC=%"=="%own%" set "collector="
+if not "%own:MaxGCPauseMillis=%"=="%own%" set "collector="
+if not "%own:-Xmx=%"=="%own%" set "heap="
+if not "%own:-Xms=%"=="%own%" set "heap="
+if not "%own:HeapSize=%"=="%own%" set "heap="
+if not "%own:RAMPercentage=%"=="%own%" set "heap="
 if defined LOGRAFT_HEAP_OPTS set "heap=%LOGRAFT_HEAP_OPTS%"
 
-"%java%" -Xshare:auto %heap% %options% "-Dlograft.home=%home%" "-Dlograft.command=%lograft_command%" %LOGRAFT_JVM_OPTS% -cp "%home%\lib\*" io.lograft.cli.Lograft %*
+"%java%" -Xshare:auto %heap% %collector% %options% "-Dlograft.home=%home%" "-Dlograft.command=%lograft_command%" %LOGRAFT_JVM_OPTS% -cp "%home%\lib\*" io.lograft.cli.Lograft %*
 exit /b %ERRORLEVEL%
 
 :nojava

@@ -4,6 +4,7 @@ import io.lograft.base.real.Fault;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.OptionsException;
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,16 @@ import org.apache.logging.log4j.Logger;
  * for SIGTERM).
  */
 public final class Main {
+    private static final String NEGATIVE_DNS_TTL = "networkaddress.cache.negative.ttl";
+
+    // Before logging starts: it looks up the host name, after which the setting is not read again.
+    static {
+        // A peer's name can be missing for a moment while its pod restarts; Java would remember that for 10 s.
+        if ("10".equals(Security.getProperty(NEGATIVE_DNS_TTL))) {
+            Security.setProperty(NEGATIVE_DNS_TTL, System.getProperty("sun.net.inetaddr.negative.ttl", "1"));
+        }
+    }
+
     private static final Logger LOG = LogManager.getLogger(Main.class);
     private static final int FAILED = 1;
     private static final int USAGE = 2;

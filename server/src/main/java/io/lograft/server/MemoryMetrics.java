@@ -44,6 +44,8 @@ final class MemoryMetrics {
 
     void bind(NodeStore store, GroupCoordinator groups, Gateway gateway) {
         pool("tail_cache", store::tailCacheBytes, () -> options.get(ReplicationOptions.TAIL_CACHE));
+        pool("producer_state", store::producerStateBytes, () -> options.get(LimitOptions.PRODUCER_STATE_BYTES_MAX));
+        metrics.bind(Metric.PRODUCER_EVICTIONS, store::producerEvictions);
         pool("group_state", groups::stateBytes, () -> options.get(GroupOptions.STATE_BYTES_MAX));
         pool("gateway_published", gateway::publishedBytes, () -> options.get(LimitOptions.GATEWAY_BYTES_MAX));
         pool("gateway_fetched", gateway::fetchedBytes, () -> options.get(LimitOptions.GATEWAY_BYTES_MAX));

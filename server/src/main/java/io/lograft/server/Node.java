@@ -313,7 +313,13 @@ final class Node {
     private NodeStore recover() throws NodeFailure {
         NodeOptions options = parts.options();
         StoreOptions storeOptions = new StoreOptions(
-                options.get(ReplicationOptions.TAIL_CACHE), options.get(ReplicationOptions.DISK_RESERVE), cleaner());
+                options.get(ReplicationOptions.TAIL_CACHE),
+                options.get(ReplicationOptions.DISK_RESERVE),
+                cleaner(),
+                options.get(LimitOptions.PRODUCER_STATE_BYTES_MAX),
+                options.get(LimitOptions.PRODUCER_ID_EXPIRATION),
+                options.get(ReplicationOptions.DISK_STALL_TIMEOUT),
+                options.machine().coldReaders());
         try {
             return parts.stores().open(parts.directories(), storeOptions);
         } catch (LograftException refused) {

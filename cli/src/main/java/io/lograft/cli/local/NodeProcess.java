@@ -89,7 +89,9 @@ public final class NodeProcess {
      */
     public static NodeProcess start(Path launcher, LocalNode node) throws IOException {
         Files.createDirectories(node.directory());
-        List<String> command = new ArrayList<>(WINDOWS ? List.of("cmd.exe", "/c") : List.of("/bin/sh", "-c", DETACH));
+        // Without "call", cmd.exe strips the first and the last quote of a line that has several quoted arguments.
+        List<String> command =
+                new ArrayList<>(WINDOWS ? List.of("cmd.exe", "/c", "call") : List.of("/bin/sh", "-c", DETACH));
         command.addAll(List.of(
                 launcher.toString(), "server", "--config", node.configFile().toString()));
         ProcessBuilder builder = new ProcessBuilder(command)
@@ -98,6 +100,7 @@ public final class NodeProcess {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(node.logFile().toFile()));
         builder.environment().keySet().removeIf(name -> name.startsWith("LOGRAFT_") && !JVM_VARIABLES.contains(name));
+        builder.environment().put("lograft_size", "small");
         Process process = builder.start();
         remember(process.toHandle(), node.processFile());
         return new NodeProcess(process.toHandle());

@@ -342,6 +342,11 @@ public enum Metric {
     MEMORY_USED(MetricSection.MEMORY, GAUGE, "lograft_memory_pool_used_bytes", "Bytes reserved or in use.", "pool"),
     MEMORY_LIMIT(MetricSection.MEMORY, GAUGE, "lograft_memory_pool_limit_bytes", "Size of the pool.", "pool"),
     MEMORY_WAITERS(MetricSection.MEMORY, GAUGE, "lograft_memory_pool_waiters", "Streams that wait for memory.", "pool"),
+    PRODUCER_EVICTIONS(
+            MetricSection.MEMORY,
+            COUNTER,
+            "lograft_producer_evictions_total",
+            "Producer entries that were dropped before they expired, to stay within producer.state.bytes.max."),
     MEMORY_REJECTIONS(
             MetricSection.MEMORY,
             COUNTER,

@@ -51,6 +51,12 @@ public final class LimitOptions {
             16L << 30,
             "Memory for the sequence numbers of idempotent producers. Above it, the producers that have been idle longest are evicted.");
 
+    public static final Option<Long> PRODUCER_ID_EXPIRATION = fixed(
+            "producer.id.expiration.ms",
+            OptionTypes.millis(1_000, 365 * 86_400_000L),
+            "86400000",
+            "A partition forgets an idempotent producer that has not written to it for this long. Keep it above the clients' delivery.timeout.ms.");
+
     public static final Option<Long> GATEWAY_BYTES_MAX = Option.pool(
             "gateway.bytes.max",
             16 << 20,
@@ -71,6 +77,7 @@ public final class LimitOptions {
                     RESPONSE_BYTES_MAX,
                     CONNECTION_STATE_BYTES_MAX,
                     PRODUCER_STATE_BYTES_MAX,
+                    PRODUCER_ID_EXPIRATION,
                     GATEWAY_BYTES_MAX));
 
     private LimitOptions() {}

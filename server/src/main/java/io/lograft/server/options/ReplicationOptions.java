@@ -39,6 +39,12 @@ public final class ReplicationOptions {
             "128MiB",
             "A disk with less free space than this refuses new records, and recovers by itself once there is more.");
 
+    public static final Option<Long> DISK_STALL_TIMEOUT = fixed(
+            "disk.stall.timeout.ms",
+            OptionTypes.millis(0, 86_400_000),
+            "60000",
+            "The node halts when a write or sync of a segment hangs for this long, so that its partitions get new leaders; 0 for no limit.");
+
     public static final Option<Long> COMPACTION_MEMORY = Option.pool(
             "compaction.memory.bytes",
             1 << 20,
@@ -56,6 +62,7 @@ public final class ReplicationOptions {
                     REPLICA_LAG_TIME_MAX,
                     TAIL_CACHE,
                     DISK_RESERVE,
+                    DISK_STALL_TIMEOUT,
                     COMPACTION_MEMORY,
                     COMPACTION_RATE,
                     SCRUB_RATE));

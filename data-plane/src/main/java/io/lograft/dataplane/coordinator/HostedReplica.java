@@ -50,6 +50,7 @@ public final class HostedReplica<I> implements ReplicaListener {
     private boolean leading;
     private boolean reading;
     private boolean watching;
+    private boolean closed;
 
     /** Nothing is read any more: the replica is closed, or has a record that cannot be applied. */
     private boolean stopped;
@@ -151,6 +152,14 @@ public final class HostedReplica<I> implements ReplicaListener {
     public void onClosed() {
         stopped = true;
         attempt++;
+        report(host.stateMachine().empty());
+        closed = true;
+    }
+
+    private void report(I image) {
+        if (!closed) {
+            host.onReplicaImage(partition.id().partition(), image);
+        }
     }
 
     private Applied<I> startOfLog() {
@@ -161,6 +170,7 @@ public final class HostedReplica<I> implements ReplicaListener {
     private void rewind(Applied<I> to) {
         committed = to;
         applied = to;
+        report(to.image());
         reading = false;
         attempt++;
     }
@@ -239,6 +249,7 @@ public final class HostedReplica<I> implements ReplicaListener {
             return;
         }
         applied = new Applied<>(replay.image(), nextOffset);
+        report(applied.image());
         if (nextOffset <= partition.highWatermark()) {
             committed = applied;
         }

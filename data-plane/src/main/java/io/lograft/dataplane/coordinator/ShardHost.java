@@ -19,6 +19,12 @@ public interface ShardHost<I> {
      */
     Tenant lead(Shard<I> shard, EventLoop loop);
 
+    /**
+     * The local replica of the partition now holds this image outside a leadership: as a follower, or while it loads.
+     * The image is empty once the replica is closed. On the partition's loop.
+     */
+    default void onReplicaImage(int partition, I image) {}
+
     /** What acts on one partition while this node leads it. On the partition's loop. */
     interface Tenant {
         /** {@link Shard#committed} moved on. */

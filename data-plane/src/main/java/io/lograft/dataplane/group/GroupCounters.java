@@ -1,20 +1,23 @@
 package io.lograft.dataplane.group;
 
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What the partitions that a node coordinates count together. Thread-safe. */
+/** Totals over a node's replicas of the offsets topic. Thread-safe. */
 final class GroupCounters {
-    private final AtomicLong stateBytes = new AtomicLong();
+    private final Map<Integer, Long> bytesByPartition = new HashMap<>();
     private final LongAdder rebalances = new LongAdder();
+    private long stateBytes;
 
-    /** Roughly the memory that the groups take. */
-    long stateBytes() {
-        return stateBytes.get();
+    /** Estimated heap use of all groups, on leader and follower replicas. */
+    synchronized long stateBytes() {
+        return stateBytes;
     }
 
-    void addStateBytes(long more) {
-        stateBytes.addAndGet(more);
+    synchronized void setStateBytes(int partition, long bytes) {
+        Long before = bytesByPartition.put(partition, bytes);
+        stateBytes += bytes - (before == null ? 0 : before);
     }
 
     /** Times that partitions were shared out otherwise than before. */

@@ -5,7 +5,7 @@ package io.lograft.dataplane.group;
  *
  * @param members members of a group
  * @param groups groups of one partition of the internal topic
- * @param stateBytes roughly the memory that the groups take which this node coordinates
+ * @param stateBytes estimated heap use of the groups that this node coordinates or replicates
  * @param offsetsRetentionMs for how long a group without members keeps its offsets
  */
 public record GroupLimits(int members, int groups, long stateBytes, long offsetsRetentionMs) {

@@ -67,16 +67,17 @@ final class GroupRequests {
                 group.record().getEpoch(),
                 group.record().getAssignor(),
                 members,
-                group.offsets().all()));
+                offsets(name, List.of())));
     }
 
     List<GroupOffset> offsets(String group, List<TopicIdPartition> partitions) {
         Offsets offsets = shard.committed().group(group).offsets();
+        TopicCatalog topics = owner.subscribedTopics().catalog();
         return partitions.isEmpty()
-                ? offsets.all()
+                ? StartOffsets.all(offsets, topics)
                 : partitions.stream()
                         .distinct()
-                        .map(offsets::get)
+                        .map(id -> StartOffsets.recorded(offsets, id))
                         .filter(Objects::nonNull)
                         .toList();
     }
@@ -99,12 +100,10 @@ final class GroupRequests {
     }
 
     void setOffsets(String group, List<GroupOffset> offsets, GroupReply<List<RefusedOffset>> reply) {
-        String full = owner.tooMuchState();
-        if (full == null) {
-            commit(offsets, reply, topics -> new SetOffsets(group, offsets, topics, owner.limits()));
-        } else {
-            reply.onError(ErrorCode.THROTTLED, full, LeaderHint.UNKNOWN);
-        }
+        commit(
+                offsets,
+                reply,
+                topics -> owner.budget().externalCommit(new SetOffsets(group, offsets, topics, owner.limits())));
     }
 
     /** Commits as the operation says that is made for the topics of now. */
@@ -121,7 +120,8 @@ final class GroupRequests {
                     offsets.size() + " offsets in one commit, at most " + GroupLimits.OFFSETS + " are taken; split it",
                     LeaderHint.UNKNOWN);
         } else {
-            shard.submit(operation.apply(topics), new CommitAnswer(reply));
+            shard.submit(operation.apply(topics), new CommitAnswer(owner, reply));
+            owner.recount();
         }
     }
 
@@ -151,7 +151,8 @@ final class GroupRequests {
         }
     }
 
-    private record CommitAnswer(GroupReply<List<RefusedOffset>> reply) implements GroupReply<CommitReply> {
+    private record CommitAnswer(GroupShard owner, GroupReply<List<RefusedOffset>> reply)
+            implements GroupReply<CommitReply> {
         @Override
         public void onReply(CommitReply answer) {
             if (answer.error() == ErrorCode.NONE) {
@@ -163,6 +164,7 @@ final class GroupRequests {
 
         @Override
         public void onError(ErrorCode error, String message, LeaderHint coordinator) {
+            owner.recount();
             reply.onError(error, message, coordinator);
         }
     }

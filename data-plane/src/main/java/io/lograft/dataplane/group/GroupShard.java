@@ -40,9 +40,10 @@ final class GroupShard implements ShardHost.Tenant {
     private final Deadlines deadlines;
     private final SubscribedTopics subscribedTopics;
     private final GroupRequests requests;
+
     private final Map<String, LiveGroup> live = new HashMap<>();
     private final Set<String> doubtful = new LinkedHashSet<>();
-    private long countedBytes;
+
     private long newestNumber;
     private boolean ended;
 
@@ -66,6 +67,7 @@ final class GroupShard implements ShardHost.Tenant {
         this.onOver = onOver;
         deadlines = new Deadlines(loop, this::onSessionsEnd);
         subscribedTopics = new SubscribedTopics(loop);
+
         requests = new GroupRequests(this);
     }
 
@@ -114,6 +116,10 @@ final class GroupShard implements ShardHost.Tenant {
         return subscribedTopics;
     }
 
+    StateBudget budget() {
+        return new StateBudget(counters.stateBytes(), limits().stateBytes());
+    }
+
     GroupRequests requests() {
         return requests;
     }
@@ -136,6 +142,7 @@ final class GroupShard implements ShardHost.Tenant {
 
     /** Lets a group go by the image alone, once whoever is being told of a failure has been. */
     void startOver(String group) {
+        recount();
         if (doubtful.isEmpty()) {
             loop.execute(() -> {
                 List<String> names = List.copyOf(doubtful);
@@ -157,22 +164,14 @@ final class GroupShard implements ShardHost.Tenant {
     // -- what happens
 
     void join(MemberConnection connection) {
-        String full = tooMuchState();
-        if (full == null) {
-            group(connection.start().group()).join(connection);
-        } else {
-            connection.end(ErrorCode.THROTTLED, full, LeaderHint.UNKNOWN);
-        }
+        group(connection.start().group()).join(connection);
     }
 
-    /** Why groups may not grow at the moment; null if they may. */
-    String tooMuchState() {
-        if (counters.stateBytes() <= limits().stateBytes()) {
-            return null;
+    /** Updates the node's total, which includes changes in flight. */
+    void recount() {
+        if (!ended) {
+            counters.setStateBytes(shard.partition(), shard.speculative().bytes() + subscribedTopics.bytes());
         }
-        return "the groups that this node coordinates take about " + counters.stateBytes() + " bytes, and no more than "
-                + limits().stateBytes()
-                + " are allowed (group.state.bytes.max); delete groups that nobody needs, or wait until members have left";
     }
 
     private void onSessionsEnd(List<MemberSession> over) {
@@ -234,16 +233,14 @@ final class GroupShard implements ShardHost.Tenant {
 
     @Override
     public void onCommitted() {
-        long bytes = shard.committed().bytes();
-        counters.addStateBytes(bytes - countedBytes);
-        countedBytes = bytes;
+        recount();
     }
 
     @Override
     public void onEnd(ErrorCode error, String message, LeaderHint leader) {
         ended = true;
         onOver.accept(this);
-        counters.addStateBytes(-countedBytes);
+
         deadlines.close();
         ErrorCode told = error == ErrorCode.SHUTTING_DOWN ? error : ErrorCode.NOT_COORDINATOR;
         live.values().forEach(group -> group.end(told, message, leader));

@@ -88,13 +88,22 @@ final class LiveGroup {
 
     private Operation<GroupsImage, Outcome> joining(MemberStart start) {
         GroupImage group = speculative();
-        if (group.members().get(start.memberId()) != null) {
-            return new ResumeMember(start);
+        Member known = group.members().get(start.memberId());
+        if (known != null) {
+            return returning(known, start, new ResumeMember(start));
         }
         Member holder = group.members().ofInstance(start.instanceId());
         return holder != null && !start.resuming() && !isConnected(holder.id())
-                ? new ReplaceInstance(start)
-                : new JoinGroup(start, owner.limits());
+                ? returning(holder, start, new ReplaceInstance(start))
+                : owner.budget().membership(name, new JoinGroup(start, owner.limits()));
+    }
+
+    /** A member that returns with the same subscription is always admitted, even from a longer address. */
+    private Operation<GroupsImage, Outcome> returning(
+            Member before, MemberStart start, Operation<GroupsImage, Outcome> operation) {
+        return before.start().subscription().equals(start.subscription())
+                ? operation
+                : owner.budget().membership(name, operation);
     }
 
     private boolean isConnected(String member) {
@@ -168,8 +177,15 @@ final class LiveGroup {
         String problem = MemberChecks.subscription(subscription);
         if (problem == null) {
             submit(
-                    new ChangeSubscription(name, session.member(), MemberChecks.inOrder(subscription)),
-                    outcome -> {},
+                    owner.budget()
+                            .membership(
+                                    name,
+                                    new ChangeSubscription(name, session.member(), MemberChecks.inOrder(subscription))),
+                    outcome -> {
+                        if (outcome.error() == ErrorCode.THROTTLED) {
+                            lose(connection, outcome.error(), outcome.message(), LeaderHint.UNKNOWN);
+                        }
+                    },
                     (error, message, coordinator) -> lose(connection, error, message, coordinator));
         } else {
             connection.end(ErrorCode.INVALID_REQUEST, problem, LeaderHint.UNKNOWN);
@@ -184,7 +200,13 @@ final class LiveGroup {
             reply.onError(ErrorCode.UNKNOWN_MEMBER, "the connection is not the member's newest", LeaderHint.UNKNOWN);
             return;
         }
-        owner.requests().commit(offsets, reply, known -> new CommitOffsets(name, session.member(), offsets, known));
+        owner.requests()
+                .commit(
+                        offsets,
+                        reply,
+                        known -> owner.budget()
+                                .memberCommit(new CommitOffsets(
+                                        name, session.member(), offsets, known, rebalancing.firstPartitionCounts())));
     }
 
     void leave(MemberConnection connection) {
@@ -304,7 +326,10 @@ final class LiveGroup {
                 committed.record().getTargetEpoch(),
                 readable,
                 assignment.assigned().minus(readable),
-                speculative.offsets());
+                id -> StartOffsets.assigned(
+                        speculative.offsets(),
+                        id,
+                        rebalancing.firstPartitionCounts().getOrDefault(id.topicId(), 0)));
         release(session);
     }
 
@@ -362,6 +387,7 @@ final class LiveGroup {
                         owner.startOver(name);
                     }
                 });
+        owner.recount();
         if (accepted[0] && speculative().needsTargets()) {
             rebalanceSoon();
         }

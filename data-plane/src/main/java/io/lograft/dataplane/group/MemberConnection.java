@@ -2,6 +2,7 @@ package io.lograft.dataplane.group;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
+import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupMemberListener;
 import io.lograft.dataplane.api.group.GroupMembership;
@@ -11,13 +12,13 @@ import io.lograft.dataplane.api.group.GroupSubscription;
 import io.lograft.dataplane.api.group.MemberAssignment;
 import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.dataplane.api.group.RefusedOffset;
-import io.lograft.dataplane.group.image.Offsets;
 import io.lograft.dataplane.group.image.PartitionSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * One connection of a member: posts what the member says to the partition's loop, and knows what the member was told, and
@@ -27,8 +28,10 @@ final class MemberConnection implements GroupMembership {
     /** How it ended. */
     private record End(ErrorCode error, String message, LeaderHint coordinator) {}
 
+    private static final GroupSubscription NO_SUBSCRIPTION = new GroupSubscription(List.of(), "");
+
     private final EventLoop loop;
-    private final MemberStart start;
+    private MemberStart start;
     private final GroupMemberListener listener;
 
     private LiveGroup group;
@@ -101,6 +104,19 @@ final class MemberConnection implements GroupMembership {
     /** Where the member's words go from now on. */
     void attach(LiveGroup to) {
         group = to;
+        // The image holds one copy of a subscription for all members. Keep only what the session needs.
+        start = new MemberStart(
+                to.name(),
+                start.memberId(),
+                start.resuming(),
+                start.instanceId(),
+                "",
+                "",
+                "",
+                NO_SUBSCRIPTION,
+                "",
+                start.sessionTimeoutMs(),
+                start.rebalanceTimeoutMs());
     }
 
     /** Whether the connection is to become its member's newest: true once. */
@@ -128,7 +144,11 @@ final class MemberConnection implements GroupMembership {
      *
      * @param revoked what it may have been reading until now, if this is the first
      */
-    void assign(int groupEpoch, PartitionSet readable, PartitionSet revoked, Offsets committed) {
+    void assign(
+            int groupEpoch,
+            PartitionSet readable,
+            PartitionSet revoked,
+            Function<TopicIdPartition, GroupOffset> starts) {
         if (newest > 0 && readable.equals(told)) {
             return;
         }
@@ -139,7 +159,7 @@ final class MemberConnection implements GroupMembership {
         owed.values().removeIf(PartitionSet::isEmpty);
         told = readable;
         List<GroupOffset> offsets = new ArrayList<>();
-        added.stream().map(committed::get).filter(Objects::nonNull).forEach(offsets::add);
+        added.stream().map(starts).filter(Objects::nonNull).forEach(offsets::add);
         listener.onAssignment(new MemberAssignment(newest, groupEpoch, List.copyOf(readable), offsets));
     }
 

@@ -86,6 +86,11 @@ public final class NodeGroups implements GroupCoordinator, ShardHost<GroupsImage
     }
 
     @Override
+    public void onReplicaImage(int partition, GroupsImage image) {
+        counters.setStateBytes(partition, image.bytes());
+    }
+
+    @Override
     public void apply(TopicCatalog newer) {
         TopicCatalog older = topics;
         topics = newer;

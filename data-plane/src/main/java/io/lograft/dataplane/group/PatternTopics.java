@@ -11,11 +11,14 @@ import java.util.TreeSet;
 /** The topics whose names match a pattern, as far as they have been looked at. Owned by the partition's loop. */
 final class PatternTopics {
     private static final String INTERNAL_PREFIX = "__";
+    private static final int OVERHEAD_BYTES = 1_000;
+    private static final int INSTRUCTION_BYTES = 120;
+    private static final int NAME_BYTES = 48;
 
     private final Pattern pattern;
     private final Set<LiveGroup> users = new LinkedHashSet<>();
     private final Set<String> names = new TreeSet<>();
-    private final ArrayDeque<String> unmatched = new ArrayDeque<>();
+    private ArrayDeque<String> unmatched = new ArrayDeque<>();
     private boolean news = true;
 
     PatternTopics(String pattern) {
@@ -44,6 +47,10 @@ final class PatternTopics {
 
     void matchNext(TopicCatalog catalog) {
         String name = unmatched.remove();
+        if (unmatched.isEmpty()) {
+            // An ArrayDeque never shrinks.
+            unmatched = new ArrayDeque<>();
+        }
         if (name.startsWith(INTERNAL_PREFIX)) {
             return;
         }
@@ -60,5 +67,12 @@ final class PatternTopics {
         boolean told = news;
         news = false;
         return told;
+    }
+
+    /** Estimated heap use, assuming that all pending names match. */
+    long bytes() {
+        return OVERHEAD_BYTES
+                + (long) INSTRUCTION_BYTES * pattern.programSize()
+                + (long) NAME_BYTES * (names.size() + unmatched.size());
     }
 }

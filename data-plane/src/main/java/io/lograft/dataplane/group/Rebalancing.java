@@ -2,13 +2,16 @@ package io.lograft.dataplane.group;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
+import io.lograft.base.TopicId;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupSubscription;
 import io.lograft.dataplane.api.group.TopicCatalog;
 import io.lograft.dataplane.group.image.Members;
+import io.lograft.dataplane.group.op.Outcome;
 import io.lograft.dataplane.group.op.Rebalance;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -30,12 +33,25 @@ final class Rebalancing {
     private final EventLoop loop;
     private boolean due;
     private long pausedUntilMs;
+    private long balancedBytes;
+    private boolean throttled;
+    private Map<TopicId, Integer> firstPartitionCounts = Map.of();
 
     Rebalancing(LiveGroup group, GroupShard owner) {
         this.group = group;
         this.owner = owner;
         this.loop = owner.loop();
         this.pausedUntilMs = loop.clock().monotonicMs();
+        this.balancedBytes = membershipBytes();
+    }
+
+    /** The partition count of each subscribed topic when this coordinator first assigned it. */
+    Map<TopicId, Integer> firstPartitionCounts() {
+        return firstPartitionCounts;
+    }
+
+    private long membershipBytes() {
+        return owner.shard().speculative().group(group.name()).membershipBytes();
     }
 
     void soon() {
@@ -59,10 +75,37 @@ final class Rebalancing {
         }
         Map<GroupSubscription, List<TopicCatalog.Entry>> topics =
                 owner.subscribedTopics().resolve(group, members.subscriptions());
+        owner.recount();
         if (topics != null) {
             pause(Math.min(PAUSE_MAX_MS, size(members, topics) / SIZE_PER_PAUSE_MS));
-            group.submit(new Rebalance(group.name(), topics), group::rebalanced, this::onRefused);
+            Rebalance rebalance = new Rebalance(group.name(), topics);
+            if (group.submit(
+                    owner.budget().rebalance(rebalance, balancedBytes - membershipBytes()),
+                    this::onDecided,
+                    this::onRefused)) {
+                balancedBytes = membershipBytes();
+                firstPartitionCounts = topics.values().stream()
+                        .flatMap(List::stream)
+                        .collect(Collectors.toUnmodifiableMap(
+                                TopicCatalog.Entry::id,
+                                topic -> firstPartitionCounts.getOrDefault(topic.id(), topic.partitions()),
+                                Math::min));
+            }
         }
+    }
+
+    private void onDecided(Outcome outcome) {
+        if (outcome.done()) {
+            throttled = false;
+            group.rebalanced(outcome);
+            return;
+        }
+        if (!throttled) {
+            LOG.warn("group '{}' keeps its old assignments for now: {}", group.name(), outcome.message());
+        }
+        throttled = true;
+        pause(RETRY_MS);
+        soon();
     }
 
     private static int size(Members members, Map<GroupSubscription, List<TopicCatalog.Entry>> topics) {

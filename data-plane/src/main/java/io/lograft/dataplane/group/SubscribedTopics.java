@@ -27,6 +27,15 @@ final class SubscribedTopics {
         this.loop = loop;
     }
 
+    /** Estimated heap use of the compiled patterns and their matches. */
+    long bytes() {
+        long bytes = 0;
+        for (PatternTopics pattern : patterns.values()) {
+            bytes += pattern.bytes();
+        }
+        return bytes;
+    }
+
     /** Null before the first metadata. */
     TopicCatalog catalog() {
         return catalog;

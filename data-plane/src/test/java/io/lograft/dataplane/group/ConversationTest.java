@@ -194,7 +194,7 @@ class ConversationTest {
         talk.world.topics(talk.world.topics.with("shipments", 2));
         assertEquals(List.of("ben: #2 payments 0,1; shipments 0,1"), talk.heard());
         talk.world.topics(talk.world.topics.with("payments", 3));
-        assertEquals(List.of("ben: #3 payments 0,1,2; shipments 0,1"), talk.heard());
+        assertEquals(List.of("ben: #3 payments 0,1,2; shipments 0,1, from 0"), talk.heard());
     }
 
     @Test

@@ -29,6 +29,7 @@ public final class GroupWorld {
     final NodeGroups groups;
     final MemoryPartition<GroupsImage> partition;
     TestTopics topics = TestTopics.none();
+    GroupLimits limits;
 
     private final SimNode clients;
     private GroupsImage image = GroupsImage.EMPTY;
@@ -36,11 +37,13 @@ public final class GroupWorld {
     private int loops;
 
     public GroupWorld(long seed, GroupLimits limits) {
+        this.limits = limits;
         scheduler = new SimScheduler(seed);
         rng = scheduler.rng("world");
         loop = new SimNode(scheduler, "coordinator").newDataLoop("data");
         clients = new SimNode(scheduler, "clients");
-        groups = new NodeGroups(BROKER, () -> limits, any -> loop, any -> new LeaderHint(led ? BROKER : -1, 1, null));
+        groups = new NodeGroups(
+                BROKER, () -> this.limits, any -> loop, any -> new LeaderHint(led ? BROKER : -1, 1, null));
         partition = new MemoryPartition<>(new Witness(), 0, loop, BATCH_BYTES_MAX);
     }
 

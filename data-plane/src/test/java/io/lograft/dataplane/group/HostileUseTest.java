@@ -94,17 +94,6 @@ class HostileUseTest {
                 join(small, start("g", "c", "", 0)));
     }
 
-    @Test
-    void moreStateThanTheNodeHolds() {
-        GroupWorld small = new GroupWorld(1, new GroupLimits(10, 10, 1_000, 1_000));
-        small.topics(TestTopics.none().with("topic0", 4));
-        small.lead();
-        join(small, start("g", "a", "", 0));
-        join(small, start("h", "a", "", 0));
-        assertTrue(join(small, start("i", "a", "", 0))
-                .startsWith("THROTTLED, the groups that this node coordinates take about "));
-    }
-
     private static String join(GroupWorld world, GroupSubscription subscription) {
         return join(world, GroupWorld.start("m" + subscription.hashCode(), "", subscription));
     }

@@ -27,7 +27,8 @@ public record CommitClassicOffsets(
         if (refused != ClassicError.NONE) {
             return Decision.noChange(new Reply(refused, List.of()));
         }
-        CheckedOffsets checked = CheckedOffsets.of(group, offsets, topics);
+        CheckedOffsets checked =
+                CheckedOffsets.of(group, offsets, topics, image.group(group).offsets());
         return new Decision<>(checked.records(), new Reply(ClassicError.NONE, checked.refused()));
     }
 }

@@ -38,7 +38,8 @@ public record Assignment(PartitionSet assigned, PartitionSet target, ByteString 
         return new Assignment(assigned.plus(given), target);
     }
 
+    /** Counts the target as assigned already, so that handing partitions over never grows the state. */
     long bytes() {
-        return assigned.bytes() + target.bytes() + classic.size();
+        return 2 * target.bytes() + revoked().bytes() + classic.size();
     }
 }

@@ -3,12 +3,12 @@ package io.lograft.dataplane.group.image;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.group.GroupOffset;
 
-/** How far a group has come in one partition; the fields are those of {@link GroupOffset}. */
-public record CommittedOffset(long offset, int leaderEpoch, String metadata, long committedAtMs) {
-    private static final int OVERHEAD_BYTES = 160;
+/** How far a group has come in one partition; the fields are those of {@code OffsetRecord}. */
+public record CommittedOffset(long offset, int leaderEpoch, String metadata, long committedAtMs, int knownPartitions) {
+    private static final int OVERHEAD_BYTES = 104;
 
     long bytes() {
-        return OVERHEAD_BYTES + metadata.length();
+        return OVERHEAD_BYTES + HeapBytes.of(metadata);
     }
 
     GroupOffset of(TopicIdPartition id) {

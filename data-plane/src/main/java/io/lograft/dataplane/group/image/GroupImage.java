@@ -18,7 +18,8 @@ public record GroupImage(GroupRecord record, Members members, Assignments assign
     public static final GroupImage NONE =
             new GroupImage(GroupRecord.getDefaultInstance(), Members.NONE, Assignments.NONE, Offsets.NONE);
 
-    private static final int OVERHEAD_BYTES = 400;
+    private static final int OVERHEAD_BYTES = 260;
+    private static final int LIVE_BYTES = 480;
 
     /** Whether there is such a group. */
     public boolean exists() {
@@ -45,8 +46,19 @@ public record GroupImage(GroupRecord record, Members members, Assignments assign
         return record.getTargetEpoch() < record.getEpoch();
     }
 
-    long bytes() {
-        return isNone() ? 0 : OVERHEAD_BYTES + members.bytes() + assignments.bytes() + offsets.bytes();
+    /** Estimated heap use of the members, their sessions and their assignments. */
+    public long membershipBytes() {
+        return (members.isEmpty() ? 0 : LIVE_BYTES) + members.bytes() + assignments.bytes();
+    }
+
+    /** The name is held by the image, by the coordinator, and by the index of each topic with offsets. */
+    long bytes(String name) {
+        return isNone()
+                ? 0
+                : OVERHEAD_BYTES
+                        + HeapBytes.of(name) * (2 + offsets.topics().size())
+                        + membershipBytes()
+                        + offsets.bytes();
     }
 
     boolean isNone() {

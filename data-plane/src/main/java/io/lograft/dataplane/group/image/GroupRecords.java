@@ -72,10 +72,16 @@ public final class GroupRecords {
 
     /** A committed offset; its time is that of the record. */
     public static StateRecord offset(String group, GroupOffset offset) {
+        return offset(group, offset, 0);
+    }
+
+    /** A committed offset that also records {@link Offsets#knownPartitions}. */
+    public static StateRecord offset(String group, GroupOffset offset, int knownPartitions) {
         OffsetRecord value = OffsetRecord.newBuilder()
                 .setOffset(offset.offset())
                 .setLeaderEpoch(offset.leaderEpoch())
                 .setMetadata(offset.metadata())
+                .setKnownPartitions(knownPartitions)
                 .build();
         return new StateRecord(offsetKey(group, offset.id()), value.toByteArray());
     }

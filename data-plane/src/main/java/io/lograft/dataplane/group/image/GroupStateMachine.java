@@ -90,8 +90,10 @@ public final class GroupStateMachine implements StateMachine<GroupsImage> {
             return group.assignments().without(key.getMemberId());
         }
         AssignmentRecord record = AssignmentRecord.parseFrom(value);
-        Assignment assignment = new Assignment(
-                partitions(record.getAssignedList()), partitions(record.getTargetList()), record.getClassic());
+        PartitionSet assigned = partitions(record.getAssignedList());
+        PartitionSet target =
+                record.getTargetList().equals(record.getAssignedList()) ? assigned : partitions(record.getTargetList());
+        Assignment assignment = new Assignment(assigned, target, record.getClassic());
         return group.assignments().with(key.getMemberId(), assignment);
     }
 
@@ -115,6 +117,10 @@ public final class GroupStateMachine implements StateMachine<GroupsImage> {
                 .with(
                         id,
                         new CommittedOffset(
-                                record.getOffset(), record.getLeaderEpoch(), record.getMetadata(), timestampMs));
+                                record.getOffset(),
+                                record.getLeaderEpoch(),
+                                record.getMetadata(),
+                                timestampMs,
+                                record.getKnownPartitions()));
     }
 }

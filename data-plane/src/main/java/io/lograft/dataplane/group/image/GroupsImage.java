@@ -56,7 +56,7 @@ public final class GroupsImage {
         return new GroupsImage(
                 after.isNone() ? groups.minus(name) : groups.plus(name, after),
                 groupsOfTopic,
-                bytes - group(name).bytes() + after.bytes());
+                bytes - group(name).bytes(name) + after.bytes(name));
     }
 
     /** With other offsets of a group in one topic. */

@@ -11,7 +11,11 @@ import io.lograft.proto.group.v1.ClassicMember;
  * @param classic empty but in a classic group
  */
 public record Member(MemberStart start, ClassicMember classic) {
-    private static final int OVERHEAD_BYTES = 300;
+    /** Includes the member's session and connection, which a follower needs once it leads. */
+    private static final int OVERHEAD_BYTES = 560;
+
+    /** Held by the member, its assignment and its connection. */
+    private static final int ID_COPIES = 3;
 
     /** Chosen by the member. */
     public String id() {
@@ -38,9 +42,12 @@ public record Member(MemberStart start, ClassicMember classic) {
     /** What it takes, but for its subscription, which it shares with others. */
     long bytes() {
         return OVERHEAD_BYTES
-                + start.clientId().length()
-                + start.clientHost().length()
-                + start.instanceId().length()
+                + ID_COPIES * (HeapBytes.of(start.memberId()) + HeapBytes.of(start.instanceId()))
+                + HeapBytes.of(start.group())
+                + HeapBytes.of(start.clientId())
+                + HeapBytes.of(start.clientHost())
+                + HeapBytes.of(start.rack())
+                + HeapBytes.of(start.assignor())
                 + classic.getSerializedSize();
     }
 }

@@ -14,7 +14,8 @@ import org.pcollections.TreePMap;
  */
 public final class Members {
     static final Members NONE = new Members(TreePMap.empty(), TreePMap.empty(), HashTreePMap.empty(), 0);
-    private static final int NAME_BYTES = 60;
+    private static final int NAME_BYTES = 8;
+    private static final int SUBSCRIPTION_BYTES = 200;
 
     private record Shared(GroupSubscription subscription, int members) {}
 
@@ -106,9 +107,10 @@ public final class Members {
     }
 
     private static long bytesOf(GroupSubscription subscription) {
-        long names = subscription.topics().stream().mapToLong(String::length).sum();
-        return names
+        long names = subscription.topics().stream().mapToLong(HeapBytes::of).sum();
+        return SUBSCRIPTION_BYTES
+                + names
                 + (long) NAME_BYTES * subscription.topics().size()
-                + subscription.pattern().length();
+                + HeapBytes.of(subscription.pattern());
     }
 }

@@ -13,6 +13,8 @@ import org.pcollections.TreePMap;
 public final class Offsets {
     static final Offsets NONE = new Offsets(TreePMap.empty(), 0, 0);
 
+    private static final int TOPIC_BYTES = 150;
+
     private final PSortedMap<TopicId, PSortedMap<Integer, CommittedOffset>> byTopic;
     private final int size;
     private final long bytes;
@@ -54,8 +56,32 @@ public final class Offsets {
         return size;
     }
 
+    /** Partitions from this index on were added after the group began to read the topic; 0 if that is not recorded. */
+    public int knownPartitions(TopicId topic) {
+        PSortedMap<Integer, CommittedOffset> ofTopic = byTopic.get(topic);
+        return ofTopic == null ? 0 : ofTopic.firstEntry().getValue().knownPartitions();
+    }
+
+    /** The highest index with an offset; -1 if the topic has none. */
+    public int highestPartition(TopicId topic) {
+        PSortedMap<Integer, CommittedOffset> ofTopic = byTopic.get(topic);
+        return ofTopic == null ? -1 : ofTopic.lastKey();
+    }
+
+    /** How many of the topic's partitions have an offset. */
+    public int size(TopicId topic) {
+        PSortedMap<Integer, CommittedOffset> ofTopic = byTopic.get(topic);
+        return ofTopic == null ? 0 : ofTopic.size();
+    }
+
+    /** Whether committing the offset takes more memory. */
+    public boolean growsWith(GroupOffset offset) {
+        CommittedOffset before = committed(offset.id());
+        return before == null || HeapBytes.of(offset.metadata()) > HeapBytes.of(before.metadata());
+    }
+
     long bytes() {
-        return bytes;
+        return bytes + (long) TOPIC_BYTES * byTopic.size();
     }
 
     Offsets with(TopicIdPartition id, CommittedOffset offset) {

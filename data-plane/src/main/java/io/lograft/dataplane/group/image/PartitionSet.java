@@ -20,7 +20,7 @@ public final class PartitionSet extends AbstractSet<TopicIdPartition> {
     /** No partition. */
     public static final PartitionSet EMPTY = new PartitionSet(new TreeMap<>());
 
-    private static final int TOPIC_BYTES = 100;
+    private static final int TOPIC_BYTES = 130;
 
     private final SortedMap<TopicId, BitSet> byTopic;
     private final int size;

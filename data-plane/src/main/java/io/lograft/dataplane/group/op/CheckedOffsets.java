@@ -1,6 +1,7 @@
 package io.lograft.dataplane.group.op;
 
 import io.lograft.base.ErrorCode;
+import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.RefusedOffset;
@@ -8,9 +9,11 @@ import io.lograft.dataplane.api.group.TopicCatalog;
 import io.lograft.dataplane.coordinator.StateRecord;
 import io.lograft.dataplane.group.GroupLimits;
 import io.lograft.dataplane.group.image.GroupRecords;
+import io.lograft.dataplane.group.image.Offsets;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -23,8 +26,8 @@ public record CheckedOffsets(List<StateRecord> records, List<RefusedOffset> refu
     private static final int BYTES_PER_CHARACTER_MAX = 3;
 
     /** Of whoever may commit anything. */
-    public static CheckedOffsets of(String group, List<GroupOffset> offsets, TopicCatalog topics) {
-        return of(group, offsets, topics, any -> null);
+    public static CheckedOffsets of(String group, List<GroupOffset> offsets, TopicCatalog topics, Offsets before) {
+        return of(group, offsets, topics, before, Map.of(), any -> null);
     }
 
     /**
@@ -33,19 +36,35 @@ public record CheckedOffsets(List<StateRecord> records, List<RefusedOffset> refu
      * @param check what is wrong with an offset, or null
      */
     static CheckedOffsets of(
-            String group, List<GroupOffset> offsets, TopicCatalog topics, Function<GroupOffset, RefusedOffset> check) {
+            String group,
+            List<GroupOffset> offsets,
+            TopicCatalog topics,
+            Offsets before,
+            Map<TopicId, Integer> firstPartitionCounts,
+            Function<GroupOffset, RefusedOffset> check) {
         List<StateRecord> records = new ArrayList<>(offsets.size());
         List<RefusedOffset> refused = new ArrayList<>(0);
         for (GroupOffset offset : offsets) {
             RefusedOffset problem = check.apply(offset);
             problem = problem == null ? check(topics, offset) : problem;
             if (problem == null) {
-                records.add(GroupRecords.offset(group, offset));
+                TopicCatalog.Entry topic = topics.topic(offset.id().topicId());
+                records.add(GroupRecords.offset(group, offset, knownPartitions(topic, before, firstPartitionCounts)));
             } else {
                 refused.add(problem);
             }
         }
         return new CheckedOffsets(records, refused);
+    }
+
+    /** The count stays as it was at the first commit until every partition has an offset of its own. */
+    private static int knownPartitions(
+            TopicCatalog.Entry topic, Offsets before, Map<TopicId, Integer> firstPartitionCounts) {
+        int committed = before.size(topic.id());
+        if (committed == 0) {
+            return firstPartitionCounts.getOrDefault(topic.id(), topic.partitions());
+        }
+        return committed >= topic.partitions() ? committed : before.knownPartitions(topic.id());
     }
 
     private static RefusedOffset check(TopicCatalog topics, GroupOffset offset) {

@@ -34,7 +34,7 @@ public record SetOffsets(String group, List<GroupOffset> offsets, TopicCatalog t
         if (noRoom != null) {
             return CommitReply.refused(ErrorCode.THROTTLED, noRoom);
         }
-        CheckedOffsets checked = CheckedOffsets.of(group, offsets, topics);
+        CheckedOffsets checked = CheckedOffsets.of(group, offsets, topics, before.offsets());
         List<StateRecord> records = new ArrayList<>(checked.records());
         if (!records.isEmpty() && nowMs - before.record().getEmptySinceMs() > EMPTY_SINCE_PRECISION_MS) {
             records.add(GroupRecords.group(group, used(before, nowMs)));

@@ -81,7 +81,7 @@ final class AssignedByHand implements OffsetCommitter {
     public CompletableFuture<Void> commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
         lastCommit = lastCommit
                 .exceptionally(failed -> null)
-                .thenCompose(before -> groups.alterOffsets(group, offsets, timeoutMs));
+                .thenCompose(before -> groups.commitOffsets(group, offsets, timeoutMs));
         return lastCommit;
     }
 

@@ -118,6 +118,10 @@ final class AssignedPartition {
         committed = offset;
     }
 
+    boolean hasCommit() {
+        return committed != UNKNOWN;
+    }
+
     boolean isCommitted(long offset) {
         return committed == offset;
     }

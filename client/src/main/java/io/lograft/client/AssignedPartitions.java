@@ -16,11 +16,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 
 /**
  * The partitions that a consumer reads, where it is in them, and the records that have come. Owned by the application's
@@ -29,7 +32,11 @@ import java.util.function.Predicate;
 final class AssignedPartitions {
     static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE / 4);
 
-    private final ConsumerSettings settings;
+    private static final Logger LOG = LogManager.getLogger(AssignedPartitions.class);
+    private static final long START_WAIT_MS = 2_000;
+
+    private final ConsumerSettings.Reset start;
+    private final String startOption;
     private final long apiTimeoutMs;
     private final ConsumerCore core;
     private final FetchQueue queue;
@@ -38,6 +45,10 @@ final class AssignedPartitions {
     private final RecordReader reader;
     private final Map<TopicPartition, AssignedPartition> assigned = new LinkedHashMap<>();
     private final List<Fetched> aside = new ArrayList<>();
+
+    /** Partitions that began without a committed offset, until their start position is committed. */
+    private final Set<TopicPartition> starting = new LinkedHashSet<>();
+
     private ReadingControl control = ReadingControl.NONE;
     private boolean allSought = true;
     private LograftException pendingFailure;
@@ -46,7 +57,8 @@ final class AssignedPartitions {
     private volatile boolean closed;
 
     AssignedPartitions(ConsumerConfig config, ConsumerCore core, EventLoop loop, ClientCounters counters) {
-        this.settings = config.settings();
+        this.start = config.start();
+        this.startOption = config.startOption();
         this.apiTimeoutMs = config.apiTimeoutMs();
         this.core = core;
         this.queue = core.queue();
@@ -83,6 +95,7 @@ final class AssignedPartitions {
     /** These and no others. */
     void assign(Collection<TopicPartition> partitions) {
         assigned.keySet().retainAll(Set.copyOf(partitions));
+        starting.retainAll(assigned.keySet());
         partitions.forEach(partition -> assigned.computeIfAbsent(partition, AssignedPartition::new));
         allSought = false;
         List<TopicPartition> all = List.copyOf(assigned.keySet());
@@ -135,6 +148,12 @@ final class AssignedPartitions {
 
     /** Reads on from where the group is. */
     void seek(TopicPartition partition, OffsetAndMetadata committed) {
+        if (committed.offset() == 0 && committed.committedAtMs() < 0) {
+            // The partition was added to the topic, and its log may no longer start at 0.
+            seek(partition, OffsetSpec.EARLIEST);
+            starting.add(partition);
+            return;
+        }
         AssignedPartition into = find(partition);
         into.seek(committed.offset(), ++generations);
         into.read(committed.leaderEpoch());
@@ -169,7 +188,47 @@ final class AssignedPartitions {
 
     /** Waits for it. */
     long position(TopicPartition partition) {
-        return awaitPosition(find(partition));
+        return awaitPosition(find(partition), apiTimeoutMs);
+    }
+
+    /** Takes the start positions that are known by now and not committed; none includes records of the current poll. */
+    Map<TopicPartition, OffsetAndMetadata> takeStarts() {
+        if (starting.isEmpty()) {
+            return Map.of();
+        }
+        starting.removeIf(partition -> find(partition).hasCommit());
+        Map<TopicPartition, OffsetAndMetadata> starts = new LinkedHashMap<>();
+        for (TopicPartition partition : starting) {
+            OffsetAndMetadata position = find(partition).doneBefore(polls);
+            if (position != null) {
+                starts.put(partition, position);
+            }
+        }
+        starting.removeAll(starts.keySet());
+        return starts;
+    }
+
+    /** Waits briefly for start positions that are being looked up, so that the following commit includes them. */
+    void awaitStarts() {
+        long deadlineMs = loop.clock().monotonicMs() + Math.min(apiTimeoutMs, START_WAIT_MS);
+        for (TopicPartition partition : List.copyOf(starting)) {
+            try {
+                if (find(partition).position() < 0) {
+                    awaitPosition(find(partition), deadlineMs - loop.clock().monotonicMs());
+                }
+            } catch (LograftException unknown) {
+                LOG.warn(
+                        "The start position of {} is not known yet ({}), so it is not committed.",
+                        partition,
+                        unknown.code());
+                if (unknown.code() != ErrorCode.TIMED_OUT && pendingFailure == null) {
+                    pendingFailure = unknown;
+                }
+                // Later commits must not wait for the same partitions again.
+                starting.removeIf(each -> find(each).position() < 0);
+                return;
+            }
+        }
     }
 
     /**
@@ -222,9 +281,9 @@ final class AssignedPartitions {
         }
     }
 
-    private long awaitPosition(AssignedPartition partition) {
+    private long awaitPosition(AssignedPartition partition, long timeoutMs) {
         beginUnsought();
-        long deadlineNs = loop.clock().monotonicNs() + TimeUnit.MILLISECONDS.toNanos(apiTimeoutMs);
+        long deadlineNs = loop.clock().monotonicNs() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         boolean woken = false;
         throwSetAside(partition);
         while (partition.position() < 0) {
@@ -277,12 +336,13 @@ final class AssignedPartitions {
             return;
         }
         for (TopicPartition partition : unsought()) {
-            if (settings.reset().isNone()) {
+            if (start.isNone()) {
                 throw new LograftException(
                         ErrorCode.OFFSET_OUT_OF_RANGE,
-                        partition + " has no position and auto.offset.reset=none; seek before polling");
+                        partition + " has no position and " + startOption + "=none; seek before polling");
             }
-            seek(partition, settings.reset().position(loop.clock().wallMs()));
+            seek(partition, start.position(loop.clock().wallMs()));
+            starting.add(partition);
         }
         allSought = true;
     }

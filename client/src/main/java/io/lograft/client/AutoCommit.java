@@ -7,6 +7,7 @@ import io.lograft.base.TopicPartition;
 import io.lograft.client.core.Failures;
 import java.util.Collection;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -23,6 +24,7 @@ final class AutoCommit {
     private final AssignedPartitions partitions;
     private final EventLoop loop;
     private long nextMs;
+    private CompletableFuture<Void> startCommit = CompletableFuture.completedFuture(null);
     private volatile boolean reminded = true;
 
     AutoCommit(ConsumerConfig config, AssignedPartitions partitions, EventLoop loop) {
@@ -39,6 +41,7 @@ final class AutoCommit {
         if (!enabled) {
             return;
         }
+        commitStarts(into);
         long leftMs = nextMs - loop.clock().monotonicMs();
         if (leftMs <= 0) {
             commit(into, partitions.done(true, true));
@@ -52,9 +55,22 @@ final class AutoCommit {
         }
     }
 
+    /**
+     * Commits start positions without waiting for the interval. Otherwise the next consumer would look up "latest" again,
+     * and skip what was written in between. Positions that arrive during one such commit share the next.
+     */
+    private void commitStarts(OffsetCommitter into) {
+        Map<TopicPartition, OffsetAndMetadata> starts = startCommit.isDone() ? partitions.takeStarts() : Map.of();
+        if (!starts.isEmpty()) {
+            startCommit = send(into, starts);
+            startCommit.whenComplete((committed, failed) -> partitions.nudge());
+        }
+    }
+
     /** These are given up. */
     void onRevoked(OffsetCommitter into, Collection<TopicPartition> revoked) {
         if (enabled) {
+            partitions.awaitStarts();
             Map<TopicPartition, OffsetAndMetadata> done = partitions.done(true, true);
             done.keySet().retainAll(revoked);
             commit(into, done);
@@ -68,17 +84,21 @@ final class AutoCommit {
      */
     void onClose(OffsetCommitter into, boolean lastPollToo) {
         if (enabled) {
+            partitions.awaitStarts();
             commit(into, partitions.done(lastPollToo, true));
         }
     }
 
     private void commit(OffsetCommitter into, Map<TopicPartition, OffsetAndMetadata> done) {
         nextMs = loop.clock().monotonicMs() + intervalMs;
-        if (done.isEmpty()) {
-            return;
+        if (!done.isEmpty()) {
+            send(into, done);
         }
+    }
+
+    private CompletableFuture<Void> send(OffsetCommitter into, Map<TopicPartition, OffsetAndMetadata> done) {
         partitions.committed(done);
-        into.commit(done).whenComplete((committed, failed) -> {
+        return into.commit(done).whenComplete((committed, failed) -> {
             LograftException why = failed == null ? null : Failures.of(failed);
             // A topic that is gone has no offsets to keep.
             if (why != null && why.code() != ErrorCode.UNKNOWN_TOPIC) {

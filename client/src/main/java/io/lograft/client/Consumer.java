@@ -263,7 +263,10 @@ public final class Consumer implements AutoCloseable {
 
     /** Commits all that polls returned, and waits for it up to {@code default.api.timeout.ms}. */
     public void commitSync() {
-        run("commitSync", () -> await(group.commit(partitions.done(true, false))));
+        run("commitSync", () -> {
+            partitions.awaitStarts();
+            await(group.commit(partitions.done(true, false)));
+        });
     }
 
     /**

@@ -22,7 +22,9 @@ import java.util.Map;
  * <tr><td>{@code auto.offset.reset}</td><td>latest</td><td>earliest, latest, none,
  * by_duration:PERIOD</td><td>where to read without a position, and when the position is not in the log any more; with
  * none that is an error, with by_duration:PT1H (ISO 8601) it is the first record of the last hour</td></tr>
- * <tr><td>{@code group.id}</td><td>none</td><td>1 to 249 characters, no control characters</td><td>the group that shares
+ * <tr><td>{@code auto.offset.start}</td><td>as {@code auto.offset.reset}</td><td>the same</td><td>where to read without a
+ *       position; if set, {@code auto.offset.reset} applies only to positions that are no longer in the log</td></tr>
+ *   <tr><td>{@code group.id}</td><td>none</td><td>1 to 249 characters, no control characters</td><td>the group that shares
  * the topics which {@link Consumer#subscribe} names, and whose offsets are committed</td></tr>
  * <tr><td>{@code group.instance.id}</td><td>none</td><td>up to 249 characters</td><td>names a place in the group that
  * outlives the process: who comes with the same one within the session timeout reads on where the last one was, and nobody
@@ -52,6 +54,7 @@ import java.util.Map;
  */
 public final class ConsumerConfig {
     public static final String AUTO_OFFSET_RESET = "auto.offset.reset";
+    public static final String AUTO_OFFSET_START = "auto.offset.start";
     public static final String GROUP_ID = "group.id";
     public static final String GROUP_INSTANCE_ID = "group.instance.id";
     public static final String GROUP_REMOTE_ASSIGNOR = "group.remote.assignor";
@@ -171,6 +174,15 @@ public final class ConsumerConfig {
         return new ConsumerSettings(number(FETCH_MAX_BYTES), reset(get(AUTO_OFFSET_RESET)), backoff());
     }
 
+    /** The option that says where to read without a position. */
+    String startOption() {
+        return get(AUTO_OFFSET_START).isEmpty() ? AUTO_OFFSET_RESET : AUTO_OFFSET_START;
+    }
+
+    ConsumerSettings.Reset start() {
+        return reset(get(startOption()));
+    }
+
     private static ConsumerSettings.Reset reset(String value) {
         return switch (value) {
             case "earliest" -> ConsumerSettings.Reset.EARLIEST;
@@ -212,6 +224,7 @@ public final class ConsumerConfig {
     private static ConfigTable table() {
         return new ConfigTable("consumer")
                 .checked(AUTO_OFFSET_RESET, "latest", ConsumerConfig::resetProblem)
+                .checked(AUTO_OFFSET_START, "", value -> value.isEmpty() ? null : resetProblem(value))
                 .checked(GROUP_ID, "", ConsumerConfig::nameProblem)
                 .checked(GROUP_INSTANCE_ID, "", ConsumerConfig::nameProblem)
                 .word(GROUP_REMOTE_ASSIGNOR, "", "", "uniform-sticky", "range")

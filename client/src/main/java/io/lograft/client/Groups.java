@@ -116,9 +116,20 @@ final class Groups {
     }
 
     CompletableFuture<Void> alterOffsets(String group, Map<TopicPartition, OffsetAndMetadata> offsets, long timeoutMs) {
+        return setOffsets(group, offsets, true, timeoutMs);
+    }
+
+    /** A consumer's own progress, which the node does not log. */
+    CompletableFuture<Void> commitOffsets(
+            String group, Map<TopicPartition, OffsetAndMetadata> offsets, long timeoutMs) {
+        return setOffsets(group, offsets, false, timeoutMs);
+    }
+
+    private CompletableFuture<Void> setOffsets(
+            String group, Map<TopicPartition, OffsetAndMetadata> offsets, boolean administrative, long timeoutMs) {
         return withIds(offsets.keySet(), timeoutMs, ids -> {
             CommitOffsetsRequest.Builder request =
-                    CommitOffsetsRequest.newBuilder().setGroup(group);
+                    CommitOffsetsRequest.newBuilder().setGroup(group).setAdministrative(administrative);
             offsets.forEach((partition, offset) -> request.addOffsets(offset.toMessage(ids.get(partition))));
             return call(
                             group,

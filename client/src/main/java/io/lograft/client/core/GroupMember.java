@@ -19,6 +19,8 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 
 /**
  * One member of a consumer group: finds the coordinator, stays in the group whatever becomes of connections and nodes, and
@@ -27,6 +29,9 @@ import java.util.concurrent.CompletableFuture;
  * search. When the group has gone on without it, all that it had is lost, and it joins anew. Owned by the client's loop.
  */
 public final class GroupMember implements MetadataListener {
+    private static final Logger LOG = LogManager.getLogger(GroupMember.class);
+    private static final long WARN_INTERVAL_MS = 60_000;
+
     private enum State {
         OUT,
         SEARCHING,
@@ -65,6 +70,7 @@ public final class GroupMember implements MetadataListener {
     private long firstSerial;
     private int searches;
     private int failures;
+    private long nextWarningMs = Long.MIN_VALUE;
     private long refusedSinceMs = -1;
     private Timer doubt;
     private CompletableFuture<Void> leaving;
@@ -224,6 +230,7 @@ public final class GroupMember implements MetadataListener {
                 MemberStart.newBuilder()
                         .setGroup(settings.group())
                         .setMemberId(memberId)
+                        .setClientHost(settings.clientHost())
                         .setResuming(resuming)
                         .setInstanceId(settings.instanceId())
                         .setClientId(settings.clientId())
@@ -291,6 +298,10 @@ public final class GroupMember implements MetadataListener {
     }
 
     private void refused(LograftException why, Address coordinator) {
+        if (why.code() == ErrorCode.THROTTLED && loop.clock().monotonicMs() >= nextWarningMs) {
+            nextWarningMs = loop.clock().monotonicMs() + WARN_INTERVAL_MS;
+            LOG.warn("Cannot join group '{}' yet, retrying: {}", settings.group(), why.getMessage());
+        }
         if (why.code() == ErrorCode.INSTANCE_ID_IN_USE && !isWorthWaiting()) {
             fail(why);
         } else if (!why.code().retriable()) {

@@ -11,6 +11,7 @@ package io.lograft.client.core;
  * @param sessionTimeoutMs after so long without a sign of life the member is out of the group
  * @param rebalanceTimeoutMs how long it may take to give up what is taken away
  * @param retryBackoff between attempts to reach the coordinator
+ * @param clientHost address of the subscriber for which a gateway joins; empty otherwise
  */
 public record GroupSettings(
         String group,
@@ -20,7 +21,21 @@ public record GroupSettings(
         String assignor,
         int sessionTimeoutMs,
         int rebalanceTimeoutMs,
-        Backoff retryBackoff) {
+        Backoff retryBackoff,
+        String clientHost) {
+    /** For a member that joins for itself. */
+    public GroupSettings(
+            String group,
+            String instanceId,
+            String clientId,
+            String rack,
+            String assignor,
+            int sessionTimeoutMs,
+            int rebalanceTimeoutMs,
+            Backoff retryBackoff) {
+        this(group, instanceId, clientId, rack, assignor, sessionTimeoutMs, rebalanceTimeoutMs, retryBackoff, "");
+    }
+
     /** Whether the member's place outlives it. */
     boolean isStatic() {
         return !instanceId.isEmpty();

@@ -1,0 +1,146 @@
+package io.lograft.junit;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lograft.base.TopicPartition;
+import io.lograft.client.Consumer;
+import io.lograft.client.ConsumerConfig;
+import io.lograft.client.GroupSummary;
+import io.lograft.client.OffsetAndMetadata;
+import io.lograft.client.Producer;
+import io.lograft.client.ProducerRecord;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Where groups start and resume, against a whole broker. */
+class GroupStartTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration POLL = Duration.ofMillis(20);
+    private static LograftCluster cluster;
+
+    @BeforeAll
+    static void start() {
+        cluster = LograftCluster.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void theStartPositionIsCommittedBeforeTheFirstInterval() {
+        cluster.createTopic("early", 2);
+        send("early", 0, 3);
+        try (Consumer consumer = consumer("early")) {
+            consumer.subscribe(List.of("early"));
+            pollUntil(() -> consumer.poll(POLL).isEmpty() && offsets("early").size() == 2);
+            assertEquals(List.of(3L, 0L), offsets("early"));
+        }
+    }
+
+    @Test
+    void aConsumerThatClosesRightAfterItsAssignmentCommitsItsStart() {
+        cluster.createTopic("brief", 1);
+        send("brief", 0, 3);
+        try (Consumer consumer = consumer("brief")) {
+            consumer.subscribe(List.of("brief"));
+            pollUntil(() -> consumer.poll(Duration.ZERO).isEmpty()
+                    && !consumer.assignment().isEmpty());
+        }
+        assertEquals(List.of(3L), offsets("brief"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"subscribed", "assigned"})
+    void anAddedPartitionStartsAtItsFirstRemainingRecord(String name) {
+        cluster.createTopic(name, 1);
+        set(name, name, 0);
+        cluster.admin().addPartitions(name, 2).join();
+        TopicPartition added = new TopicPartition(name, 1);
+        send(name, 1, 4);
+        cluster.admin().deleteRecords(added, 2).join();
+        List<Long> read = new ArrayList<>();
+        try (Consumer consumer = consumer(name)) {
+            if (name.equals("subscribed")) {
+                consumer.subscribe(List.of(name));
+            } else {
+                consumer.assign(List.of(added));
+            }
+            pollUntil(() -> {
+                consumer.poll(POLL).forEach(record -> read.add(record.offset()));
+                return read.size() >= 2;
+            });
+        }
+        assertEquals(List.of(2L, 3L), read);
+    }
+
+    @Test
+    void generatedGroupNamesKeepTheirOffsetsThroughARestart() {
+        cluster.createTopic("names", 1);
+        int[] alphabet = "aZ0 .,;:/\\\"'%=#{}$*-_ü中😀".codePoints().toArray();
+        Random random = new Random(23);
+        Set<String> names = new TreeSet<>(List.of(".", "..", "..x", "__consumer_offsets", "中".repeat(249)));
+        while (names.size() < 60) {
+            int[] name = random.ints(1 + random.nextInt(12), 0, alphabet.length)
+                    .map(i -> alphabet[i])
+                    .toArray();
+            names.add(new String(name, 0, name.length));
+        }
+        names.forEach(name -> set(name, "names", Integer.toUnsignedLong(name.hashCode())));
+        cluster.stopBroker(1);
+        cluster.startBroker(1);
+        names.forEach(name -> assertEquals(List.of(Integer.toUnsignedLong(name.hashCode())), offsets(name), name));
+        assertTrue(cluster.admin().listGroups().join().stream()
+                .map(GroupSummary::group)
+                .toList()
+                .containsAll(names));
+    }
+
+    private static void pollUntil(Callable<Boolean> condition) {
+        await().pollInSameThread().pollInterval(POLL).atMost(PATIENCE).until(condition);
+    }
+
+    private static Consumer consumer(String group) {
+        return cluster.client()
+                .consumer(ConsumerConfig.defaults()
+                        .with(ConsumerConfig.GROUP_ID, group)
+                        .with(ConsumerConfig.AUTO_COMMIT_INTERVAL_MS, 3_600_000));
+    }
+
+    private static void set(String group, String topic, long offset) {
+        cluster.admin()
+                .alterGroupOffsets(group, Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(offset)))
+                .join();
+    }
+
+    private static List<Long> offsets(String group) {
+        return new TreeMap<>(cluster.admin().listGroupOffsets(group).join())
+                .values().stream().map(OffsetAndMetadata::offset).toList();
+    }
+
+    private static void send(String topic, int partition, int count) {
+        try (Producer producer = cluster.client().producer()) {
+            IntStream.range(0, count)
+                    .mapToObj(i -> producer.send(
+                            new ProducerRecord(topic, partition, ProducerRecord.NOW, null, new byte[1], List.of())))
+                    .forEach(CompletableFuture::join);
+        }
+    }
+}

@@ -34,6 +34,9 @@ import java.util.TreeSet;
 final class GroupPlace {
     /** The conversation. */
     interface Owner {
+        /** The subscriber's address. */
+        String host();
+
         void onGiven(List<PartitionReading> readings);
 
         void onTaken(Collection<Integer> partitions);
@@ -85,7 +88,8 @@ final class GroupPlace {
         this.start = start;
         this.delivery = delivery;
         this.owner = owner;
-        this.member = here.newMember(start.getGroup(), () -> here.loop().execute(this::onNews));
+        this.member =
+                here.newMember(start.getGroup(), owner.host(), () -> here.loop().execute(this::onNews));
     }
 
     void join() {

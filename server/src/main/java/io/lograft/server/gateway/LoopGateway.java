@@ -135,7 +135,7 @@ final class LoopGateway {
      *
      * @param onNews told, on the loop, when the group says something
      */
-    GroupMember newMember(SubscribeGroup group, Runnable onNews) {
+    GroupMember newMember(SubscribeGroup group, String host, Runnable onNews) {
         GroupSettings member = new GroupSettings(
                 group.getName(),
                 group.getInstanceId(),
@@ -144,7 +144,8 @@ final class LoopGateway {
                 "",
                 SESSION_TIMEOUT_MS,
                 REBALANCE_TIMEOUT_MS,
-                BACKOFF);
+                BACKOFF,
+                host);
         return new GroupMember(member, net, loop, metadata, rng, counters, onNews);
     }
 

@@ -18,6 +18,6 @@ final class SubscribeService implements StreamAcceptor<SubscribeRequest, Subscri
 
     @Override
     public LinkHandler<SubscribeRequest> accept(Link<SubscribeResponse> link, Peer peer, EventLoop loop) {
-        return new Subscription(gateway, gateway.of(loop, peer), link);
+        return new Subscription(gateway, gateway.of(loop, peer), link, peer.address());
     }
 }

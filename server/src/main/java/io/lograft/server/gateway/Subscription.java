@@ -38,6 +38,7 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
     private final Gateway gateway;
     private final LoopGateway here;
     private final Link<SubscribeResponse> link;
+    private final String host;
     private final long openedNs;
     private State state = State.NEW;
     private String topic = "";
@@ -46,7 +47,8 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
     private GroupPlace group;
     private boolean halfClosed;
 
-    Subscription(Gateway gateway, LoopGateway here, Link<SubscribeResponse> link) {
+    Subscription(Gateway gateway, LoopGateway here, Link<SubscribeResponse> link, String host) {
+        this.host = host;
         this.gateway = gateway;
         this.here = here;
         this.link = link;
@@ -252,6 +254,11 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
     }
 
     // What the group tells.
+
+    @Override
+    public String host() {
+        return host;
+    }
 
     @Override
     public void onGiven(List<PartitionReading> readings) {

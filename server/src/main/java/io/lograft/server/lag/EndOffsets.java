@@ -21,8 +21,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
-/** Asks the leaders where partitions end, with as few calls as there are nodes. Whoever does not answer is left out. */
+/** Asks the leaders where partitions begin or end, with as few calls as there are nodes. Whoever does not answer is left out. */
 final class EndOffsets {
     private static final long TIMEOUT_MS = 5_000;
     private static final int PARTITIONS_MAX = 10_000;
@@ -36,18 +37,21 @@ final class EndOffsets {
     }
 
     /** @param then takes what was learnt, once, on the loop */
-    void ask(ClusterImage image, Collection<TopicIdPartition> partitions, Consumer<Map<TopicIdPartition, Long>> then) {
+    void ask(
+            ClusterImage image,
+            Collection<TopicIdPartition> partitions,
+            UnaryOperator<ListOffsetsPartition.Builder> which,
+            Consumer<Map<TopicIdPartition, Long>> then) {
         Map<Address, ArrayDeque<ListOffsetsRequest.Builder>> requests = new HashMap<>();
         for (TopicIdPartition id : partitions) {
             PartitionImage partition = image.partition(id);
             BrokerImage leader = partition == null ? null : image.broker(partition.leader());
             if (leader != null) {
                 last(requests.computeIfAbsent(leader.nodeAddress(), fresh -> new ArrayDeque<>()))
-                        .addPartitions(ListOffsetsPartition.newBuilder()
+                        .addPartitions(which.apply(ListOffsetsPartition.newBuilder())
                                 .setTopicId(ByteString.copyFrom(id.topicId().toBytes()))
                                 .setPartition(id.partition())
-                                .setLeaderEpoch(partition.leaderEpoch())
-                                .setLatest(true));
+                                .setLeaderEpoch(partition.leaderEpoch()));
             }
         }
         if (requests.isEmpty()) {

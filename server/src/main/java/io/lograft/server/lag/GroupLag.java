@@ -40,6 +40,7 @@ public final class GroupLag {
     private final Supplier<LagSettings> settings;
     private final Consumer<GroupFigures> figures;
     private final Map<TopicIdPartition, EndHistory> histories = new HashMap<>();
+    private final Map<TopicIdPartition, Long> logStarts = new HashMap<>();
 
     /** @param figures takes each look's outcome, on the loop */
     public GroupLag(
@@ -120,7 +121,15 @@ public final class GroupLag {
             Set<TopicIdPartition> partitions = new HashSet<>();
             committed.values().forEach(found -> found.forEach(offset -> partitions.add(offset.id())));
             histories.keySet().retainAll(partitions);
-            ends.ask(image.get(), partitions, this::finish);
+            logStarts.keySet().retainAll(partitions);
+            ends.ask(
+                    image.get(),
+                    partitions,
+                    ask -> ask.setLatest(true),
+                    found -> ends.ask(image.get(), found.keySet(), ask -> ask.setEarliest(true), starts -> {
+                        logStarts.putAll(starts);
+                        finish(found);
+                    }));
         }
 
         private void finish(Map<TopicIdPartition, Long> found) {
@@ -145,14 +154,15 @@ public final class GroupLag {
             EndHistory history = histories.get(offset.id());
             if (topic != null && history != null) {
                 int partition = settings.get().ofPartitions() ? offset.id().partition() : -1;
+                long next = Math.max(offset.offset(), logStarts.getOrDefault(offset.id(), 0L));
                 lags.merge(
                         topic.name() + " " + partition,
                         new GroupFigures.Lag(
                                 group,
                                 topic.name(),
                                 partition,
-                                Math.max(0, history.end() - offset.offset()),
-                                history.ageMs(offset.offset(), nowMs)),
+                                Math.max(0, history.end() - next),
+                                history.ageMs(next, nowMs)),
                         GroupFigures.Lag::plus);
             }
         }

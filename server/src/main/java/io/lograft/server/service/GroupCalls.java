@@ -37,12 +37,14 @@ final class GroupCalls {
     private final GroupMessages messages;
     private final CoordinatorHints hints;
     private final RequestListener listener;
+    private final GroupChangeLog changes;
 
     GroupCalls(GroupCoordinator coordinator, GroupMessages messages, CoordinatorHints hints, RequestListener listener) {
         this.coordinator = coordinator;
         this.messages = messages;
         this.hints = hints;
         this.listener = listener;
+        this.changes = new GroupChangeLog(messages);
     }
 
     /** How to ask the coordinator. */
@@ -172,7 +174,9 @@ final class GroupCalls {
                 @Override
                 public void onReply(T answered) {
                     listener.onAnswered(kind, loop.clock().monotonicNs() - arrivedNs, ErrorCode.NONE);
-                    reply.reply(response.apply(answered));
+                    P message = response.apply(answered);
+                    changes.onDone(request, message, peer, loop.clock().monotonicMs());
+                    reply.reply(message);
                 }
 
                 @Override

@@ -2,7 +2,6 @@ package io.lograft.server.service;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
-import io.lograft.base.Peer;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.group.GroupDescription;
@@ -39,14 +38,14 @@ final class GroupMessages {
 
     // ---- what clients say
 
-    static MemberStart start(io.lograft.proto.v1.MemberStart start, Peer peer) {
+    static MemberStart start(io.lograft.proto.v1.MemberStart start, String host) {
         return new MemberStart(
                 start.getGroup(),
                 start.getMemberId(),
                 start.getResuming(),
                 start.getInstanceId(),
                 start.getClientId(),
-                peer.address(),
+                host,
                 start.getRack(),
                 subscription(start.getSubscription()),
                 start.getAssignor(),
@@ -212,6 +211,11 @@ final class GroupMessages {
             grouped.add(current.build());
         }
         return grouped;
+    }
+
+    /** For example {@code orders-3}. */
+    String partitionName(TopicIdPartition id) {
+        return name(image.get(), id.topicId()) + "-" + id.partition();
     }
 
     /** Empty for a topic that is gone. */

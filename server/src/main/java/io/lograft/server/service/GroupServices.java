@@ -45,6 +45,9 @@ public final class GroupServices {
                 Rpc.FIND_COORDINATOR,
                 new FindCoordinatorService(
                         controller, new Barrier(controller, view), hints, expectedBrokers, listener));
-        port.serve(Rpc.JOIN_GROUP, new JoinGroupService(coordinator, messages, hints, listener));
+        port.serve(
+                Rpc.JOIN_GROUP,
+                new JoinGroupService(
+                        coordinator, messages, hints, listener, addresses == BrokerAddresses.OF_NODE_PORTS));
     }
 }

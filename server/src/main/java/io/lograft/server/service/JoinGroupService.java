@@ -15,9 +15,15 @@ final class JoinGroupService implements StreamAcceptor<JoinRequest, JoinResponse
     private final GroupMessages messages;
     private final CoordinatorHints hints;
     private final RequestListener listener;
+    private final boolean forGateways;
 
     JoinGroupService(
-            GroupCoordinator coordinator, GroupMessages messages, CoordinatorHints hints, RequestListener listener) {
+            GroupCoordinator coordinator,
+            GroupMessages messages,
+            CoordinatorHints hints,
+            RequestListener listener,
+            boolean forGateways) {
+        this.forGateways = forGateways;
         this.coordinator = coordinator;
         this.messages = messages;
         this.hints = hints;
@@ -26,6 +32,7 @@ final class JoinGroupService implements StreamAcceptor<JoinRequest, JoinResponse
 
     @Override
     public LinkHandler<JoinRequest> accept(Link<JoinResponse> link, Peer peer, EventLoop loop) {
-        return new JoinStream(new JoinStream.Caller(link, peer, loop), coordinator, messages, hints, listener);
+        return new JoinStream(
+                new JoinStream.Caller(link, peer, loop, forGateways), coordinator, messages, hints, listener);
     }
 }

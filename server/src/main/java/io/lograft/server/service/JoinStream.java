@@ -50,8 +50,8 @@ final class JoinStream implements LinkHandler<JoinRequest> {
     private boolean left;
     private boolean over;
 
-    /** Who speaks. */
-    record Caller(Link<JoinResponse> link, Peer peer, EventLoop loop) {}
+    /** Who speaks; only a gateway, on the node port, may name another host than its own. */
+    record Caller(Link<JoinResponse> link, Peer peer, EventLoop loop, boolean isGateway) {}
 
     JoinStream(
             Caller caller,
@@ -99,7 +99,10 @@ final class JoinStream implements LinkHandler<JoinRequest> {
 
     private void start(MemberStart start) {
         group = start.getGroup();
-        membership = coordinator.join(GroupMessages.start(start, caller.peer()), new Told());
+        String host = caller.isGateway() && !start.getClientHost().isEmpty()
+                ? start.getClientHost()
+                : caller.peer().address();
+        membership = coordinator.join(GroupMessages.start(start, host), new Told());
     }
 
     private void commit(CommitRequest request) {

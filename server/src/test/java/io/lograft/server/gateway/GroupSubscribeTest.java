@@ -44,6 +44,7 @@ class GroupSubscribeTest {
         write(1, 10);
         var subscriber = subscribe();
         assertEquals("readers", coordinator.last().start.group());
+        assertTrue(coordinator.last().start.clientHost().contains("caller"), coordinator.last().start::clientHost);
         assertEquals(List.of("flights"), coordinator.last().start.subscription().topics());
         assign(List.of(0, 1), offset(1, 7));
         assertEquals(

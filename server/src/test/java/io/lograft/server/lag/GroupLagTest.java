@@ -41,7 +41,23 @@ class GroupLagTest {
     private final FakeCoordinator coordinator = new FakeCoordinator();
     private final TestImages history = new TestImages();
     private final long[] ends = {100, 1_000};
+    private final long[] starts = {0, 0};
     private GroupFigures figures;
+
+    @Test
+    void deletedRecordsAreNoLag() {
+        coordinator.groups = List.of("readers");
+        commit(10, 10);
+        starts[0] = 100;
+        starts[1] = 900;
+        start(true, 100);
+        look();
+        look();
+        assertEquals(
+                new GroupFigures.Lag("readers", "flights", 0, 0, 0),
+                figures.lags().get(0));
+        assertEquals(100, figures.lags().get(1).records());
+    }
 
     @Test
     void aGroupIsAsFarBehindAsItsPartitionsTogetherAndAsLateAsTheLatest() {
@@ -133,7 +149,7 @@ class GroupLagTest {
                 .forEach(asked -> response.addResults(ListOffsetsResult.newBuilder()
                         .setTopicId(asked.getTopicId())
                         .setPartition(asked.getPartition())
-                        .setOffset(ends[asked.getPartition()])));
+                        .setOffset((asked.getEarliest() ? starts : ends)[asked.getPartition()])));
         return response.build();
     }
 

@@ -34,7 +34,7 @@ final class GroupReading {
     private final boolean commits;
     private final CountDownLatch left = new CountDownLatch(1);
     private long lastRecordMs;
-    private boolean isSettled;
+
     private volatile boolean stopped;
 
     /** @param commits whether the group shall remember what was written; else the consumer must not commit by itself */
@@ -52,7 +52,9 @@ final class GroupReading {
     static ConsumerConfig config(String group, boolean fromBeginning) {
         return ConsumerConfig.defaults()
                 .with(ConsumerConfig.GROUP_ID, group)
-                .with(ConsumerConfig.AUTO_OFFSET_RESET, fromBeginning ? "earliest" : "latest")
+                // After retention overtook the group, it reads what is left.
+                .with(ConsumerConfig.AUTO_OFFSET_RESET, "earliest")
+                .with(ConsumerConfig.AUTO_OFFSET_START, fromBeginning ? "earliest" : "latest")
                 .with(ConsumerConfig.AUTO_COMMIT_INTERVAL_MS, COMMIT_INTERVAL_MS);
     }
 
@@ -64,10 +66,10 @@ final class GroupReading {
     void read(Collection<String> topics, GroupEnd end) {
         lastRecordMs = clock.monotonicMs();
         try (consumer) {
-            if (end != null && end.isReached()) {
+            if (end != null && !end.lacksOffsets() && end.isReached()) {
                 return;
             }
-            consumer.subscribe(topics, new Changes());
+            consumer.subscribe(topics, new Changes(end));
             while (!isOver()) {
                 List<ConsumerRecord> records = consumer.poll(IDLE);
                 write(records, end);
@@ -76,6 +78,7 @@ final class GroupReading {
                 }
             }
             if (commits) {
+                awaitAssignment(end);
                 consumer.commitSync();
             }
         } finally {
@@ -91,6 +94,14 @@ final class GroupReading {
             left.await(LEAVE_S, TimeUnit.SECONDS);
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** A first run that times out before it has joined must still commit its start position. */
+    private void awaitAssignment(GroupEnd end) {
+        long deadlineMs = clock.monotonicMs() + TimeUnit.SECONDS.toMillis(LEAVE_S);
+        while (!stopped && consumer.groupEpoch() < 0 && clock.monotonicMs() < deadlineMs) {
+            write(consumer.poll(IDLE), end);
         }
     }
 
@@ -115,17 +126,16 @@ final class GroupReading {
         unwritten.forEach(consumer::seek);
         if (!records.isEmpty()) {
             lastRecordMs = clock.monotonicMs();
-            isSettled = false;
         }
         out.report(-1);
     }
 
     /** Whether the group has come to the end; what this member did for it is committed before the question. */
     private boolean isAt(GroupEnd end) {
-        if (!isSettled) {
-            isSettled = true;
-            consumer.commitSync();
+        if (consumer.groupEpoch() < 0) {
+            return false;
         }
+        consumer.commitSync();
         return end.isReached();
     }
 
@@ -141,9 +151,17 @@ final class GroupReading {
 
     /** Tells people who watch what they see here of the topics. */
     private final class Changes implements RebalanceListener {
+        private final GroupEnd end;
+
+        private Changes(GroupEnd end) {
+            this.end = end;
+        }
+
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
-            isSettled = false;
+            if (end != null) {
+                end.onAssigned(partitions);
+            }
             tell("reads now: " + list(partitions));
         }
 

@@ -167,6 +167,11 @@ final class KafkaConsoleConsumer implements KafkaDoors.Door {
         if (flags.has("from-beginning")) {
             settings.put(ConsumerConfig.AUTO_OFFSET_RESET, "earliest");
         }
+        if (settings.putIfAbsent(ConsumerConfig.AUTO_OFFSET_RESET, flags.has("partition") ? "latest" : "earliest")
+                == null) {
+            // A new group starts at the end, but one that retention overtook reads what is left.
+            settings.putIfAbsent(ConsumerConfig.AUTO_OFFSET_START, "latest");
+        }
         return ConsumerConfig.of(settings);
     }
 

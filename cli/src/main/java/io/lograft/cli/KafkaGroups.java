@@ -160,7 +160,7 @@ final class KafkaGroups implements KafkaDoors.Door {
             Object[] row = {
                 group.group(),
                 member.memberId(),
-                "/" + member.host(),
+                host(member),
                 member.clientId(),
                 member.assigned().size(),
                 PartitionRanges.of(member.assigned())
@@ -191,9 +191,14 @@ final class KafkaGroups implements KafkaDoors.Door {
                     each.logEnd(),
                     each.lag().isPresent() ? each.lag().getAsLong() : null,
                     member == null ? null : member.memberId(),
-                    member == null ? null : "/" + member.host(),
+                    member == null ? null : host(member),
                     member == null ? null : member.clientId());
         }
         return table;
+    }
+
+    /** With one leading slash, as Kafka prints it. */
+    private static String host(GroupMemberDescription member) {
+        return member.host().startsWith("/") ? member.host() : "/" + member.host();
     }
 }

@@ -27,7 +27,7 @@ final class GroupReportTest {
     @Test
     void whatIsNotKnownIsADashAndNoNameMovesTheCursor() {
         List<GroupPartition> positions =
-                List.of(new GroupPartition(FIRST, 10L, 14L, MEMBER), new GroupPartition(SECOND, null, 3L, null));
+                List.of(new GroupPartition(FIRST, 10L, 0, 14L, MEMBER), new GroupPartition(SECOND, null, 0, 3L, null));
         assertEquals("""
                 group radar: stable, 1 member, epoch 4, assignor uniform-sticky
                 TOPIC    PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG  CONSUMER-ID  HOST      CLIENT-ID
@@ -39,9 +39,9 @@ final class GroupReportTest {
     @Test
     void lagIsToldInRecordsAndInTime() {
         List<GroupPartition> positions = List.of(
-                new GroupPartition(FIRST, 10L, 14L, MEMBER),
-                new GroupPartition(SECOND, 3L, 3L, null),
-                new GroupPartition(new TopicPartition("flights", 2), 5L, null, null));
+                new GroupPartition(FIRST, 10L, 0, 14L, MEMBER),
+                new GroupPartition(SECOND, 3L, 0, 3L, null),
+                new GroupPartition(new TopicPartition("flights", 2), 5L, 0, null, null));
         assertEquals("""
                 group radar: 4 records behind, the first unread one was written 2.5 s ago
                 TOPIC    PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG  BEHIND
@@ -49,6 +49,14 @@ final class GroupReportTest {
                 flights  1          3               3               0    -
                 flights  2          5               -               -    -
                 """, printed(out -> GroupReport.printLag(out, "radar", positions, Map.of(FIRST, 2_500L))));
+    }
+
+    @Test
+    void deletedRecordsAreNoLag() {
+        assertEquals(
+                2,
+                GroupReport.lag(List.of(
+                        new GroupPartition(FIRST, 1L, 12, 14L, null), new GroupPartition(SECOND, 1L, 3, 3L, null))));
     }
 
     @Test

@@ -50,7 +50,8 @@ public final class FirstUnread implements AutoCloseable {
         Set<TopicPartition> open = new HashSet<>();
         positions.forEach(position -> open.add(position.partition()));
         consumer.assign(open);
-        positions.forEach(position -> consumer.seek(position.partition(), position.committed()));
+        positions.forEach(
+                position -> consumer.seek(position.partition(), Math.max(position.committed(), position.logStart())));
         while (!open.isEmpty() && clock.monotonicMs() < endMs) {
             int before = open.size();
             for (ConsumerRecord record : consumer.poll(WAIT)) {

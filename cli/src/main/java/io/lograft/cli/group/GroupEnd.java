@@ -6,7 +6,9 @@ import io.lograft.client.ConsumerRecord;
 import io.lograft.client.OffsetAndMetadata;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Where the logs ended at one moment, and whether a group has read up to there, whoever of its members did. Used by one
@@ -17,6 +19,7 @@ public final class GroupEnd {
     private final String group;
     private final Map<TopicPartition, Long> ends;
     private final Map<TopicPartition, Long> open;
+    private final Set<TopicPartition> uncommitted = new HashSet<>();
 
     private GroupEnd(Admin admin, String group, Map<TopicPartition, Long> ends, Map<TopicPartition, Long> open) {
         this.admin = admin;
@@ -42,7 +45,23 @@ public final class GroupEnd {
             OffsetAndMetadata offset = committed.get(end.getKey());
             return (offset == null ? starts.get(end.getKey()) : offset.offset()) >= end.getValue();
         });
-        return new GroupEnd(admin, group, ends, open);
+        GroupEnd end = new GroupEnd(admin, group, ends, open);
+        partitions.stream()
+                .filter(partition -> !committed.containsKey(partition))
+                .forEach(end.uncommitted::add);
+        return end;
+    }
+
+    /** Whether the group has no offset in some partition, so that it must commit a start position even at the end. */
+    public boolean lacksOffsets() {
+        return !uncommitted.isEmpty();
+    }
+
+    /** These partitions are assigned to this member: the end is not reached before they have an offset. */
+    public void onAssigned(Collection<TopicPartition> partitions) {
+        partitions.stream()
+                .filter(uncommitted::contains)
+                .forEach(partition -> open.put(partition, ends.get(partition)));
     }
 
     /** Whether the record was there at that moment. */

@@ -8,14 +8,16 @@ import java.util.OptionalLong;
  * How far a group is in one partition.
  *
  * @param committed the next record to read; null if nothing is committed
+ * @param logStart the offset of the first record that is not deleted
  * @param logEnd the offset that follows the last record; null while no leader tells
  * @param member who reads it; null for nobody
  */
-public record GroupPartition(TopicPartition partition, Long committed, Long logEnd, GroupMemberDescription member) {
+public record GroupPartition(
+        TopicPartition partition, Long committed, long logStart, Long logEnd, GroupMemberDescription member) {
     /** How many offsets are left to read; empty if either end is not known. */
     public OptionalLong lag() {
         return committed == null || logEnd == null
                 ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(0, logEnd - committed));
+                : OptionalLong.of(Math.max(0, logEnd - Math.max(committed, logStart)));
     }
 }

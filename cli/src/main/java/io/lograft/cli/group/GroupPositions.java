@@ -31,12 +31,16 @@ public final class GroupPositions {
         Set<TopicPartition> partitions = new TreeSet<>(group.offsets().keySet());
         partitions.addAll(readers.keySet());
         Map<TopicPartition, Long> ends = logEnds(partitions);
+        Map<TopicPartition, Long> starts = ends.isEmpty()
+                ? Map.of()
+                : admin.beginningOffsets(ends.keySet()).join();
         List<GroupPartition> positions = new ArrayList<>(partitions.size());
         for (TopicPartition partition : partitions) {
             OffsetAndMetadata committed = group.offsets().get(partition);
             positions.add(new GroupPartition(
                     partition,
                     committed == null ? null : committed.offset(),
+                    starts.getOrDefault(partition, 0L),
                     ends.get(partition),
                     readers.get(partition)));
         }

@@ -20,7 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * comes through any more. New ones work.
  */
 final class DeafRelay implements Closeable {
-    private static final String HOST = "127.0.0.2";
+    private static final String HOST = "127.0.0.1";
 
     private final List<Closeable> sockets = new CopyOnWriteArrayList<>();
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
@@ -37,16 +37,16 @@ final class DeafRelay implements Closeable {
     /** Where others reach the server at this port of 127.0.0.1 from now on. */
     Address before(int port) {
         try {
-            ServerSocket listener = new ServerSocket(port, 50, InetAddress.getByName(HOST));
+            ServerSocket listener = new ServerSocket(0, 50, InetAddress.getByName(HOST));
             sockets.add(listener);
             start(() -> accept(listener, port));
-            return new Address(HOST, port);
+            return new Address(HOST, listener.getLocalPort());
         } catch (IOException taken) {
             throw new UncheckedIOException(taken);
         }
     }
 
-    /** The connections that lead to this port now carry nothing any more. */
+    /** The connections to this port of the relay now carry nothing any more. */
     void deafen(int port) {
         connections.stream().filter(each -> each.port == port).forEach(each -> each.deaf = true);
     }
@@ -57,7 +57,7 @@ final class DeafRelay implements Closeable {
             sockets.add(from);
             Socket to = new Socket();
             sockets.add(to);
-            Connection connection = new Connection(port);
+            Connection connection = new Connection(listener.getLocalPort());
             connections.add(connection);
             start(() -> {
                 to.connect(new InetSocketAddress("127.0.0.1", port));

@@ -34,6 +34,7 @@ final class RatisTestQuorum implements TestQuorum {
     private final Path directory;
     private final QuorumVoters voters;
     private final RaftOptions template;
+    private final List<Integer> ports;
     private final TreeMap<Integer, RatisMetadataLog> logs = new TreeMap<>();
     private final TreeMap<Integer, RecordingListener> listeners = new TreeMap<>();
     private final List<String> fatals = new CopyOnWriteArrayList<>();
@@ -48,7 +49,7 @@ final class RatisTestQuorum implements TestQuorum {
     RatisTestQuorum(Path directory, int size, RaftOptions template, IntFunction<Address> reachedAt) {
         this.directory = directory;
         this.template = template;
-        List<Integer> ports = FreePorts.of(size);
+        this.ports = FreePorts.of(size);
         this.voters = new QuorumVoters(IntStream.rangeClosed(1, size)
                 .mapToObj(id -> voter(id, 0, reachedAt.apply(ports.get(id - 1))))
                 .toList());
@@ -90,7 +91,7 @@ final class RatisTestQuorum implements TestQuorum {
     RatisMetadataLog newLog(int id, QuorumVoters asConfigured, Runnable beforeVoting) {
         Voter self = voters.find(id).orElseGet(() -> newcomers.get(id));
         QuorumIdentity identity = new QuorumIdentity(id, self.generation(), GROUP, raftDirectory(id), true);
-        int port = self.raft().port();
+        int port = id <= ports.size() ? ports.get(id - 1) : self.raft().port();
         RaftOptions options = new RaftOptions(
                 "127.0.0.1",
                 port,

@@ -1,5 +1,6 @@
 package io.lograft.torture.cluster;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,11 +46,21 @@ public final class FailingSyncs {
     /** Why there can be no such failures on this machine; null if there can. */
     public static String obstacle() {
         try {
-            Process trial = new ProcessBuilder("strace", "-qq", "-e", "trace=none", "true")
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            return trial.waitFor() == 0 ? null : "strace may not trace processes here";
+            // Yama's ptrace_scope=1 lets strace trace its own child, but not attach to a sibling such as a node.
+            Process sibling = new ProcessBuilder("cat").start();
+            try {
+                Process trial = new ProcessBuilder("strace", "-e", "trace=none", "-p", Long.toString(sibling.pid()))
+                        .redirectErrorStream(true)
+                        .start();
+                try (BufferedReader messages = trial.inputReader()) {
+                    boolean attached = messages.lines().anyMatch(line -> line.contains("attached"));
+                    sibling.destroy();
+                    trial.waitFor();
+                    return attached ? null : "strace may not attach to other processes here (kernel.yama.ptrace_scope)";
+                }
+            } finally {
+                sibling.destroy();
+            }
         } catch (IOException absent) {
             return "strace is not installed (" + absent.getMessage() + ")";
         } catch (InterruptedException stop) {

@@ -8,7 +8,8 @@ final class Signals {
 
     /** @param name as {@code kill} knows it, for instance STOP */
     static void send(String name, long pid) throws IOException {
-        Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(pid))
+        // The shell has kill built in; the program is missing on a Linux without procps.
+        Process kill = new ProcessBuilder("sh", "-c", "kill -s \"$0\" \"$1\"", name, Long.toString(pid))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Processes are sleeping shells here: what matters is that they are started, hit, and always ended. */
@@ -78,6 +80,7 @@ class LocalClusterTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "reads the process state from /proc")
     void stopsAndContinuesAProcess() throws IOException {
         try (LocalCluster cluster = cluster()) {
             cluster.start();

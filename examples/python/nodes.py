@@ -10,7 +10,13 @@ import grpc  # noqa: E402
 from lograft.v1 import messaging_pb2_grpc  # noqa: E402
 
 # A node that dies without a word is noticed by these probes.
-OPTIONS = [("grpc.keepalive_time_ms", 10_000), ("grpc.keepalive_timeout_ms", 3_000)]
+# Nodes allow one every 5 s at most.
+OPTIONS = [
+    ("grpc.keepalive_time_ms", 10_000),
+    ("grpc.keepalive_timeout_ms", 3_000),
+    # By default gRPC stops pinging after two pings on a stream that sends nothing, such as an idle subscription.
+    ("grpc.http2.max_pings_without_data", 0),
+]
 
 
 class Nodes:

@@ -1,5 +1,7 @@
 package io.lograft.base;
 
+import io.lograft.base.text.Values;
+
 /** Where a port can be reached: host name or address (IPv6 without brackets), and port 1..65535. */
 public record Address(String host, int port) implements Comparable<Address> {
     public Address {
@@ -11,8 +13,9 @@ public record Address(String host, int port) implements Comparable<Address> {
         }
     }
 
-    /** Parses {@code host:port} or {@code [v6]:port}; the message of a refusal names the text. */
-    public static Address parse(String text) {
+    /** Parses {@code host:port} or {@code [v6]:port}, optionally after {@code PLAINTEXT://}; the message of a refusal names the text. */
+    public static Address parse(String written) {
+        String text = withoutProtocol(Values.strip(written));
         int colon = text.lastIndexOf(':');
         if (colon < 1 || colon == text.length() - 1) {
             throw new IllegalArgumentException("expected host:port, got '" + text + "'");
@@ -26,6 +29,18 @@ public record Address(String host, int port) implements Comparable<Address> {
         } catch (NumberFormatException notANumber) {
             throw new IllegalArgumentException("expected host:port, got '" + text + "'", notANumber);
         }
+    }
+
+    private static String withoutProtocol(String text) {
+        int end = text.indexOf("://");
+        if (end < 0) {
+            return text;
+        }
+        if (!text.substring(0, end).equalsIgnoreCase("PLAINTEXT")) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' names another protocol than PLAINTEXT, and Lograft has neither TLS nor SASL yet");
+        }
+        return text.substring(end + "://".length());
     }
 
     // Written out, as in every record that a short command uses as a key: the JVM would spin the generated ones when it

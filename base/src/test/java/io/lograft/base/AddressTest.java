@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AddressTest {
     @Test
     void readsNamesAndBothKindsOfNumbers() {
+        assertEquals(new Address("a_b", 9092), Address.parse(" PLAINTEXT://a_b:9092 "));
         assertEquals(new Address("localhost", 9092), Address.parse("localhost:9092"));
         assertEquals(new Address("10.0.0.1", 1), Address.parse("10.0.0.1:1"));
         assertEquals(new Address("::1", 65_535), Address.parse("[::1]:65535"));
@@ -30,6 +31,8 @@ class AddressTest {
                 "localhost:-1",
                 " :9092",
                 "[]:9092",
+                "SSL://a:9092",
+                "SASL_PLAINTEXT://a:9092",
                 "localhost:99999999999"
             })
     void refusesWhatIsNoAddress(String text) {

@@ -2,10 +2,13 @@ package io.lograft.client;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.text.Quantity;
+import io.lograft.base.text.Values;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 
 /** The options of one part of the client: names, defaults, ranges. Checks given values, all at once. */
@@ -13,19 +16,32 @@ final class ConfigTable {
     /** One option: a number within a range, one of several words, or whatever its check accepts. */
     private record Option(
             String name, String byDefault, long min, long max, List<String> words, UnaryOperator<String> check) {
+        /** Words in lower case, and numbers without units. */
+        String canonical(String value) {
+            if (check != null) {
+                return value.trim();
+            }
+            if (!words.isEmpty()) {
+                return Values.keyword(value);
+            }
+            OptionalLong number = Quantity.ofSetting(name).tryParse(value);
+            return number.isPresent() ? Long.toString(number.getAsLong()) : value;
+        }
+
         String problem(String value) {
             if (check != null) {
                 String problem = check.apply(value.trim());
                 return problem == null ? null : name + "=" + value + ": " + problem;
             }
             if (!words.isEmpty()) {
-                return words.contains(value) ? null : name + "=" + value + ": expected one of " + words;
+                return words.contains(canonical(value)) ? null : name + "=" + value + ": expected one of " + words;
             }
             try {
-                long number = Long.parseLong(value.trim());
+                long number = Long.parseLong(canonical(value));
                 return number >= min && number <= max ? null : name + "=" + value + ": expected " + min + " to " + max;
             } catch (NumberFormatException notANumber) {
-                return name + "=" + value + ": expected a whole number, " + min + " to " + max;
+                return name + "=" + value + ": expected a whole number, " + min + " to " + max
+                        + Quantity.ofSetting(name).examples();
             }
         }
     }
@@ -70,7 +86,7 @@ final class ConfigTable {
             if (problem != null) {
                 problems.add(problem);
             }
-            values.put(name, value.trim());
+            values.put(name, option == null ? value : option.canonical(value));
         });
         if (!problems.isEmpty()) {
             throw new LograftException(

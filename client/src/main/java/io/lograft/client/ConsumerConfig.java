@@ -2,12 +2,12 @@ package io.lograft.client;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.text.Quantity;
+import io.lograft.base.text.Values;
 import io.lograft.client.core.Backoff;
 import io.lograft.client.core.ConsumerSettings;
 import io.lograft.client.core.GroupSettings;
 import io.lograft.proto.batch.RecordDecompressor;
-import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -184,28 +184,28 @@ public final class ConsumerConfig {
     }
 
     private static ConsumerSettings.Reset reset(String value) {
-        return switch (value) {
+        return switch (Values.keyword(value)) {
             case "earliest" -> ConsumerSettings.Reset.EARLIEST;
             case "latest" -> ConsumerSettings.Reset.LATEST;
             case "none" -> ConsumerSettings.Reset.NONE;
-            default -> ConsumerSettings.Reset.byDuration(period(value).toMillis());
+            default -> ConsumerSettings.Reset.byDuration(periodMs(value));
         };
     }
 
-    private static Duration period(String reset) {
-        return Duration.parse(reset.substring(BY_DURATION.length()));
+    /** Negative if it is no period. A number needs a unit here. */
+    private static long periodMs(String reset) {
+        String period = reset.substring(BY_DURATION.length());
+        return Quantity.COUNT.tryParse(period).isPresent()
+                ? -1
+                : Quantity.MILLIS.tryParse(period).orElse(-1);
     }
 
     private static String resetProblem(String value) {
-        if (List.of("earliest", "latest", "none").contains(value)) {
+        if (List.of("earliest", "latest", "none").contains(Values.keyword(value))) {
             return null;
         }
-        try {
-            if (value.startsWith(BY_DURATION) && period(value).toMillis() >= 0) {
-                return null;
-            }
-        } catch (DateTimeParseException | ArithmeticException notAPeriod) {
-            return "expected " + BY_DURATION + " and a period like PT1H or P7D";
+        if (Values.keyword(value).startsWith(BY_DURATION)) {
+            return periodMs(value) >= 0 ? null : "expected " + BY_DURATION + " and a period like PT1H or P7D";
         }
         return "expected earliest, latest, none, or " + BY_DURATION + " and a period like PT1H or P7D";
     }

@@ -90,6 +90,11 @@ public final class ProducerConfig {
         return new ProducerConfig(Map.copyOf(options), null, List.of());
     }
 
+    /** Checks one option by itself, not against the others; refusals as by {@link #of}. */
+    public static void checkOption(String name, String value) {
+        table().check(Map.of(name, value));
+    }
+
     /** This configuration with one option set; refusals as by {@link #of}. */
     public ProducerConfig with(String name, Object value) {
         Map<String, String> more = new LinkedHashMap<>(given);

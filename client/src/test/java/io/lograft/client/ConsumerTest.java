@@ -253,7 +253,7 @@ class ConsumerTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"by_duration:", "by_duration:1h", "by_duration:-PT1H", "by_duration:P999999999999D", "newest"})
+            strings = {"by_duration:", "by_duration:1", "by_duration:-PT1H", "by_duration:P999999999999D", "newest"})
     void aResetThatMeansNothingIsRefused(String value) {
         LograftException refused =
                 assertThrows(LograftException.class, () -> ConsumerConfig.of(Map.of("auto.offset.reset", value)));

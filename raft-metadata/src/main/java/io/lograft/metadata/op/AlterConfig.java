@@ -28,9 +28,14 @@ public final class AlterConfig {
 
     /** INVALID_CONFIG, NOT_ALLOWED, UNKNOWN_TOPIC, UNKNOWN_BROKER, INVALID_REQUEST, INVALID_REPLICA_ASSIGNMENT. */
     public static Decision<MetadataRecord, AlterConfigResponse> decide(
-            ClusterImage image, AlterConfigRequest request, long nowMs) {
-        ConfigResources resource = ConfigResources.find(image, request.getResource());
+            ClusterImage image, AlterConfigRequest written, long nowMs) {
+        ConfigResources resource = ConfigResources.find(image, written.getResource());
         Outcome outcome = resource.outcome();
+        AlterConfigRequest request = outcome.done()
+                ? written.toBuilder()
+                        .putAllSet(resource.table().canonical(written.getSetMap()))
+                        .build()
+                : written;
         if (outcome.done() && resource.topic() != null) {
             outcome = InternalTopics.checkChange(resource.topic().name());
         }

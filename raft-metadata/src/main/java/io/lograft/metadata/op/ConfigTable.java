@@ -1,6 +1,7 @@
 package io.lograft.metadata.op;
 
 import io.lograft.base.ErrorCode;
+import io.lograft.base.text.Quantity;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -37,6 +38,14 @@ final class ConfigTable {
         return keys.get(name);
     }
 
+    /** The settings as they are checked and stored: see {@link ConfigKey#canonical}. */
+    Map<String, String> canonical(Map<String, String> written) {
+        Map<String, String> canonical = new TreeMap<>(written);
+        canonical.replaceAll(
+                (name, value) -> keys.containsKey(name) ? keys.get(name).canonical(value) : value);
+        return canonical;
+    }
+
     /** INVALID_CONFIG with all mistakes at once: unknown keys with what was probably meant, and values out of range. */
     Outcome check(Map<String, String> set, Collection<String> remove) {
         List<String> problems = new ArrayList<>();
@@ -46,7 +55,13 @@ final class ConfigTable {
             if (key == null) {
                 problems.add(unknown(name));
             } else if (problem != null) {
-                problems.add(name + ": the value '" + shown(value) + "' " + problem);
+                problems.add(name + ": the value '" + shown(value) + "' " + problem
+                        + (key.type() instanceof ConfigType.Whole
+                                        && Quantity.ofSetting(name)
+                                                .tryParse(value)
+                                                .isEmpty()
+                                ? Quantity.ofSetting(name).examples()
+                                : ""));
             }
         });
         for (String name : remove) {

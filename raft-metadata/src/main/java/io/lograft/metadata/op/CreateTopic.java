@@ -58,7 +58,9 @@ public final class CreateTopic {
                 .setTopic(
                         TopicRecord.newBuilder().setTopicId(RecordIds.bytes(id)).setName(body.getName()))
                 .build();
-        return body.getConfigsCount() == 0 ? List.of(topic) : List.of(topic, settings(id, body.getConfigsMap()));
+        return body.getConfigsCount() == 0
+                ? List.of(topic)
+                : List.of(topic, settings(id, TopicConfigs.TABLE.canonical(body.getConfigsMap())));
     }
 
     private static Outcome check(ClusterImage image, Request request, long partitions, long factor) {
@@ -80,7 +82,10 @@ public final class CreateTopic {
             return Outcome.of(ErrorCode.UNKNOWN, "the random topic id " + request.newId() + " is taken; retry");
         }
         Outcome numbers = NewPartitions.check(image, name, partitions, 0, factor);
-        return numbers.done() ? TopicConfigs.TABLE.check(request.body().getConfigsMap(), List.of()) : numbers;
+        return numbers.done()
+                ? TopicConfigs.TABLE.check(
+                        TopicConfigs.TABLE.canonical(request.body().getConfigsMap()), List.of())
+                : numbers;
     }
 
     private static MetadataRecord settings(TopicId topic, Map<String, String> configs) {

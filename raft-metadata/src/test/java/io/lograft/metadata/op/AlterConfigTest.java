@@ -36,6 +36,19 @@ class AlterConfigTest {
     }
 
     @Test
+    void unitsAndCapitalsAreStoredInPlainForm() {
+        cluster.createTopic("t", 1, 3, Map.of("retention.ms", "7d", "cleanup.policy", "Compact, Delete"));
+        cluster.run(AlterConfig::decide, set("t", Map.of("segment.bytes", " 64MiB")));
+        cluster.run(AlterConfig::decide, ofCluster("leader.replication.throttled.rate", "50MB"));
+        assertEquals(
+                Map.of("retention.ms", "604800000", "cleanup.policy", "compact,delete", "segment.bytes", "67108864"),
+                cluster.image().topic("t").configs());
+        assertEquals("50000000", cluster.image().clusterConfigs().get("leader.replication.throttled.rate"));
+        assertTrue(cluster.run(AlterConfig::decide, set("t", Map.of("retention.ms", "64MiB")))
+                .hasError());
+    }
+
+    @Test
     void aTopicsSettingIsSetShownAndRemoved() {
         cluster.createTopic("t", 1, 3);
         assertFalse(cluster.run(AlterConfig::decide, set("t", Map.of("retention.ms", "5000", "flush", "async")))

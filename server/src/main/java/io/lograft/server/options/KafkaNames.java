@@ -1,71 +1,236 @@
 package io.lograft.server.options;
 
+import io.lograft.base.text.Values;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** What somebody should write who knows an option by the name that Kafka's {@code server.properties} gives it. */
+/**
+ * Translates the keys of Kafka's {@code server.properties}. A key becomes an option, is listed as having no effect, or
+ * is refused if ignoring it would leave the node unprotected or outside its cluster.
+ */
 final class KafkaNames {
-    private static final Pattern LISTENER = Pattern.compile("(?:[A-Z_]+://)?\\[?([^\\]/,]*?)]?:(\\d+)");
-
     /** Options whose values mean the same. */
     private static final Map<String, String> SAME = Map.ofEntries(
             Map.entry("broker.id", "node.id"),
-            Map.entry("log.dir", "data.dir"),
-            Map.entry("log.dirs", "data.dir"),
             Map.entry("metadata.log.dir", "metadata.dir"),
             Map.entry("broker.rack", "rack"),
             Map.entry("process.roles", "roles"),
             Map.entry("port", "client.port"),
             Map.entry("host.name", "bind.address"),
-            Map.entry("advertised.host.name", "advertised.host"));
+            Map.entry("advertised.host.name", "advertised.host"),
+            Map.entry("max.connections", "connections.max"),
+            Map.entry("max.connections.per.ip", "connections.per.ip.max"));
 
-    /** What the cluster keeps, and can change while it runs. */
-    private static final Set<String> SETTINGS = Set.of(
-            "num.partitions",
-            "default.replication.factor",
-            "offsets.topic.num.partitions",
-            "offsets.topic.replication.factor");
+    private static final Pattern SECURITY = Pattern.compile(
+            "(ssl|sasl|security|authorizer|principal|delegation|super|allow\\.everyone|listener\\.name)\\..+");
 
-    private KafkaNames() {}
+    /** Kafka's families of keys. They leave out those of Lograft's options, so that typing errors are still refused. */
+    private static final Pattern WITHOUT_EFFECT = Pattern.compile(
+            "(log|num|socket|zookeeper|transaction|transactional|share|controller|controlled|inter|listener|auto"
+                    + "|default|delete|min|max|unclean|leader|broker|reserved|background|queued|compression|quota|remote"
+                    + "|kafka|confluent|metric|request|offset|offsets\\.(topic|commit|load)|metadata\\.(log|max)"
+                    + "|replica\\.(fetch|socket|selector|high)|group\\.(initial|min|max|consumer|coordinator|share|streams))\\..+"
+                    + "|offsets\\.retention\\.(minutes|check.+)|(message|fetch)\\.max\\.bytes|connections\\.max\\.idle\\.ms"
+                    + "|.+\\.purgatory\\..+");
 
-    /** What to do instead; empty if Kafka has no option of this name that people set. */
-    static Optional<String> instead(String name, String value) {
-        if (SAME.containsKey(name)) {
-            return Optional.of("write " + SAME.get(name) + "=" + value);
-        }
-        if (SETTINGS.contains(name)) {
-            return Optional.of("it is a setting of the cluster: lograft config set --cluster " + name + "=" + value);
-        }
-        return switch (name) {
-            case "listeners" -> Optional.of(listeners(value));
-            case "advertised.listeners" -> Optional.of("write advertised.host=" + host(value, "HOST"));
-            case "controller.quorum.voters", "controller.quorum.bootstrap.servers" ->
-                Optional.of("write quorum.voters=ID@HOST:RAFTPORT,..., or leave it out for a node on its own");
-            case "zookeeper.connect", "zookeeper.connection.timeout.ms" ->
-                Optional.of("leave it out: there is no ZooKeeper, the nodes of quorum.voters keep the metadata");
-            case "log.retention.ms", "log.retention.hours", "log.retention.bytes", "log.segment.bytes" ->
-                Optional.of(
-                        "each topic has its own: lograft topic config set TOPIC retention.ms=... (or retention.bytes,"
-                                + " segment.bytes)");
-            case "num.network.threads", "num.io.threads" -> Optional.of("leave it out, or set data.loops");
-            default -> Optional.empty();
-        };
+    private final Map<String, OptionSource> written;
+    private final Map<String, OptionSource> options;
+    private final List<String> withoutEffect = new ArrayList<>();
+    private final Set<String> remarks = new LinkedHashSet<>();
+
+    private KafkaNames(Map<String, OptionSource> options) {
+        this.written = new LinkedHashMap<>(options);
+        this.options = options;
     }
 
-    private static String listeners(String value) {
-        Matcher listener = LISTENER.matcher(value);
-        if (!listener.find()) {
-            return "write client.port and bind.address";
-        }
-        String host = listener.group(1);
-        return "write client.port=" + listener.group(2) + (host.isEmpty() ? "" : " and bind.address=" + host);
+    /** Replaces Kafka's keys in the sources by options, and returns the notice about those without effect. */
+    static Optional<String> translate(OptionTable table, Map<String, OptionSource> sources, List<String> problems) {
+        KafkaNames names = new KafkaNames(sources);
+        names.written.forEach((key, source) -> {
+            try {
+                if (table.find(key).isEmpty() && names.translate(key, source)) {
+                    sources.remove(key);
+                }
+            } catch (IllegalArgumentException refused) {
+                sources.remove(key);
+                problems.add(source.where() + ": " + key + ": " + refused.getMessage());
+            }
+        });
+        return names.notice();
     }
 
-    private static String host(String value, String absent) {
-        Matcher listener = LISTENER.matcher(value);
-        return listener.find() && !listener.group(1).isEmpty() ? listener.group(1) : absent;
+    /** False if the key is not Kafka's. */
+    private boolean translate(String key, OptionSource source) {
+        switch (key) {
+            case "listeners" -> clientListener(key, source).ifPresent(listener -> listen(listener, source));
+            case "advertised.listeners" ->
+                clientListener(key, source).ifPresent(listener -> advertise(listener, source));
+            case "log.dir", "log.dirs" -> directories(key, source);
+            case "controller.quorum.voters", "controller.quorum.bootstrap.servers" -> quorum(key, source);
+            default -> {
+                return simple(key, source);
+            }
+        }
+        return true;
+    }
+
+    private boolean simple(String key, OptionSource source) {
+        if (SAME.containsKey(key)) {
+            set(SAME.get(key), source.text(), source);
+            return true;
+        }
+        boolean security = SECURITY.matcher(key).matches();
+        if (security && !source.text().isEmpty() && !source.text().equalsIgnoreCase("PLAINTEXT")) {
+            throw unprotected();
+        }
+        if (key.equals("zookeeper.connect") && !written.containsKey("quorum.voters")) {
+            remarks.add("There is no ZooKeeper: without quorum.voters this node is a cluster of its own.");
+        }
+        return (security || WITHOUT_EFFECT.matcher(key).matches()) && withoutEffect.add(key);
+    }
+
+    private Optional<KafkaListener> clientListener(String key, OptionSource source) {
+        List<KafkaListener> all = KafkaListener.parseAll(source.text());
+        if (all.stream().anyMatch(listener -> listener.isSecured(text("listener.security.protocol.map", "")))) {
+            throw unprotected();
+        }
+        List<KafkaListener> clients = forClients(all);
+        if (clients.size() > 1) {
+            throw new IllegalArgumentException(
+                    "has " + clients.size() + " listeners for clients, but a node has one client port; keep one");
+        }
+        all.stream()
+                .filter(listener -> !clients.contains(listener))
+                .forEach(listener -> withoutEffect.add(key + " (only " + listener.name() + ")"));
+        return clients.stream().findFirst();
+    }
+
+    private List<KafkaListener> forClients(List<KafkaListener> all) {
+        return all.stream()
+                .filter(listener -> !listener.isAmong(text("controller.listener.names", "CONTROLLER")))
+                .toList();
+    }
+
+    /** The client listeners of another key. If it is malformed, that is reported on its own line. */
+    private List<KafkaListener> listenersOf(String key) {
+        try {
+            return forClients(KafkaListener.parseAll(text(key, "")));
+        } catch (IllegalArgumentException absentOrMalformed) {
+            return List.of();
+        }
+    }
+
+    private void listen(KafkaListener listener, OptionSource source) {
+        set("client.port", Integer.toString(listener.port()), source);
+        int port = listener.port();
+        for (String following : List.of("node.port", "raft.port", "http.port")) {
+            setDefault(following, Integer.toString(++port), source);
+        }
+        if (!listener.host().isEmpty()) {
+            set("bind.address", listener.host(), source);
+        } else if (text("allow.plaintext", "").equalsIgnoreCase("true")) {
+            setDefault("bind.address", "0.0.0.0", source);
+        } else if (!written.containsKey("bind.address")) {
+            remarks.add("A listener without a host listens on loopback only, unless allow.plaintext=true.");
+        }
+    }
+
+    private void advertise(KafkaListener listener, OptionSource source) {
+        List<KafkaListener> bound = listenersOf("listeners");
+        if (!listener.host().isEmpty()) {
+            set("advertised.host", listener.host(), source);
+            if (!listener.isLoopback()
+                    && bound.stream().allMatch(own -> own.host().isEmpty())) {
+                setDefault("bind.address", "0.0.0.0", source);
+            }
+        }
+        // An equal port is left to follow client.port, which may be overridden.
+        if (bound.stream().noneMatch(own -> own.port() == listener.port())) {
+            set("advertised.port", Integer.toString(listener.port()), source);
+        }
+    }
+
+    private void directories(String key, OptionSource source) {
+        if (key.equals("log.dir") && written.containsKey("log.dirs")) {
+            withoutEffect.add(key);
+            return;
+        }
+        List<Path> directories = OptionTypes.directories().parse(source.text());
+        if (!set("data.dir", directories.get(0).toString(), source)) {
+            return;
+        }
+        for (Path directory : directories) {
+            if (Files.exists(directory.resolve("meta.properties"))) {
+                throw new IllegalArgumentException(directory
+                        + " holds Kafka's data (meta.properties), which Lograft cannot read; choose another directory");
+            }
+        }
+        if (directories.size() > 1) {
+            set(
+                    "data.dirs",
+                    directories.stream()
+                            .map(directory -> directory.resolve("data").toString())
+                            .collect(Collectors.joining(",")),
+                    source);
+        }
+    }
+
+    private void quorum(String key, OptionSource source) {
+        String self = Pattern.quote(text("node.id", text("broker.id", "1"))) + "@[^,]+";
+        boolean alone = source.text().matches(self + "|(localhost|127\\.0\\.0\\.1):\\d+")
+                && Values.keyword(text("process.roles", "controller")).contains("controller");
+        if (!alone && !written.containsKey("quorum.voters")) {
+            throw new IllegalArgumentException(
+                    "names other nodes, whose Raft ports differ from Kafka's; write quorum.voters=ID@HOST:RAFTPORT,...");
+        }
+        withoutEffect.add(key);
+    }
+
+    /** False if a source of higher precedence sets the option. */
+    private boolean set(String option, String value, OptionSource source) {
+        OptionSource other = options.get(option);
+        if (other != null && other.place().compareTo(source.place()) > 0) {
+            return false;
+        }
+        if (other != null && other.place() == source.place() && !other.text().equals(value)) {
+            throw new IllegalArgumentException("means " + option + "=" + value + ", but " + other.where()
+                    + " sets it to " + other.text() + "; keep one");
+        }
+        options.put(option, new OptionSource(value, source.place(), source.where()));
+        return true;
+    }
+
+    private void setDefault(String option, String value, OptionSource source) {
+        options.putIfAbsent(option, new OptionSource(value, source.place(), source.where()));
+    }
+
+    private String text(String key, String absent) {
+        return written.containsKey(key) ? written.get(key).text() : absent;
+    }
+
+    private static IllegalArgumentException unprotected() {
+        return new IllegalArgumentException(
+                "Lograft has no TLS, SASL or ACLs yet; remove the setting if the network is trusted");
+    }
+
+    private Optional<String> notice() {
+        List<String> sentences = new ArrayList<>(remarks);
+        if (!withoutEffect.isEmpty()) {
+            sentences.add(
+                    0,
+                    "These Kafka settings have no effect: " + String.join(", ", withoutEffect)
+                            + ". Use `lograft topic config set` for retention and other topic settings, and"
+                            + " `lograft config set --cluster` for cluster settings (docs/coming-from-kafka.md).");
+        }
+        return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
     }
 }

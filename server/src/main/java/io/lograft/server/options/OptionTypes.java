@@ -1,46 +1,51 @@
 package io.lograft.server.options;
 
 import io.lograft.base.Address;
+import io.lograft.base.text.Quantity;
+import io.lograft.base.text.Values;
 import io.lograft.metadata.identity.QuorumVoters;
 import io.lograft.metadata.identity.Voter;
+import java.io.File;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** The types that options have. */
 public final class OptionTypes {
-    private static final Pattern HOST = Pattern.compile("[A-Za-z0-9._:%-]{1,253}");
+    private static final Pattern HOST =
+            Pattern.compile("(?=.{1,253}$)(?!\\d+\\.[\\d.]*$)\\w[\\w-]{0,62}(\\.\\w[\\w-]{0,62})*\\.?");
     private static final Pattern PRINTABLE = Pattern.compile("[\\p{L}\\p{N}\\p{P}\\p{S} ]*");
 
     private OptionTypes() {}
 
     /** A whole number within a range, ends included. */
     public static OptionType<Integer> integer(int min, int max) {
-        return of("int", min + ".." + max, "", text -> (int) number(text, text, 1, min, max));
+        return of("int", min + ".." + max, "", text -> (int) inRange(Quantity.COUNT.parse(text), min, max));
     }
 
     /** A time in ms within a range, ends included. */
     public static OptionType<Long> millis(long min, long max) {
-        return of("long", min + ".." + max, "ms", text -> number(text, text, 1, min, max));
+        return of("long", min + ".." + max, "ms", text -> inRange(Quantity.MILLIS.parse(text), min, max));
     }
 
-    /** A size in bytes within a range, ends included; may be written with KiB, MiB or GiB. */
+    /** A size in bytes within a range, ends included; may be written with a unit. */
     public static OptionType<Long> bytes(long min, long max) {
-        return of("bytes", shown(min) + ".." + shown(max), "bytes", text -> size(text, min, max));
+        return of(
+                "bytes",
+                shown(min) + ".." + shown(max),
+                "bytes",
+                text -> inRange(Quantity.BYTES.parse(text), min, max));
     }
 
     public static OptionType<Boolean> bool() {
-        return of("boolean", "true or false", "", text -> switch (text) {
-            case "true" -> true;
-            case "false" -> false;
-            default -> throw new IllegalArgumentException("is neither true nor false");
-        });
+        return of("boolean", "true or false", "", Values::bool);
     }
 
     /** Printable text up to a length. */
@@ -59,11 +64,24 @@ public final class OptionTypes {
     /** A host name or an IP address. */
     public static OptionType<String> host() {
         return of("host", "a host name or an IP address", "", text -> {
-            if (!HOST.matcher(text).matches()) {
-                throw new IllegalArgumentException("is neither a host name nor an IP address");
+            String host = text.replaceFirst("^\\[(.*:.*)]$", "$1");
+
+            if (!HOST.matcher(host).matches() && !isIpAddress(host)) {
+                throw new IllegalArgumentException("is neither a host name nor an IP address (give it without a port)");
             }
-            return text;
+            return host;
         });
+    }
+
+    private static boolean isIpAddress(String host) {
+        try {
+            return host.matches("[\\d.]+")
+                    ? new URI(null, host, null, null).getHost() != null
+                    : host.matches("[\\p{XDigit}:.]+(%[\\w.-]+)?")
+                            && new URI("//[" + host.replaceFirst("%.*", "") + "]").getHost() != null;
+        } catch (URISyntaxException malformed) {
+            return false;
+        }
     }
 
     /** A directory; a leading ~/ stands for the user's home, which the caller puts in. */
@@ -88,7 +106,7 @@ public final class OptionTypes {
     /** One or more of a few words, separated by commas. */
     public static OptionType<Set<String>> words(Set<String> allowed) {
         return of("list", "one or more of " + String.join(", ", allowed), "", text -> {
-            Set<String> words = new LinkedHashSet<>(parts(text));
+            Set<String> words = new LinkedHashSet<>(parts(Values.keyword(text)));
             for (String word : words) {
                 if (!allowed.contains(word)) {
                     throw new IllegalArgumentException("'" + word + "' is not known");
@@ -127,7 +145,20 @@ public final class OptionTypes {
         return parts;
     }
 
-    private static Path path(String text) {
+    /** Whether a directory of exactly this name exists. */
+    static boolean isDirectory(String text) {
+        return new File(text.startsWith("~/") ? System.getProperty("user.home") + text.substring(1) : text)
+                .isDirectory();
+    }
+
+    private static Path path(String written) {
+        String text = written;
+        if (text.matches("[\"'].*") && !isDirectory(text)) {
+            text = Values.clean(written);
+            if (text.equals(written)) {
+                throw new IllegalArgumentException("has a quote that does not enclose the whole path");
+            }
+        }
         if (text.isEmpty()) {
             throw new IllegalArgumentException("is empty");
         }
@@ -138,20 +169,7 @@ public final class OptionTypes {
         }
     }
 
-    private static long size(String text, long min, long max) {
-        String upper = text.toUpperCase(Locale.ROOT);
-        int shift = upper.endsWith("KIB") ? 10 : upper.endsWith("MIB") ? 20 : upper.endsWith("GIB") ? 30 : 0;
-        String digits = shift == 0 ? text : text.substring(0, text.length() - 3).strip();
-        return number(text, digits, 1L << shift, min, max);
-    }
-
-    private static long number(String text, String digits, long factor, long min, long max) {
-        long value;
-        try {
-            value = Math.multiplyExact(Long.parseLong(digits), factor);
-        } catch (NumberFormatException | ArithmeticException notANumber) {
-            throw new IllegalArgumentException("is not a whole number in range", notANumber);
-        }
+    private static long inRange(long value, long min, long max) {
         if (value < min || value > max) {
             throw new IllegalArgumentException("is out of range");
         }

@@ -1,5 +1,6 @@
 package io.lograft.server.options;
 
+import io.lograft.base.text.Values;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,9 +17,14 @@ public final class OptionValues {
     private final Map<Option<?>, Object> values;
     private final Map<String, OptionSource> sources;
     private final List<String> ignoredVariables;
+    private final Optional<String> notice;
 
     private OptionValues(
-            Map<Option<?>, Object> values, Map<String, OptionSource> sources, List<String> ignoredVariables) {
+            Map<Option<?>, Object> values,
+            Map<String, OptionSource> sources,
+            List<String> ignoredVariables,
+            Optional<String> notice) {
+        this.notice = notice;
         this.values = values;
         this.sources = sources;
         this.ignoredVariables = ignoredVariables;
@@ -43,7 +49,8 @@ public final class OptionValues {
         }
         fromEnvironment(table, environment, sources, problems, ignored);
         fromOverrides(overrides, sources, problems);
-        OptionValues values = new OptionValues(parse(table, sources, problems), sources, List.copyOf(ignored));
+        Optional<String> notice = KafkaNames.translate(table, sources, problems);
+        OptionValues values = new OptionValues(parse(table, sources, problems), sources, List.copyOf(ignored), notice);
         if (!problems.isEmpty()) {
             throw new OptionsException(problems);
         }
@@ -89,7 +96,7 @@ public final class OptionValues {
                 problems.add("--override '" + override + "': expected name=value");
                 continue;
             }
-            String name = override.substring(0, equals).strip();
+            String name = Values.keyword(override.substring(0, equals));
             if (seen.put(name, override) != null) {
                 problems.add("--override: " + name + " is set twice; keep one");
             }
@@ -106,8 +113,7 @@ public final class OptionValues {
         sources.forEach((name, source) -> {
             Optional<Option<?>> option = table.find(name);
             if (option.isEmpty()) {
-                problems.add(
-                        source.where() + ": no option is called '" + name + "'" + meant(table, name, source.text()));
+                problems.add(source.where() + ": no option is called '" + name + "'" + meant(table, name));
                 return;
             }
             try {
@@ -125,10 +131,9 @@ public final class OptionValues {
         return values;
     }
 
-    private static String meant(OptionTable table, String name, String value) {
-        return KafkaNames.instead(name, value)
-                .map(instead -> ", that is Kafka's name; " + instead)
-                .or(() -> table.closest(name).map(meant -> "; did you mean " + meant + "?"))
+    private static String meant(OptionTable table, String name) {
+        return table.closest(name)
+                .map(meant -> "; did you mean " + meant + "?")
                 .orElse("; docs/options.md lists them all");
     }
 
@@ -152,5 +157,10 @@ public final class OptionValues {
     /** Variables that begin with {@code LOGRAFT_} and set no option, sorted. */
     public List<String> ignoredVariables() {
         return ignoredVariables;
+    }
+
+    /** One message that lists the Kafka settings without effect; empty if there are none. */
+    public Optional<String> notice() {
+        return notice;
     }
 }

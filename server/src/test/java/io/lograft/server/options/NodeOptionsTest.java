@@ -69,8 +69,37 @@ class NodeOptionsTest {
     }
 
     @Test
-    void aFileThatWasCutInTheMiddleOfAPortIsRefused() throws Exception {
-        assertContains(refused(file("node.id=1\nclient.port=90"), Map.of()), "the last line has no line end");
+    void aFileIsReadAsPeopleWriteIt() throws Exception {
+        NodeOptions options = read(
+                file("\uFEFFNode.Id = 7\r\nallow.plaintext=FALSE\r\nrack=rack #2\r\ndata.dir=\"~/a b:c\" # big\r\n"
+                        + "data.dirs='~/one', \"~/two\"\r\ndisk.reserve.bytes=16MB\r\nsession.timeout.ms=5s"),
+                Map.of());
+        assertEquals(7, options.nodeId().value());
+        assertEquals("rack #2", options.rack());
+        assertEquals(directory.resolve("a b:c"), options.dataDir());
+        assertEquals(List.of(directory.resolve("one"), directory.resolve("two")), options.dataDirs());
+        assertEquals(16_000_000, options.get(ReplicationOptions.DISK_RESERVE));
+        assertEquals(5_000, options.get(ReplicationOptions.SESSION_TIMEOUT));
+    }
+
+    @Test
+    void anExistingDirectoryKeepsWhatLooksLikeAComment() throws Exception {
+        Path literal = directory.resolve("data # the big disk");
+        Path file = file("data.dir=" + literal);
+        assertEquals(directory.resolve("data"), read(file, Map.of()).dataDir());
+        Files.createDirectory(literal);
+        assertEquals(literal, read(file, Map.of()).dataDir());
+    }
+
+    @Test
+    void aHostIsANameOrAnAddressWithoutAPort() {
+        for (String host :
+                List.of("my_host", "a-1.example.", "3f2a", "123456789012", "0.0.0.0", "::", "fe80::1%eth0")) {
+            assertEquals(host, OptionTypes.host().parse(host));
+        }
+        for (String host : List.of("host:9092", "10.0.0.1:9092", "%", "a..b", "10.0.0.256", "1:2")) {
+            assertContains(refused(null, Map.of(), "advertised.host=" + host), "neither a host name nor an IP address");
+        }
     }
 
     @Test
@@ -86,8 +115,8 @@ class NodeOptionsTest {
     @Test
     void bytesThatAreNotTextAreRefused() throws Exception {
         Path file = directory.resolve("node.properties");
-        Files.write(file, new byte[] {'r', 'a', 'c', 'k', '=', (byte) 0xff, (byte) 0xfe, '\n'});
-        assertContains(refused(file, Map.of()), "is not UTF-8");
+        Files.write(file, new byte[] {(byte) 0xff, (byte) 0xfe, '\n'});
+        assertContains(refused(file, Map.of()), "UTF-16LE but is truncated");
         Files.write(file, new byte[] {'r', 'a', 'c', 'k', '=', 'a', 0, 0, '\n'});
         assertContains(refused(file, Map.of()), "holds a control character");
     }

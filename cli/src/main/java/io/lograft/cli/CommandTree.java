@@ -28,6 +28,7 @@ final class CommandTree {
         Failures failures = new Failures();
         return root.setExecutionExceptionHandler(failures)
                 .setParameterExceptionHandler(failures)
+                .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpLongOptionsMaxWidth(LONG_OPTIONS_WIDTH)
                 .setUsageHelpWidth(HELP_WIDTH);
     }

@@ -3,8 +3,9 @@ package io.lograft.cli;
 import io.lograft.base.Address;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
-import io.lograft.cli.output.Durations;
+import io.lograft.base.real.SystemClock;
 import io.lograft.cli.output.Terminal;
+import io.lograft.cli.output.WaitNotices;
 import io.lograft.client.Admin;
 import io.lograft.client.GroupSummary;
 import io.lograft.client.LograftClient;
@@ -18,6 +19,8 @@ import java.util.function.Supplier;
 
 /** A command's access to its cluster. Opening it fails within about a second where every address refuses. */
 final class Connection implements AutoCloseable {
+    static final String CLIENT_ID = "lograft-cli";
+
     private static final Duration LIMIT = Duration.ofSeconds(15);
     private static final Duration HINT_LIMIT = Duration.ofSeconds(2);
 
@@ -29,11 +32,14 @@ final class Connection implements AutoCloseable {
 
     /** Connects to the cluster of these nodes; a partition that stays without a leader, or takes no records, is reported on the terminal. */
     static Connection open(List<Address> nodes, Terminal terminal) {
+        return open(nodes, CLIENT_ID, terminal);
+    }
+
+    static Connection open(List<Address> nodes, String clientId, Terminal terminal) {
         return new Connection(LograftClient.builder()
                 .bootstrapServers(nodes)
-                .clientId("lograft-cli")
-                .onWaiting((partition, waitedMs, why) -> terminal.say("waiting for " + partition + " since "
-                        + Durations.seconds(waitedMs) + " (" + why + "); going on as soon as that is over"))
+                .clientId(clientId)
+                .onWaiting(new WaitNotices(terminal::say, new SystemClock()::monotonicMs)::onWaiting)
                 .connect(LIMIT));
     }
 

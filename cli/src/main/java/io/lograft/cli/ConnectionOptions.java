@@ -59,10 +59,23 @@ final class ConnectionOptions {
         return parse("the local cluster", local());
     }
 
-    /** The nodes that are asked where a command is told none: as {@link #addresses}, without profiles. */
+    /** The nodes that are asked where a command is told none: as {@link #addresses}. */
     static String standard() throws IOException {
         String list = System.getenv(SERVERS_VARIABLE);
-        return list == null || list.isBlank() ? local() : list;
+        if (list != null && !list.isBlank()) {
+            return list;
+        }
+        String name = System.getenv(PROFILE_VARIABLE);
+        if (name == null || name.isBlank()) {
+            return local();
+        }
+        Profiles profiles = Profiles.load();
+        Profile found = profiles.find(name.strip());
+        if (found == null) {
+            throw new IOException("$" + PROFILE_VARIABLE + ": " + profiles.file() + " has no profile '" + name
+                    + "'; see `lograft profile list`");
+        }
+        return found.bootstrapServer();
     }
 
     private static String local() throws IOException {

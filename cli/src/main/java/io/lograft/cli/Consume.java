@@ -101,7 +101,11 @@ final class Consume implements Callable<Integer> {
                     + " there, whoever of its members did.")
     private boolean exitAtEnd;
 
-    @Option(names = "--timeout-ms", paramLabel = "MS", description = "Stop when no record came for this long.")
+    @Option(
+            names = "--timeout-ms",
+            paramLabel = "MS",
+            converter = QuantityConverters.Millis.class,
+            description = "Stop when no record came for this long.")
     private Long timeoutMs;
 
     private volatile GroupReading groupReading;

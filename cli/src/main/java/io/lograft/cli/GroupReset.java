@@ -3,6 +3,7 @@ package io.lograft.cli;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.real.SystemClock;
+import io.lograft.base.text.Timestamps;
 import io.lograft.cli.completion.GroupNames;
 import io.lograft.cli.completion.TopicNames;
 import io.lograft.cli.group.MovePlan;
@@ -128,10 +129,9 @@ final class GroupReset implements Callable<Integer> {
         }
         if (place.time != null) {
             try {
-                return Position.parse("@" + place.time, new SystemClock().wallMs());
+                return new Position(Position.Kind.TIME, Timestamps.parse(place.time, new SystemClock().wallMs()));
             } catch (IllegalArgumentException malformed) {
-                throw usage("--to-datetime: '" + place.time + "' is no time; give 2026-11-22, 2026-11-22T18:30,"
-                        + " 2026-11-22T18:30:00+01:00, 1700000000000 (ms since 1970 UTC) or -15m");
+                throw usage("--to-datetime: " + malformed.getMessage());
             }
         }
         return place.earliest ? Position.BEGINNING : Position.END;

@@ -185,8 +185,10 @@ final class KafkaConfigs implements KafkaDoors.Door {
     private static Map<String, String> added(Flags flags) throws IOException {
         Map<String, String> set = new LinkedHashMap<>();
         if (flags.has("add-config-file")) {
-            set.putAll(ClientProperties.read(flags.get("add-config-file"), List.of())
-                    .known(name -> true, unused -> {}));
+            ClientProperties file = ClientProperties.read(flags.get("add-config-file"), List.of());
+            boolean ofLoggers =
+                    flags.has("broker-logger") || flags.all("entity-type").contains("broker-loggers");
+            set.putAll(ofLoggers ? file.asWritten() : file.known(name -> true, unused -> {}));
         }
         flags.all("add-config").forEach(words -> set.putAll(ConfigWords.parse(words)));
         return set;

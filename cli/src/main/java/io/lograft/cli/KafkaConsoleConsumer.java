@@ -66,11 +66,12 @@ final class KafkaConsoleConsumer implements KafkaDoors.Door {
             throw new IllegalArgumentException("Exactly one of --include/--topic is required.");
         }
         Reading.Limits limits = new Reading.Limits(positive(flags, "max-messages"), positive(flags, "timeout-ms"));
-        ConsumerConfig config = config(flags);
+        ClientProperties client = KafkaTarget.properties(flags);
+        ConsumerConfig config = config(flags, client);
         RecordOutput out = new RecordOutput(new FileOutputStream(FileDescriptor.out));
         Writing writing = new Writing(writer(flags), record -> true, out, null);
         OnSignal onSignal = OnSignal.first(() -> stop(out, writing));
-        try (Connection connection = KafkaTarget.connect(flags, terminal)) {
+        try (Connection connection = KafkaTarget.connect(flags, client, terminal)) {
             if (flags.has("partition") || flags.has("offset")) {
                 readByHand(connection, flags, config, writing, limits);
             } else {
@@ -158,12 +159,16 @@ final class KafkaConsoleConsumer implements KafkaDoors.Door {
         return found;
     }
 
-    private ConsumerConfig config(Flags flags) throws IOException {
+    private ConsumerConfig config(Flags flags, ClientProperties client) {
         ConsumerConfig defaults = ConsumerConfig.defaults();
+        client.check((name, value) -> {
+            if (defaults.get(name) != null) {
+                defaults.with(name, value);
+            }
+        });
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put(ConsumerConfig.AUTO_COMMIT_INTERVAL_MS, "1000");
-        settings.putAll(ClientProperties.read(flags.get("command-config"), flags.all("command-property"))
-                .known(name -> defaults.get(name) != null, terminal::say));
+        settings.putAll(client.known(name -> defaults.get(name) != null, terminal::say));
         if (flags.has("from-beginning")) {
             settings.put(ConsumerConfig.AUTO_OFFSET_RESET, "earliest");
         }
@@ -175,7 +180,7 @@ final class KafkaConsoleConsumer implements KafkaDoors.Door {
         return ConsumerConfig.of(settings);
     }
 
-    private static RecordWriter writer(Flags flags) throws IOException {
+    private RecordWriter writer(Flags flags) throws IOException {
         String formatter = flags.has("formatter") ? flags.get("formatter") : FORMATTERS.get(0);
         if (FORMATTERS.stream().noneMatch(formatter::endsWith)) {
             throw new IllegalArgumentException("--formatter " + formatter
@@ -189,7 +194,7 @@ final class KafkaConsoleConsumer implements KafkaDoors.Door {
         }
         String file = flags.get("formatter-config");
         properties.putAll(
-                ClientProperties.read(file, flags.all("formatter-property")).known(name -> true, unused -> {}));
+                ClientProperties.read(file, flags.all("formatter-property")).known(name -> true, terminal::say));
         return formatter.endsWith(NONE) ? (record, out) -> {} : new MessageWriter(properties);
     }
 

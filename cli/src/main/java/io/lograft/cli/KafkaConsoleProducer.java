@@ -7,6 +7,7 @@ import io.lograft.cli.kafka.MessageLines;
 import io.lograft.cli.output.Terminal;
 import io.lograft.cli.records.LineReader;
 import io.lograft.cli.records.RowSource;
+import io.lograft.cli.records.TextInput;
 import io.lograft.client.ProducerConfig;
 import io.lograft.client.ProducerRecord;
 import java.io.IOException;
@@ -64,12 +65,14 @@ final class KafkaConsoleProducer implements KafkaDoors.Door {
                     "--line-reader " + flags.get("line-reader")
                             + ": classes of your own cannot be loaded here; `lograft produce --format json-each-row` reads JSON");
         }
-        ProducerConfig config = config(flags);
+        ClientProperties client = KafkaTarget.properties(flags);
+        ProducerConfig config = config(flags, client);
         Map<String, String> reader = reader(flags);
-        try (Connection connection = KafkaTarget.connect(flags, terminal)) {
+        try (Connection connection = KafkaTarget.connect(flags, client, terminal)) {
             KafkaTarget.makeIfAbsent(connection.admin(), topic, terminal);
             int recordBytes = Produce.largestRecord(connection.admin(), topic);
-            LineReader lines = new LineReader(System.in, Produce.largestLine(recordBytes));
+            LineReader lines =
+                    new LineReader(TextInput.decoded(System.in, terminal::say), Produce.largestLine(recordBytes));
             send(
                     connection,
                     config.with(ProducerConfig.MAX_REQUEST_SIZE, recordBytes),
@@ -81,7 +84,7 @@ final class KafkaConsoleProducer implements KafkaDoors.Door {
 
     private void send(Connection connection, ProducerConfig config, String topic, int recordBytes, RowSource lines)
             throws Exception {
-        RecordSender sender = new RecordSender(connection.client().producer(config), topic);
+        RecordSender sender = new RecordSender(connection.client().producer(config), topic, terminal);
         OnSignal onSignal = OnSignal.first(() -> terminal.say(sender.interrupt()));
         boolean isTyped = Terminal.isInputTyped() && terminal.isWatched();
         try {
@@ -96,11 +99,15 @@ final class KafkaConsoleProducer implements KafkaDoors.Door {
         }
     }
 
-    private ProducerConfig config(Flags flags) throws IOException {
+    private ProducerConfig config(Flags flags, ClientProperties client) {
         ProducerConfig defaults = ProducerConfig.defaults();
+        client.check((name, value) -> {
+            if (defaults.get(name) != null) {
+                ProducerConfig.checkOption(name, value);
+            }
+        });
         Map<String, String> settings =
-                new LinkedHashMap<>(ClientProperties.read(flags.get("command-config"), flags.all("command-property"))
-                        .known(name -> defaults.get(name) != null, terminal::say));
+                new LinkedHashMap<>(client.known(name -> defaults.get(name) != null, terminal::say));
         SETTINGS.forEach((flag, setting) -> {
             if (flags.has(flag)) {
                 settings.put(setting, flags.get(flag));
@@ -109,8 +116,8 @@ final class KafkaConsoleProducer implements KafkaDoors.Door {
         return ProducerConfig.of(settings);
     }
 
-    private static Map<String, String> reader(Flags flags) throws IOException {
+    private Map<String, String> reader(Flags flags) throws IOException {
         return ClientProperties.read(flags.get("reader-config"), flags.all("reader-property"))
-                .known(name -> true, unused -> {});
+                .known(name -> true, terminal::say);
     }
 }

@@ -1,26 +1,32 @@
 package io.lograft.cli;
 
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.real.SystemClock;
+import io.lograft.base.real.TextFiles;
+import io.lograft.base.text.Quantity;
+import io.lograft.base.text.Timestamps;
+import io.lograft.base.text.Values;
 import io.lograft.cli.group.MovePlan;
 import io.lograft.cli.group.OffsetMove;
+import io.lograft.cli.group.OffsetsFile;
 import io.lograft.cli.kafka.Columns;
 import io.lograft.cli.kafka.FlagTable;
 import io.lograft.cli.kafka.Flags;
 import io.lograft.cli.output.Terminal;
 import io.lograft.cli.records.Position;
 import io.lograft.client.Admin;
+import io.lograft.client.GroupSummary;
 import io.lograft.client.OffsetAndMetadata;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.DateTimeException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 
 /** {@code kafka-consumer-groups --reset-offsets} and {@code --delete-offsets}. */
@@ -49,10 +55,10 @@ final class KafkaGroupOffsets {
                 .value("to-datetime", "TIME", "To the first record that is not older: 2026-11-22T18:30:00.000 (UTC).")
                 .value("by-duration", "PERIOD", "To the first record of this period until now: PT1H, P7D.")
                 .value("shift-by", "N", "So many records on, or back if negative.")
-                .value("from-file", "FILE", "To what lines of topic,partition,offset say.")
+                .value("from-file", "FILE", "To what lines of [group,]topic,partition,offset say.")
                 .flag("dry-run", "Only print where it would read on.")
                 .flag("execute", "Do it.")
-                .flag("export", "Print lines of topic,partition,offset.");
+                .flag("export", "Print lines of [group,]topic,partition,offset.");
     }
 
     void change(String action, List<String> groups) throws Exception {
@@ -65,17 +71,17 @@ final class KafkaGroupOffsets {
             }
             return;
         }
+        if (flags.has("execute") && flags.has("dry-run")) {
+            throw new IllegalArgumentException("--execute and --dry-run exclude each other; give one of them");
+        }
         if (!flags.has("execute") && !flags.has("dry-run") && !flags.has("export")) {
             terminal.say("WARN: No action will be performed as the --execute option is missing.");
         }
-        Columns table = new Columns("GROUP", "TOPIC", "PARTITION", "NEW-OFFSET");
-        for (String group : groups) {
-            reset(group, table);
+        Map<String, List<OffsetMove>> moves = flags.has("from-file") ? movesFromFile(groups) : moves(groups);
+        if (flags.has("execute")) {
+            execute(moves);
         }
-        if (!flags.has("export")) {
-            System.out.println();
-            table.print(System.out);
-        }
+        print(moves);
     }
 
     private void delete(String group) throws Exception {
@@ -88,32 +94,75 @@ final class KafkaGroupOffsets {
         table.print(System.out);
     }
 
-    private void reset(String group, Columns table) throws Exception {
-        Map<TopicPartition, OffsetAndMetadata> committed =
-                admin.listGroupOffsets(group).join();
-        Map<TopicPartition, OffsetAndMetadata> offsets = new LinkedHashMap<>();
-        for (OffsetMove move : moves(committed)) {
-            offsets.put(move.partition(), new OffsetAndMetadata(move.to()));
-            table.row(group, move.partition().topic(), move.partition().partition(), move.to());
-            if (flags.has("export")) {
-                System.out.println(
-                        move.partition().topic() + "," + move.partition().partition() + "," + move.to());
+    private void execute(Map<String, List<OffsetMove>> moves) {
+        if (moves.size() > 1) {
+            for (GroupSummary group : admin.listGroups().join()) {
+                if (group.members() > 0
+                        && !moves.getOrDefault(group.group(), List.of()).isEmpty()) {
+                    throw new LograftException(
+                            ErrorCode.GROUP_NOT_EMPTY,
+                            "nothing was changed: group '" + group.group() + "' has members; stop them first");
+                }
             }
         }
-        if (flags.has("execute") && !offsets.isEmpty()) {
-            admin.alterGroupOffsets(group, offsets).join();
+        moves.forEach((group, ofGroup) -> {
+            Map<TopicPartition, OffsetAndMetadata> offsets = new LinkedHashMap<>();
+            ofGroup.forEach(move -> offsets.put(move.partition(), new OffsetAndMetadata(move.to())));
+            if (!offsets.isEmpty()) {
+                admin.alterGroupOffsets(group, offsets).join();
+            }
+        });
+    }
+
+    private void print(Map<String, List<OffsetMove>> moves) {
+        if (flags.has("export")) {
+            boolean single = flags.all("group").size() == 1;
+            moves.forEach((group, ofGroup) -> ofGroup.forEach(move -> System.out.println(
+                    single
+                            ? OffsetsFile.row(move.partition(), move.to())
+                            : OffsetsFile.row(group, move.partition(), move.to()))));
+        } else {
+            Columns table = new Columns("GROUP", "TOPIC", "PARTITION", "NEW-OFFSET");
+            moves.forEach((group, ofGroup) -> ofGroup.forEach(move ->
+                    table.row(group, move.partition().topic(), move.partition().partition(), move.to())));
+            System.out.println();
+            table.print(System.out);
         }
+        MoveReport.sayClipped(
+                terminal, moves.values().stream().flatMap(List::stream).toList());
+    }
+
+    /** With {@code --all-groups}, groups that only the file knows are created. */
+    private Map<String, List<OffsetMove>> movesFromFile(List<String> groups) throws IOException {
+        String path = flags.get("from-file");
+        OffsetsFile file = OffsetsFile.parse(TextFiles.readTable(Path.of(path)));
+        Map<String, List<OffsetMove>> moves = new LinkedHashMap<>();
+        for (String group : flags.has("all-groups") && !file.groups().isEmpty() ? file.groups() : groups) {
+            if (file.of(group).isEmpty()) {
+                terminal.say("WARN: " + path + " has no offsets for group '" + group + "', which is left unchanged");
+            } else {
+                moves.put(group, new MovePlan(admin, Map.of()).to(file.of(group)));
+            }
+        }
+        if (moves.isEmpty() && !file.groups().isEmpty()) {
+            throw new IOException(path + " names only other groups, such as "
+                    + Values.shown(file.groups().iterator().next()) + "; select them with --group or --all-groups");
+        }
+        return moves;
+    }
+
+    private Map<String, List<OffsetMove>> moves(List<String> groups) throws Exception {
+        Map<String, List<OffsetMove>> moves = new LinkedHashMap<>();
+        for (String group : groups) {
+            moves.put(group, moves(admin.listGroupOffsets(group).join()));
+        }
+        return moves;
     }
 
     private List<OffsetMove> moves(Map<TopicPartition, OffsetAndMetadata> committed) throws Exception {
         MovePlan plan = new MovePlan(admin, committed);
         List<OffsetMove> moves = new ArrayList<>();
-        if (flags.has("from-file")) {
-            for (Map.Entry<TopicPartition, Long> line : file().entrySet()) {
-                moves.addAll(plan.to(new Position(Position.Kind.OFFSET, line.getValue()), List.of(line.getKey())));
-            }
-            return moves;
-        }
+
         String how = flags.action(
                 "to-earliest", "to-latest", "to-current", "to-offset", "to-datetime", "by-duration", "shift-by");
         Collection<TopicPartition> partitions = partitions(committed.keySet());
@@ -132,22 +181,22 @@ final class KafkaGroupOffsets {
 
     private Position place(String how) {
         long nowMs = new SystemClock().wallMs();
-        try {
-            return switch (how) {
-                case "to-earliest" -> Position.BEGINNING;
-                case "to-latest" -> Position.END;
-                case "to-offset" -> new Position(Position.Kind.OFFSET, flags.number(how, 0));
-                case "to-datetime" -> Position.parse("@" + flags.get(how), nowMs);
-                default ->
-                    new Position(
-                            Position.Kind.TIME,
-                            nowMs - Duration.parse(flags.get(how)).toMillis());
-            };
-        } catch (DateTimeException | ArithmeticException malformed) {
+        return switch (how) {
+            case "to-earliest" -> Position.BEGINNING;
+            case "to-latest" -> Position.END;
+            case "to-offset" -> new Position(Position.Kind.OFFSET, flags.number(how, 0));
+            case "to-datetime" -> new Position(Position.Kind.TIME, Timestamps.parse(flags.get(how), nowMs));
+            default -> new Position(Position.Kind.TIME, Math.max(0, nowMs - periodMs(flags.get(how))));
+        };
+    }
+
+    private static long periodMs(String text) {
+        OptionalLong ms = Quantity.MILLIS.tryParse(text);
+        if (ms.isEmpty() || Quantity.COUNT.tryParse(text).isPresent()) {
             throw new IllegalArgumentException(
-                    "--" + how + " " + flags.get(how) + " is no period; give for example PT30M, PT1H or P7D",
-                    malformed);
+                    "--by-duration " + text + " is no period; give for example 30m, PT1H or P7D");
         }
+        return ms.getAsLong();
     }
 
     /** What {@code --topic} names; without it, where the group has committed something. */
@@ -162,20 +211,5 @@ final class KafkaGroupOffsets {
             }
         }
         return partitions;
-    }
-
-    private Map<TopicPartition, Long> file() throws IOException {
-        Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
-        for (String line : Files.readAllLines(Path.of(flags.get("from-file")))) {
-            String[] fields = line.strip().split("\\s*,\\s*");
-            if (fields.length != 3 && !line.isBlank()) {
-                throw new IllegalArgumentException(
-                        flags.get("from-file") + ": '" + line + "' is not topic,partition,offset");
-            }
-            if (!line.isBlank()) {
-                offsets.put(new TopicPartition(fields[0], Integer.parseInt(fields[1])), Long.parseLong(fields[2]));
-            }
-        }
-        return offsets;
     }
 }

@@ -1,6 +1,9 @@
 package io.lograft.cli;
 
 import io.lograft.base.TopicPartition;
+import io.lograft.base.real.SystemClock;
+import io.lograft.base.text.Quantity;
+import io.lograft.base.text.Timestamps;
 import io.lograft.cli.kafka.FlagTable;
 import io.lograft.cli.kafka.Flags;
 import io.lograft.cli.kafka.NamePattern;
@@ -70,7 +73,14 @@ final class KafkaOffsets implements KafkaDoors.Door {
         return switch (time) {
             case "latest", "-1" -> admin.endOffsets(partitions).join();
             case "earliest", "-2" -> admin.beginningOffsets(partitions).join();
-            default -> since(admin, partitions, time, flags.number("time", Long.MIN_VALUE + 1));
+            default ->
+                since(
+                        admin,
+                        partitions,
+                        time,
+                        Quantity.COUNT
+                                .tryParse(time)
+                                .orElseGet(() -> Timestamps.parse(time, new SystemClock().wallMs())));
         };
     }
 

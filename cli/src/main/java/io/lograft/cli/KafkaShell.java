@@ -1,5 +1,7 @@
 package io.lograft.cli;
 
+import io.lograft.base.text.Values;
+import io.lograft.cli.output.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,6 +14,12 @@ final class KafkaShell {
 
     static int open(List<String> arguments) {
         String[] command = command(arguments).toArray(String[]::new);
+        List<String> ignored = arguments.subList(0, arguments.size() - (command.length - 1));
+        if (!ignored.isEmpty()) {
+            Terminal.standard()
+                    .say(Values.shown(String.join(" ", ignored))
+                            + " is ignored: Lograft has no ZooKeeper. Use --bootstrap-server to choose the cluster.");
+        }
         return CommandTree.commandLine(command).execute(command);
     }
 

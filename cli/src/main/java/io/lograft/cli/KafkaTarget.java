@@ -12,11 +12,13 @@ import io.lograft.client.TopicDescription;
 import io.lograft.client.TopicSummary;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 
 /** Which cluster one of Kafka's tools is about, and which of its topics. */
 final class KafkaTarget {
     private static final String SERVERS = "bootstrap-server";
+    private static final String SERVERS_PROPERTY = "bootstrap.servers";
     private static final String ZOOKEEPER = "zookeeper";
 
     private KafkaTarget() {}
@@ -30,14 +32,39 @@ final class KafkaTarget {
                 .value("command-config", "FILE", "Properties of the client.");
     }
 
+    /** Read once, since the file may be a pipe. */
+    static ClientProperties properties(Flags flags) throws IOException {
+        return ClientProperties.read(flags.get("command-config"), flags.all("command-property"))
+                .check((name, value) -> {
+                    if (name.equals(SERVERS_PROPERTY)) {
+                        ConnectionOptions.addresses(value);
+                    }
+                });
+    }
+
+    /** For tools that have no client settings of their own. */
     static Connection connect(Flags flags, Terminal terminal) throws IOException {
-        String servers = flags.has(SERVERS) ? flags.get(SERVERS) : ConnectionOptions.standard();
+        ClientProperties properties = properties(flags);
+        properties.known(name -> false, terminal::say);
+        return connect(flags, properties, terminal);
+    }
+
+    static Connection connect(Flags flags, ClientProperties properties, Terminal terminal) throws IOException {
+        String configured = properties.get(SERVERS_PROPERTY);
+        String servers = flags.has(SERVERS) ? flags.get(SERVERS) : configured;
+        if (servers == null) {
+            servers = ConnectionOptions.standard();
+        } else if (configured != null && !configured.equals(servers)) {
+            terminal.say("WARN: --" + SERVERS + " " + servers + " overrides " + SERVERS_PROPERTY + "=" + configured);
+        }
         if (flags.has(ZOOKEEPER)) {
             terminal.say("--" + ZOOKEEPER + " " + flags.get(ZOOKEEPER)
                     + " is not needed, Lograft has no ZooKeeper; asking " + servers + " (--" + SERVERS + ")");
         }
-        ClientProperties.read(flags.get("command-config"), flags.all("command-property"));
-        return Connection.open(ConnectionOptions.addresses(servers), terminal);
+        String clientId =
+                Objects.requireNonNullElse(properties.get("client.id"), "").strip();
+        return Connection.open(
+                ConnectionOptions.addresses(servers), clientId.isEmpty() ? Connection.CLIENT_ID : clientId, terminal);
     }
 
     /** The topics that {@code --topic} means, all without it; a failure if it means none. */

@@ -43,6 +43,7 @@ final class PerfConsume implements Callable<Integer> {
     @Option(
             names = "--timeout-ms",
             paramLabel = "MS",
+            converter = QuantityConverters.Millis.class,
             defaultValue = "3000",
             description = "Stop when no record came for this long; default: ${DEFAULT-VALUE}.")
     private long timeoutMs;

@@ -23,6 +23,7 @@ final class PerfOptions {
     @Option(
             names = "--record-size",
             paramLabel = "BYTES",
+            converter = QuantityConverters.IntBytes.class,
             defaultValue = "1024",
             description = "Of each value, which is random; default: ${DEFAULT-VALUE}.")
     private int recordSize;
@@ -55,6 +56,7 @@ final class PerfOptions {
     @Option(
             names = "--linger-ms",
             paramLabel = "MS",
+            converter = QuantityConverters.Millis.class,
             defaultValue = "5",
             description = "How long a batch waits for more records; default: ${DEFAULT-VALUE}.")
     private long lingerMs;

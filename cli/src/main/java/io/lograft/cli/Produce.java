@@ -10,6 +10,7 @@ import io.lograft.cli.records.LineReader;
 import io.lograft.cli.records.LineSource;
 import io.lograft.cli.records.Row;
 import io.lograft.cli.records.RowSource;
+import io.lograft.cli.records.TextInput;
 import io.lograft.client.Admin;
 import io.lograft.client.ConfigSetting;
 import io.lograft.client.ConfigTarget;
@@ -79,7 +80,7 @@ final class Produce implements Callable<Integer> {
                 InputStream in = file == null ? System.in : Files.newInputStream(file)) {
             int recordBytes = connection.about(topic, () -> largestRecord(connection.admin(), topic));
             Producer producer = connection.client().producer(config(recordBytes));
-            RecordSender sender = new RecordSender(producer, topic);
+            RecordSender sender = new RecordSender(producer, topic, terminal);
             OnSignal onSignal = OnSignal.first(() -> terminal.say(sender.interrupt()));
             CountingInput counted = new CountingInput(in);
             Progress progress = new Progress(terminal, clock, "acknowledged");
@@ -109,7 +110,8 @@ final class Produce implements Callable<Integer> {
     private RowSource rows(InputStream in, int recordBytes) {
         boolean json = options.format() == ProduceOptions.Format.JSON_EACH_ROW;
         int lineBytes = json ? JSON_EXPANSION * recordBytes + JSON_NAMES_BYTES : largestLine(recordBytes);
-        LineReader lines = new LineReader(in, lineBytes);
+        LineReader lines = new LineReader(
+                json ? TextInput.decoded(in, terminal::say) : TextInput.exact(in, terminal::say), lineBytes);
         RowSource rows = json ? new JsonRowSource(lines) : new LineSource(lines, options.separator());
         return isTyped() ? new PromptingSource(rows, terminal, PROMPT) : rows;
     }

@@ -23,6 +23,7 @@ final class QuorumAction {
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
+            converter = QuantityConverters.Seconds.class,
             defaultValue = "60",
             description = "How long to wait for the change; it goes on after that. Default: ${DEFAULT-VALUE}.")
     private long timeoutSeconds;

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import io.lograft.base.TopicPartition;
+import io.lograft.base.real.TextFiles;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,7 +21,7 @@ import java.util.Map;
  * are {@code "any"}: a broker chooses the directory itself.
  */
 final class ReassignmentPlan {
-    private static final long FILE_BYTES_MAX = 64L << 20;
+
     private static final int VERSION = 1;
     private static final String ANY = "any";
 
@@ -36,24 +36,22 @@ final class ReassignmentPlan {
 
     /** The partitions of the plan and their replicas, in its order. */
     static Map<TopicPartition, List<Integer>> read(Path file) throws IOException, CommandFailure {
-        long bytes = Files.size(file);
-        if (bytes > FILE_BYTES_MAX) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    file + " has " + bytes + " bytes, a plan has at most " + FILE_BYTES_MAX + "; split it");
-        }
+
         JsonFactory factory = JsonFactory.builder()
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                 .build();
-        try (JsonParser json = factory.createParser(Files.readAllBytes(file))) {
+        try (JsonParser json = factory.createParser(TextFiles.readTable(file).text())) {
             ReassignmentPlan plan = new ReassignmentPlan(file, json);
             plan.document();
             return plan.partitions;
         } catch (JsonProcessingException invalid) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    file + " is no JSON at line " + invalid.getLocation().getLineNr() + ": "
-                            + invalid.getOriginalMessage() + "; correct it");
+                    file + " is no JSON at line "
+                            + (invalid.getLocation() == null
+                                    ? 1
+                                    : invalid.getLocation().getLineNr()) + ": " + invalid.getOriginalMessage()
+                            + "; correct it");
         }
     }
 

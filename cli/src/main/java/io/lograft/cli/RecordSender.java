@@ -2,6 +2,9 @@ package io.lograft.cli;
 
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
+import io.lograft.base.real.SystemClock;
+import io.lograft.cli.output.BacklogNotices;
+import io.lograft.cli.output.Terminal;
 import io.lograft.cli.records.LineReader;
 import io.lograft.cli.records.Row;
 import io.lograft.cli.records.RowException;
@@ -29,13 +32,15 @@ final class RecordSender {
 
     private final Producer producer;
     private final String topic;
+    private final BacklogNotices backlog;
     private final AtomicLong sent = new AtomicLong();
     private final AtomicLong acknowledged = new AtomicLong();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile boolean interrupted;
     private Failure first;
 
-    RecordSender(Producer producer, String topic) {
+    RecordSender(Producer producer, String topic, Terminal terminal) {
+        this.backlog = new BacklogNotices(terminal::say, new SystemClock()::monotonicMs);
         this.producer = producer;
         this.topic = topic;
     }
@@ -75,10 +80,12 @@ final class RecordSender {
         reader.start();
         while (!stopped.await(REPORT_MS, TimeUnit.MILLISECONDS)) {
             report.run();
+            backlog.update(acknowledged.get(), sent.get());
         }
         CompletableFuture<Void> flushed = producer.flushAsync();
         while (!flushed.isDone() && !awaited(flushed)) {
             report.run();
+            backlog.update(acknowledged.get(), sent.get());
         }
         Failure failure = failure();
         if (failure != null && !interrupted) {

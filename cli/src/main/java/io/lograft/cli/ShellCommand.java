@@ -1,6 +1,7 @@
 package io.lograft.cli;
 
 import io.lograft.cli.output.Terminal;
+import io.lograft.cli.records.TextInput;
 import io.lograft.cli.shell.ClusterSource;
 import io.lograft.cli.shell.Conversation;
 import io.lograft.cli.shell.LineEditor;
@@ -86,8 +87,8 @@ final class ShellCommand implements Callable<Integer> {
         }
         Conversation conversation = new Conversation(session, this::report);
         if (!Terminal.isInputTyped() || !Terminal.isOutputWatched()) {
-            return conversation.hold(
-                    new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))::readLine);
+            return conversation.hold(new BufferedReader(new InputStreamReader(
+                    TextInput.decoded(System.in, Terminal.standard()::say), StandardCharsets.UTF_8))::readLine);
         }
         try (LineEditor editor =
                 new LineEditor(session, Path.of(System.getProperty("user.home"), ".lograft", "history"))) {

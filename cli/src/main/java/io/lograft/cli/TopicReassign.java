@@ -71,6 +71,7 @@ final class TopicReassign implements Callable<Integer> {
     @Option(
             names = "--throttle",
             paramLabel = "BYTES",
+            converter = QuantityConverters.Bytes.class,
             description = {
                 "Bytes a second that each broker sends at most to replicas that are not in sync, of all partitions."
                         + " More than is written to them, or they never catch up.",
@@ -91,6 +92,7 @@ final class TopicReassign implements Callable<Integer> {
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
+            converter = QuantityConverters.Seconds.class,
             defaultValue = "600",
             description = "How long to --wait; the moves go on after that. Default: ${DEFAULT-VALUE}.")
     private long timeoutSeconds;

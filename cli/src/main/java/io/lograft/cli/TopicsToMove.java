@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import io.lograft.base.real.TextFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
@@ -18,7 +19,8 @@ final class TopicsToMove {
     /** Their names, sorted. */
     static Set<String> read(Path file) throws IOException, CommandFailure {
         Set<String> topics = new TreeSet<>();
-        try (JsonParser json = new JsonFactory().createParser(file.toFile())) {
+        try (JsonParser json =
+                new JsonFactory().createParser(TextFiles.readTable(file).text())) {
             for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
                 if (token == JsonToken.FIELD_NAME && json.currentName().equals("topic")) {
                     if (json.nextToken() != JsonToken.VALUE_STRING) {
@@ -33,8 +35,11 @@ final class TopicsToMove {
         } catch (JsonProcessingException invalid) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    file + " is no JSON at line " + invalid.getLocation().getLineNr() + ": "
-                            + invalid.getOriginalMessage() + LOOKS_LIKE);
+                    file + " is no JSON at line "
+                            + (invalid.getLocation() == null
+                                    ? 1
+                                    : invalid.getLocation().getLineNr()) + ": " + invalid.getOriginalMessage()
+                            + LOOKS_LIKE);
         }
         if (topics.isEmpty()) {
             throw new CommandFailure(ExitCode.FAILED, file + " names no topic" + LOOKS_LIKE);

@@ -18,6 +18,7 @@ final class WaitOptions {
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
+            converter = QuantityConverters.Seconds.class,
             defaultValue = "600",
             description = "How long to wait; the cluster goes on after that. Default: ${DEFAULT-VALUE}.")
     private long timeoutSeconds;

@@ -1,10 +1,10 @@
 package io.lograft.cli.debug;
 
+import io.lograft.base.real.TextFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class Bundle implements AutoCloseable {
 
     /** Adds a file of options without its secrets. */
     public void addOptions(String name, Path file) throws IOException {
-        add(name, () -> Secrets.removed(Files.readString(file)));
+        add(name, () -> Secrets.removed(TextFiles.readConfig(file).text()));
     }
 
     /** Adds the end of a log, without what looks like a secret. */

@@ -42,6 +42,15 @@ public final class MovePlan {
         return moves;
     }
 
+    /** Each partition to its own offset. */
+    public List<OffsetMove> to(Map<TopicPartition, Long> offsets) {
+        Map<TopicPartition, LogRange> logs = logs(offsets.keySet());
+        return offsets.keySet().stream()
+                .map(partition ->
+                        OffsetMove.within(logs.get(partition), partition, from(partition), offsets.get(partition)))
+                .toList();
+    }
+
     /** Each partition so many offsets on, or back if negative; something must be committed in all of them. */
     public List<OffsetMove> shifted(long by, Collection<TopicPartition> partitions) {
         Map<TopicPartition, LogRange> logs = logs(partitions);

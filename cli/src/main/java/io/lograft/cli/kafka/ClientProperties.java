@@ -1,17 +1,20 @@
 package io.lograft.cli.kafka;
 
+import io.lograft.base.LograftException;
+import io.lograft.base.real.TextFiles;
+import io.lograft.base.text.Property;
+import io.lograft.base.text.Values;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Properties of a client as Kafka's tools take them: a file, and {@code name=value} words that go before it. */
 public final class ClientProperties {
@@ -28,7 +31,12 @@ public final class ClientProperties {
             "key.deserializer",
             "value.deserializer");
 
-    private final Map<String, String> values = new LinkedHashMap<>();
+    /** In names and separators, quotes and {@code #} are data, as they are for Kafka. */
+    private static final Pattern LITERAL = Pattern.compile(".*\\.(id|rack|separator|delimiter|marker|literal)");
+
+    private static final Pattern SWITCH = Pattern.compile("(parse|print)\\..*|ignore\\.error");
+
+    private final Map<String, Property> values = new LinkedHashMap<>();
 
     private ClientProperties() {}
 
@@ -39,21 +47,43 @@ public final class ClientProperties {
     public static ClientProperties read(String file, List<String> words) throws IOException {
         ClientProperties properties = new ClientProperties();
         if (file != null) {
-            Properties ofFile = new Properties();
-            try (Reader text = Files.newBufferedReader(Path.of(file))) {
-                ofFile.load(text);
-            }
-            ofFile.stringPropertyNames().stream()
-                    .sorted()
-                    .forEach(name -> properties.values.put(name, ofFile.getProperty(name)));
+            Property.parseJavaProperties(TextFiles.readConfig(Path.of(file)))
+                    .forEach(property -> properties.values.put(property.key(), property));
         }
-        properties.values.putAll(pairs(words));
-        String protocol = properties.values.getOrDefault(SECURITY, PLAINTEXT);
-        if (!protocol.equalsIgnoreCase(PLAINTEXT)) {
-            throw new IllegalArgumentException(SECURITY + "=" + protocol
+        pairs(words)
+                .forEach((name, value) ->
+                        properties.values.put(Values.keyword(name), new Property(name, value, "command line")));
+        properties.check(ClientProperties::checkCommon);
+        return properties;
+    }
+
+    private static void checkCommon(String name, String value) {
+        if (name.replaceAll("[_-]", ".").endsWith(SECURITY) && !value.equalsIgnoreCase(PLAINTEXT)) {
+            throw new IllegalArgumentException(SECURITY + "=" + value
                     + ": Lograft has neither TLS nor SASL yet; leave it out for a cluster in a network that you trust");
         }
-        return properties;
+        if (SWITCH.matcher(name).matches() && !value.matches("(?i)true|false")) {
+            throw new IllegalArgumentException(name + "=" + value + " is neither true nor false");
+        }
+    }
+
+    /** Passes each name and value to the check, and adds the file and line to what it throws. */
+    public ClientProperties check(BiConsumer<String, String> check) {
+        values.forEach((name, property) -> {
+            try {
+                check.accept(name, get(name));
+            } catch (IllegalArgumentException | LograftException refused) {
+                throw new IllegalArgumentException(property.where() + ": " + refused.getMessage(), refused);
+            }
+        });
+        return this;
+    }
+
+    /** All of them under their names as written, for names in which case matters. */
+    public Map<String, String> asWritten() {
+        Map<String, String> all = new LinkedHashMap<>();
+        values.values().forEach(property -> all.put(property.name(), property.value()));
+        return all;
     }
 
     /** What {@code name=value} words say, in order. */
@@ -64,23 +94,32 @@ public final class ClientProperties {
             if (equals < 1) {
                 throw new IllegalArgumentException("'" + word + "' is no property; write name=value");
             }
-            pairs.put(word.substring(0, equals), word.substring(equals + 1));
+            pairs.put(Values.strip(word.substring(0, equals)), word.substring(equals + 1));
         }
         return pairs;
     }
 
     /** The value, or null. */
     public String get(String name) {
-        return values.get(name);
+        Property property = values.get(name);
+        if (property == null) {
+            return null;
+        }
+        return LITERAL.matcher(name).matches() ? property.literal() : property.value();
     }
 
     /** Those that a client of Lograft knows; the others are told, as nobody should think that they have an effect. */
     public Map<String, String> known(Predicate<String> isKnown, Consumer<String> notice) {
         Map<String, String> known = new LinkedHashMap<>();
         List<String> others = new ArrayList<>();
-        values.forEach((name, value) -> {
+        values.forEach((name, property) -> {
             if (isKnown.test(name)) {
-                known.put(name, value);
+                known.put(name, get(name));
+                if (LITERAL.matcher(name).matches()
+                        && !Values.strip(property.literal()).equals(property.value())) {
+                    notice.accept("WARN: " + property.where() + ": " + name + " is " + Values.shown(property.literal())
+                            + "; as in Kafka, quotes and comments are part of this value");
+                }
             } else if (!TAKEN_CARE_OF.contains(name)) {
                 others.add(name);
             }

@@ -1,5 +1,6 @@
 package io.lograft.cli.kafka;
 
+import io.lograft.base.text.Quantity;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,13 +70,12 @@ public final class Flags {
         if (text == null) {
             return null;
         }
-        try {
-            long number = Long.parseLong(text);
-            refuse(number < min, PREFIX + name + " must be " + min + " or more, got " + text);
-            return number;
-        } catch (NumberFormatException noNumber) {
-            throw new IllegalArgumentException(PREFIX + name + " must be a whole number, got '" + text + "'", noNumber);
-        }
+        Quantity quantity = name.endsWith("-ms") ? Quantity.MILLIS : Quantity.COUNT;
+        long number = quantity.tryParse(text)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        PREFIX + name + " must be a whole number" + quantity.examples() + ", got '" + text + "'"));
+        refuse(number < min, PREFIX + name + " must be " + min + " or more, got " + text);
+        return number;
     }
 
     /** As {@link #number}, for an int; what stands for "not given" comes from the caller. */

@@ -1,7 +1,10 @@
 package io.lograft.cli.profile;
 
+import io.lograft.base.real.TextFiles;
+import io.lograft.base.text.Line;
+import io.lograft.base.text.Property;
+import io.lograft.base.text.Values;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -50,11 +53,7 @@ public final class Profiles {
         if (!Files.exists(file)) {
             return new Profiles(file, List.of());
         }
-        try {
-            return new Profiles(file, Files.readAllLines(file));
-        } catch (CharacterCodingException notText) {
-            throw new IOException(file + " is not text in UTF-8; correct the file or remove it", notText);
-        }
+        return new Profiles(file, TextFiles.readConfig(file).text().lines().toList());
     }
 
     /** Where they are, or will be. */
@@ -98,10 +97,16 @@ public final class Profiles {
             changed.add(setting);
         } else {
             int at = heading + 1;
-            while (!changed.get(at).strip().startsWith(SERVER_KEY)) {
+            while (line(at).isBlankOrComment()) {
                 at++;
             }
             changed.set(at, setting);
+            // A repeated setting would override the new one.
+            for (int next = at + 1; next < lines.size() && !isHeading(Values.clean(lines.get(next))); next++) {
+                if (!line(next).isBlankOrComment()) {
+                    changed.set(next, "# " + lines.get(next));
+                }
+            }
         }
         return new Profiles(file, changed);
     }
@@ -110,7 +115,7 @@ public final class Profiles {
     public Profiles without(String name) throws IOException {
         int heading = heading(name);
         int end = heading + 1;
-        while (end < lines.size() && !isHeading(lines.get(end).strip())) {
+        while (end < lines.size() && !isHeading(Values.clean(lines.get(end)))) {
             end++;
         }
         // Comments right above the next heading are about what follows.
@@ -132,7 +137,8 @@ public final class Profiles {
 
     private int heading(String name) {
         for (int i = 0; i < lines.size(); i++) {
-            if (lines.get(i).strip().equals("[" + name + "]")) {
+            String line = Values.clean(lines.get(i));
+            if (isHeading(line) && headingName(line).equals(name)) {
                 return i;
             }
         }
@@ -143,16 +149,24 @@ public final class Profiles {
         return line.startsWith("[") && line.endsWith("]");
     }
 
+    private static String headingName(String heading) {
+        return Values.clean(heading.substring(1, heading.length() - 1));
+    }
+
+    private Line line(int index) {
+        return new Line(file.toString(), index + 1, lines.get(index));
+    }
+
     private void parse() throws IOException {
         String name = null;
         for (int i = 0; i < lines.size(); i++) {
-            String line = lines.get(i).strip();
-            if (line.isEmpty() || line.startsWith("#")) {
+            String line = Values.clean(lines.get(i));
+            if (line(i).isBlankOrComment()) {
                 continue;
             }
             if (isHeading(line)) {
                 refuseIncomplete(name);
-                name = name(line.substring(1, line.length() - 1), i + 1);
+                name = name(headingName(line), i + 1);
                 byName.put(name, new Profile(name, null));
             } else {
                 setting(name, line, i + 1);
@@ -173,16 +187,15 @@ public final class Profiles {
     }
 
     private void setting(String profile, String line, int lineNumber) throws IOException {
-        int equals = line.indexOf('=');
-        String key = equals < 0 ? line : line.substring(0, equals).strip();
+        Property property = Property.parse(line(lineNumber - 1)).orElse(null);
         if (profile == null) {
             throw refusal(lineNumber, "'" + line + "' belongs to no profile; a profile begins with [NAME]");
         }
-        if (equals < 0 || !key.equals(SERVER_KEY)) {
+        if (property == null || !property.key().equals(SERVER_KEY)) {
             throw refusal(
                     lineNumber, "'" + line + "' is not understood; a profile has " + SERVER_KEY + " = HOST:PORT,...");
         }
-        byName.put(profile, new Profile(profile, line.substring(equals + 1).strip()));
+        byName.put(profile, new Profile(profile, property.value()));
     }
 
     private void refuseIncomplete(String name) throws IOException {

@@ -1,11 +1,7 @@
 package io.lograft.cli.records;
 
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
+import io.lograft.base.text.Timestamps;
+import io.lograft.base.text.Values;
 
 /**
  * Where reading begins in each partition.
@@ -31,22 +27,21 @@ public record Position(Kind kind, long number) {
     public static final Position BEGINNING = new Position(Kind.BEGINNING, 0);
     public static final Position END = new Position(Kind.END, 0);
 
-    private static final String[] UNITS = {"s", "m", "h", "d"};
-    private static final long[] UNIT_MS = {1_000, 60_000, 3_600_000, 86_400_000};
-
     /**
      * @param nowMs for times that are told as so long ago
      * @throws IllegalArgumentException if the text is not understood
      */
     public static Position parse(String text, long nowMs) {
         try {
-            return switch (text) {
+            return switch (Values.keyword(text)) {
                 case "beginning", "earliest" -> BEGINNING;
                 case "end", "latest" -> END;
                 default ->
-                    text.startsWith("@") ? new Position(Kind.TIME, time(text.substring(1), nowMs)) : offset(text);
+                    text.startsWith("@")
+                            ? new Position(Kind.TIME, Timestamps.parse(text.substring(1), nowMs))
+                            : offset(text);
             };
-        } catch (NumberFormatException | DateTimeException | ArithmeticException notUnderstood) {
+        } catch (IllegalArgumentException notUnderstood) {
             throw new IllegalArgumentException("'" + text + "' is no place in a log; give " + GRAMMAR, notUnderstood);
         }
     }
@@ -64,43 +59,5 @@ public record Position(Kind kind, long number) {
             throw new NumberFormatException(text);
         }
         return new Position(Kind.OFFSET, Long.parseLong(text));
-    }
-
-    private static long time(String text, long nowMs) {
-        long ms = text.startsWith("-") ? nowMs - ago(text.substring(1)) : moment(text);
-        if (ms < 0) {
-            throw new DateTimeException("before 1970: " + text);
-        }
-        return ms;
-    }
-
-    private static long ago(String text) {
-        if (text.isEmpty() || !Character.isDigit(text.charAt(0))) {
-            throw new NumberFormatException(text);
-        }
-        for (int i = 0; i < UNITS.length; i++) {
-            if (text.endsWith(UNITS[i])) {
-                return Math.multiplyExact(Long.parseLong(text.substring(0, text.length() - 1)), UNIT_MS[i]);
-            }
-        }
-        throw new NumberFormatException(text);
-    }
-
-    private static long moment(String text) {
-        int clock = text.indexOf('T');
-        if (clock < 0) {
-            return text.indexOf('-') > 0
-                    ? LocalDate.parse(text)
-                            .atStartOfDay(ZoneOffset.UTC)
-                            .toInstant()
-                            .toEpochMilli()
-                    : Long.parseLong(text);
-        }
-        String time = text.substring(clock);
-        boolean local = !time.endsWith("Z") && time.indexOf('+') < 0 && time.indexOf('-') < 0;
-        Instant instant = local
-                ? LocalDateTime.parse(text).toInstant(ZoneOffset.UTC)
-                : OffsetDateTime.parse(text).toInstant();
-        return instant.toEpochMilli();
     }
 }

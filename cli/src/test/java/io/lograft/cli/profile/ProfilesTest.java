@@ -77,10 +77,20 @@ final class ProfilesTest {
 
     @Test
     void bytesThatAreNoTextAreRefused() throws IOException {
-        Path file = Files.write(directory.resolve("profiles"), new byte[] {'[', (byte) 0xff, ']'});
+        Path file = Files.write(directory.resolve("profiles"), new byte[] {'[', 0, ']'});
         assertTrue(assertThrows(IOException.class, () -> Profiles.load(file))
                 .getMessage()
                 .contains("UTF-8"));
+    }
+
+    @Test
+    void aFileFromWindowsWithCommentsAndQuotesIsReadAndEdited() throws IOException {
+        Profiles profiles =
+                of("\uFEFF[ prod ] # ours\r\nBootstrap-Server = a:1  # checked\r\n[test]\r\nbootstrap-server=\"b:2\"");
+        assertEquals(List.of(new Profile("prod", "a:1"), new Profile("test", "b:2")), profiles.all());
+        assertEquals(
+                List.of(new Profile("prod", "z:9")),
+                profiles.with(new Profile("prod", "z:9")).without("test").all());
     }
 
     @Test

@@ -30,9 +30,9 @@
       </excludes>
     </fileSet>
     <fileSet>
-      <!-- Alerts name their runbooks by this path. -->
-      <directory>${maven.multiModuleProjectDirectory}/docs/runbooks</directory>
-      <outputDirectory>docs/runbooks</outputDirectory>
+      <!-- Messages and alerts name pages by this path. -->
+      <directory>${maven.multiModuleProjectDirectory}/docs</directory>
+      <outputDirectory>docs</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>

@@ -43,6 +43,7 @@ public final class Scenarios {
             new DamagedFiles(1),
             new DamagedFiles(2),
             new Exhaustion(),
+            new Overload(1),
             new ClockJumps(),
             new ClientSoak(),
             new CompactionRaces(),

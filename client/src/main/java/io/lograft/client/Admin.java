@@ -107,7 +107,12 @@ public final class Admin {
                 .setPartitions(partitions)
                 .setValidateOnly(validateOnly)
                 .build();
-        return call(Rpc.ADD_PARTITIONS, request, AddPartitionsResponse::getError, true)
+        return calls.changeTopics(
+                        Rpc.ADD_PARTITIONS,
+                        List.of(name),
+                        ids -> request.toBuilder().setTopicId(ids.apply(name)).build(),
+                        AddPartitionsResponse::getError,
+                        timeoutMs)
                 .thenCompose(answer -> {
                     Error error = answer.reply().getError();
                     if (answer.doubted() && !validateOnly && Failures.code(error) == ErrorCode.INVALID_PARTITIONS) {
@@ -232,7 +237,12 @@ public final class Admin {
                 .setTopic(topic)
                 .addAllPartitions(partitions)
                 .build();
-        return call(Rpc.ELECT_LEADERS, request, ElectLeadersResponse::getError, true)
+        return calls.changeTopics(
+                        Rpc.ELECT_LEADERS,
+                        List.of(topic),
+                        ids -> request.toBuilder().setTopicId(ids.apply(topic)).build(),
+                        ElectLeadersResponse::getError,
+                        timeoutMs)
                 .thenApply(answer -> {
                     Failures.check(answer.reply().getError());
                     return answer.reply().getChanged();

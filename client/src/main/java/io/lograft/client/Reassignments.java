@@ -41,11 +41,15 @@ final class Reassignments {
                 .setPartition(partition.partition())
                 .addAllReplicas(replicas.orElse(List.of()))
                 .setCancel(replicas.isEmpty())));
-        return calls.call(
+        return calls.changeTopics(
                         Rpc.ALTER_PARTITION_REASSIGNMENTS,
-                        request.build(),
+                        changes.keySet().stream().map(TopicPartition::topic).toList(),
+                        ids -> {
+                            request.getChangesBuilderList()
+                                    .forEach(change -> change.setTopicId(ids.apply(change.getTopic())));
+                            return request.build();
+                        },
                         AlterPartitionReassignmentsResponse::getError,
-                        true,
                         timeoutMs)
                 .thenCompose(answer -> {
                     Error error = answer.reply().getError();

@@ -36,7 +36,13 @@ final class Settings {
                 .addAllRemove(remove)
                 .setValidateOnly(validateOnly)
                 .build();
-        return calls.call(Rpc.ALTER_CONFIG, request, AlterConfigResponse::getError, true, timeoutMs)
+        String topic = request.getResource().getTopic();
+        return calls.changeTopics(
+                        Rpc.ALTER_CONFIG,
+                        List.of(topic),
+                        ids -> request.toBuilder().setTopicId(ids.apply(topic)).build(),
+                        AlterConfigResponse::getError,
+                        timeoutMs)
                 .thenAccept(answer -> Failures.check(answer.reply().getError()));
     }
 

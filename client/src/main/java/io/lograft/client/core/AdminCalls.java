@@ -1,5 +1,6 @@
 package io.lograft.client.core;
 
+import com.google.protobuf.ByteString;
 import io.lograft.base.Address;
 import io.lograft.base.CallHandler;
 import io.lograft.base.CallType;
@@ -9,7 +10,14 @@ import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
 import io.lograft.base.Net;
 import io.lograft.base.Rng;
+import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.DescribeTopicsRequest;
+import io.lograft.proto.v1.DescribeTopicsResponse;
 import io.lograft.proto.v1.Error;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -65,6 +73,41 @@ public final class AdminCalls {
         this.backoff = backoff;
         this.rng = rng;
         this.attemptMs = attemptMs;
+    }
+
+    /**
+     * Makes a change to the topics that have these names now. Their ids are looked up first, so that a delayed or repeated attempt
+     * cannot change a topic that was recreated meanwhile.
+     *
+     * @param request builds the request from the id of each name, which is empty for an unknown topic
+     */
+    public <Q, P> CompletableFuture<Answer<P>> changeTopics(
+            CallType<Q, P> type,
+            Collection<String> names,
+            Function<Function<String, ByteString>, Q> request,
+            Function<P, Error> error,
+            long timeoutMs) {
+        List<String> named =
+                names.stream().filter(name -> !name.isEmpty()).distinct().toList();
+        if (named.isEmpty()) {
+            return call(type, request.apply(name -> ByteString.EMPTY), error, true, timeoutMs);
+        }
+        long deadlineMs = nowMs() + timeoutMs;
+        DescribeTopicsRequest lookup = DescribeTopicsRequest.newBuilder()
+                .addAllNames(named)
+                .setSummary(true)
+                .build();
+        return call(Rpc.DESCRIBE_TOPICS, lookup, DescribeTopicsResponse::getError, false, timeoutMs)
+                .thenCompose(found -> {
+                    Map<String, ByteString> ids = new HashMap<>();
+                    found.reply().getTopicsList().forEach(topic -> ids.put(topic.getName(), topic.getId()));
+                    return call(
+                            type,
+                            request.apply(name -> ids.getOrDefault(name, ByteString.EMPTY)),
+                            error,
+                            true,
+                            Math.max(1, deadlineMs - nowMs()));
+                });
     }
 
     /** The same, for questions of which a silent node must not keep the answer for long. */

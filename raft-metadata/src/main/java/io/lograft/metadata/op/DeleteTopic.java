@@ -1,7 +1,6 @@
 package io.lograft.metadata.op;
 
 import io.lograft.base.Decision;
-import io.lograft.base.ErrorCode;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.RecordIds;
 import io.lograft.metadata.image.TopicImage;
@@ -24,15 +23,8 @@ public final class DeleteTopic {
                     .setError(Failures.error(TopicNames.unknown(request.getName())))
                     .build());
         }
-        if (!request.getTopicId().isEmpty() && !request.getTopicId().equals(RecordIds.bytes(topic.id()))) {
-            return Decision.noChange(DeleteTopicResponse.newBuilder()
-                    .setError(Failures.error(Outcome.of(
-                            ErrorCode.UNKNOWN_TOPIC,
-                            "the topic '" + request.getName()
-                                    + "' that was meant is deleted; the one that has its name now is another")))
-                    .build());
-        }
-        Outcome allowed = InternalTopics.checkChange(request.getName());
+        Outcome same = RecreatedTopics.check(image, request.getName(), request.getTopicId());
+        Outcome allowed = same.done() ? InternalTopics.checkChange(request.getName()) : same;
         if (!allowed.done()) {
             return Decision.noChange(DeleteTopicResponse.newBuilder()
                     .setError(Failures.error(allowed))

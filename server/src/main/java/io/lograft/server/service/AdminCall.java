@@ -1,5 +1,6 @@
 package io.lograft.server.service;
 
+import com.google.protobuf.Message;
 import io.lograft.base.CallAcceptor;
 import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
@@ -18,7 +19,7 @@ import io.lograft.server.bridge.ControllerAccess;
  * @param <Q> the request
  * @param <P> the response
  */
-final class AdminCall<Q, P> implements CallAcceptor<Q, P> {
+final class AdminCall<Q extends Message, P> implements CallAcceptor<Q, P> {
     private static final long TIMEOUT_MS = 30_000;
 
     private final RequestKind kind;
@@ -55,6 +56,7 @@ final class AdminCall<Q, P> implements CallAcceptor<Q, P> {
         controller.ask(shape.request(request).build(), TIMEOUT_MS, loop, new ControlHandler() {
             @Override
             public void onReply(ControlResponse answer) {
+                AdminLog.onAnswered(peer, request, Messages.code(answer.getError()));
                 P response = answer.hasError() ? shape.refusal(answer.getError()) : shape.response(answer);
                 barrier.await(answer.getMetadataVersion(), loop, () -> {
                     reply.reply(response);
@@ -64,6 +66,7 @@ final class AdminCall<Q, P> implements CallAcceptor<Q, P> {
 
             @Override
             public void onFailure(ErrorCode code, String message) {
+                AdminLog.onAnswered(peer, request, code);
                 reply.reply(shape.refusal(Messages.error(code, message)));
                 answered(arrivedNs, loop, code);
             }

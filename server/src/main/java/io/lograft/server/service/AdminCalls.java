@@ -1,5 +1,6 @@
 package io.lograft.server.service;
 
+import com.google.protobuf.Message;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.NetServer;
 import io.lograft.proto.Rpc;
@@ -131,7 +132,7 @@ public final class AdminCalls {
                                 + " other; upgrade its node too (`lograft cluster describe` names it)");
     }
 
-    private <Q, P> AdminCall<Q, P> call(
+    private <Q extends Message, P> AdminCall<Q, P> call(
             RequestKind kind,
             Function<Q, ControlRequest.Builder> request,
             Function<ControlResponse, P> response,

@@ -46,7 +46,7 @@ public final class DeleteRecordsService implements CallAcceptor<DeleteRecordsReq
             answer.send();
         }
         for (int i = 0; i < wanted.size(); i++) {
-            delete(wanted.get(i), answer.slot(i, wanted.get(i)));
+            delete(wanted.get(i), answer.slot(i, wanted.get(i), peer));
         }
     }
 
@@ -76,10 +76,12 @@ public final class DeleteRecordsService implements CallAcceptor<DeleteRecordsReq
             this.arrivedNs = loop.clock().monotonicNs();
         }
 
-        private DeleteReply slot(int index, DeleteRecordsPartition wanted) {
+        private DeleteReply slot(int index, DeleteRecordsPartition wanted, Peer peer) {
             return new DeleteReply() {
                 @Override
                 public void onDeleted(long logStartOffset) {
+                    AdminLog.onRecordsDeleted(
+                            peer, Messages.partition(wanted.getTopicId(), wanted.getPartition()), logStartOffset);
                     put(index, result(wanted).setLogStartOffset(logStartOffset));
                 }
 

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.apache.logging.log4j.LogManager;
@@ -157,7 +158,7 @@ final class Broker {
                 store,
                 net,
                 new ControllerMailbox(session::control, replicas, threads.intake()),
-                session::lastContactMs,
+                this::lastContactMs,
                 () -> groupLimits(live));
         dataPlane = made;
         made.serveReplication(deferred);
@@ -186,8 +187,28 @@ final class Broker {
     }
 
     /** Registers, and keeps the session from then on. */
-    void join() {
+    void join(BooleanSupplier disksFull) {
         session.startSession();
+        BlockedLoops loops = BlockedLoops.of(threads.data().all());
+        threads.liveness().execute(() -> reportHealth(loops, disksFull));
+    }
+
+    private void reportHealth(BlockedLoops loops, BooleanSupplier disksFull) {
+        session.reportHealth(loops.check(), disksFull.getAsBoolean());
+        threads.liveness().schedule(BlockedLoops.CHECK_INTERVAL_MS, () -> reportHealth(loops, disksFull));
+    }
+
+    /** A node that is the whole cluster cannot have been replaced, however late its heartbeats to itself are. */
+    private long lastContactMs() {
+        long lastMs = session.lastContactMs();
+        long nowMs = threads.liveness().clock().monotonicMs();
+        boolean late = lastMs < nowMs - settings.sessionTimeoutMs();
+        return late
+                        && !session.fenced()
+                        && view.image().brokers().size() == 1
+                        && voterIds().equals(List.of(options.nodeId().value()))
+                ? nowMs
+                : lastMs;
     }
 
     /** Takes, on the intake loop, whether the controller has put the broker into service; before the start. */

@@ -79,6 +79,7 @@ final class Node {
     void start() throws NodeFailure {
         NodeOptions options = parts.options();
         warnOfPlaintext(options);
+        options.notice().ifPresent(LOG::warn);
         LOG.info("{} data loops, {}.", options.dataLoops(), options.memory());
         try {
             openFirstPorts(options);
@@ -252,7 +253,8 @@ final class Node {
         }
         synchronized (stopping) {
             if (!stopped) {
-                broker.join();
+                broker.join(() -> store.fullDisks() + store.failedDisks()
+                        >= options.dataDirs().size());
             }
         }
     }

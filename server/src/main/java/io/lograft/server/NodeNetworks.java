@@ -2,7 +2,6 @@ package io.lograft.server;
 
 import io.lograft.client.grpc.GrpcNet;
 import io.lograft.client.grpc.MethodTable;
-import io.lograft.client.grpc.NettyLoops;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -15,8 +14,11 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record NodeNetworks(GrpcNet control, GrpcNet replication, GrpcNet clients) {
-    static NodeNetworks on(NettyLoops loops, MethodTable methods) {
-        return new NodeNetworks(new GrpcNet(loops, methods), new GrpcNet(loops, methods), new GrpcNet(loops, methods));
+    static NodeNetworks on(NodeThreads threads, MethodTable methods) {
+        return new NodeNetworks(
+                GrpcNet.forControl(threads.control(), methods),
+                new GrpcNet(threads.data(), methods),
+                new GrpcNet(threads.data(), methods));
     }
 
     void close() {

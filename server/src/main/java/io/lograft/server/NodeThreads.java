@@ -10,6 +10,7 @@ import io.lograft.client.grpc.NettyLoops;
  * what each may do.
  *
  * @param data own connections and partitions
+ * @param control carries the connections of heartbeats and metadata
  * @param http serves the HTTP port
  * @param intake builds images and runs the bridge
  * @param liveness sends heartbeats
@@ -19,6 +20,7 @@ import io.lograft.client.grpc.NettyLoops;
  */
 record NodeThreads(
         NettyLoops data,
+        NettyLoops control,
         NettyLoops http,
         LoopThread intake,
         LoopThread liveness,
@@ -30,6 +32,7 @@ record NodeThreads(
     static NodeThreads start(int dataLoops, Clock clock, FatalHandler fatal) {
         return new NodeThreads(
                 new NettyLoops("data", dataLoops, clock, fatal),
+                new NettyLoops("control", 1, clock, fatal),
                 new NettyLoops("http", 1, clock, fatal),
                 new LoopThread("intake", clock, fatal),
                 new LoopThread("liveness", clock, fatal),
@@ -46,5 +49,6 @@ record NodeThreads(
         intake.closeWithin(CLOSE_MS);
         http.close();
         data.close();
+        control.close();
     }
 }

@@ -3,7 +3,6 @@ package io.lograft.server;
 import io.grpc.ServiceDescriptor;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.client.grpc.NettyLoops;
-import io.lograft.client.grpc.Peers;
 import io.lograft.proto.internal.v1.ControllerServiceGrpc;
 import io.lograft.proto.internal.v1.NodeServiceGrpc;
 import io.lograft.proto.internal.v1.ReplicationServiceGrpc;
@@ -19,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Makes a node's listening ports from its options. */
 final class Ports {
@@ -53,14 +53,14 @@ final class Ports {
                 methods);
     }
 
-    GrpcServer nodePort(NettyLoops loops) {
+    GrpcServer nodePort(NettyLoops loops, NettyLoops control) {
         return new GrpcServer(
                 new PortName("node port", "node.port"),
                 bind(options.nodePort()),
                 limits(NODE_MESSAGE_BYTES, NODE_CALLS),
                 loops,
                 methods,
-                Peers.NODES);
+                Optional.of(control));
     }
 
     /** A gateway opens a stream for each of its callers' streams, all on one connection; it bounds its callers itself. */

@@ -16,7 +16,7 @@ public final class Preview {
 
     /**
      * Where the node would listen, how others would reach it, and where it would write: {@code advertised}, {@code bind},
-     * {@code ports}, {@code voters}, {@code directories}, {@code disk.reserve.bytes}, {@code memory}.
+     * {@code ports}, {@code voters}, {@code directories}, {@code disk.reserve.bytes}, {@code memory}, and {@code notice} if there is one.
      *
      * @throws OptionsException with every mistake in the file or the environment
      */
@@ -44,6 +44,7 @@ public final class Preview {
                 "disk.reserve.bytes",
                 options.get(ReplicationOptions.DISK_RESERVE).toString());
         preview.put("memory", options.memory().toString());
+        options.notice().ifPresent(notice -> preview.put("notice", notice));
         return preview;
     }
 }

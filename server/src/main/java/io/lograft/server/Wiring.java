@@ -50,7 +50,7 @@ final class Wiring {
                 options.get(LimitOptions.IN_FLIGHT_BYTES_MAX),
                 options.get(LimitOptions.CONNECTION_STATE_BYTES_MAX));
         Ports ports = new Ports(options, memory);
-        NodeNetworks net = NodeNetworks.on(threads.data(), ports.methodTable());
+        NodeNetworks net = NodeNetworks.on(threads, ports.methodTable());
         SessionSettings sessions = sessions(options);
         NodeMetrics metrics = new NodeMetrics();
         metrics.bind(Metric.DISK_SYNCS, disk::syncs);
@@ -66,7 +66,7 @@ final class Wiring {
                 threads,
                 net,
                 ports,
-                ports.nodePort(threads.data()),
+                ports.nodePort(threads.data(), threads.control()),
                 new HttpEndpoint(ports.bind(options.httpPort()), threads.http(), "Lograft node " + options.nodeId()),
                 metrics,
                 memory,

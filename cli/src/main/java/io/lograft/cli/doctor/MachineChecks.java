@@ -39,6 +39,9 @@ public final class MachineChecks {
             findings.add(Limits.files("files", unix.getMaxFileDescriptorCount()));
         }
         findings.add(Finding.pass("memory", node.get("memory")));
+        if (node.containsKey("notice")) {
+            findings.add(Finding.warn("options", node.get("notice"), "remove these keys"));
+        }
         advertised(Address.parse(node.get("advertised")));
         for (String port : node.get("ports").split(",")) {
             port(Integer.parseInt(port));

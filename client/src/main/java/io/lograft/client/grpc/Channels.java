@@ -35,10 +35,12 @@ final class Channels implements AutoCloseable {
 
     private final NettyLoops loops;
     private final String userAgent;
+    private final int windowBytes;
     private final ConcurrentMap<Key, ManagedChannel> open = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
-    Channels(NettyLoops loops, String userAgent) {
+    Channels(NettyLoops loops, String userAgent, int windowBytes) {
+        this.windowBytes = windowBytes;
         this.loops = loops;
         this.userAgent = userAgent;
     }
@@ -80,7 +82,7 @@ final class Channels implements AutoCloseable {
                 .maxTraceEvents(0)
                 .maxInboundMessageSize(GrpcLimits.MESSAGE_BYTES_MAX)
                 .maxInboundMetadataSize(GrpcLimits.METADATA_BYTES_MAX)
-                .flowControlWindow(GrpcLimits.FLOW_CONTROL_WINDOW_BYTES)
+                .flowControlWindow(windowBytes)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, GrpcLimits.CONNECT_TIMEOUT_MS)
                 .withOption(ChannelOption.WRITE_BUFFER_WATER_MARK, GrpcLimits.waterMarks())
                 .keepAliveTime(GrpcLimits.KEEP_ALIVE_TIME_MS, TimeUnit.MILLISECONDS)

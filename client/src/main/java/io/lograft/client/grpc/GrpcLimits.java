@@ -19,6 +19,12 @@ public final class GrpcLimits {
     /** HTTP/2 window of a stream, in bytes; fixed, so that gRPC sends no pings to measure the path. */
     public static final int FLOW_CONTROL_WINDOW_BYTES = 4 << 20;
 
+    /**
+     * The window that a node announces on its control connections. It is the first thing a peer learns about a connection, and makes
+     * it serve the connection on its control thread.
+     */
+    public static final int CONTROL_WINDOW_BYTES = 3 << 20;
+
     /** A link is ready for more while fewer than this many bytes wait for the socket. */
     public static final int READY_BYTES = 1 << 20;
 

@@ -40,7 +40,7 @@ public final class GrpcNet implements Net, AutoCloseable {
      * @param userAgent how this process names itself to servers
      */
     public GrpcNet(NettyLoops loops, MethodTable methods, String userAgent) {
-        this(loops, methods, new Channels(loops, userAgent), new Metadata());
+        this(loops, methods, new Channels(loops, userAgent, GrpcLimits.FLOW_CONTROL_WINDOW_BYTES), new Metadata());
     }
 
     private GrpcNet(NettyLoops loops, MethodTable methods, Channels channels, Metadata headers) {
@@ -48,6 +48,12 @@ public final class GrpcNet implements Net, AutoCloseable {
         this.methods = methods;
         this.channels = channels;
         this.headers = headers;
+    }
+
+    /** For a node's heartbeats and metadata; see {@link GrpcLimits#CONTROL_WINDOW_BYTES}. */
+    public static GrpcNet forControl(NettyLoops loops, MethodTable methods) {
+        return new GrpcNet(
+                loops, methods, new Channels(loops, "lograft", GrpcLimits.CONTROL_WINDOW_BYTES), new Metadata());
     }
 
     /** This network, over the same connections, telling other nodes on whose behalf they are called. */

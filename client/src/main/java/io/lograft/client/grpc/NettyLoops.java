@@ -3,6 +3,7 @@ package io.lograft.client.grpc;
 import io.lograft.base.Clock;
 import io.lograft.base.FatalHandler;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoHandlerFactory;
@@ -16,12 +17,14 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.RejectedExecutionHandlers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * A fixed number of event loops, each one daemon thread: epoll where its native library loads, else NIO. Servers and
@@ -32,6 +35,8 @@ public final class NettyLoops implements AutoCloseable {
 
     /** How long a loop runs tasks before it polls its sockets. Netty's default of one second is a whole session timeout. */
     private static final long TASK_QUANTUM_MS = 10;
+
+    private static final AttributeKey<NettyLoops> OWNER = AttributeKey.valueOf(NettyLoops.class, "owner");
 
     private final EventLoopGroup group;
     private final List<NettyLoop> loops;
@@ -52,6 +57,12 @@ public final class NettyLoops implements AutoCloseable {
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         group = new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory(name, true), io) {
             @Override
+            public ChannelFuture register(Channel channel) {
+                NettyLoops owner = channel.attr(OWNER).getAndSet(null);
+                return owner == null ? super.register(channel) : owner.group.register(channel);
+            }
+
+            @Override
             protected IoEventLoop newChild(Executor executor, IoHandlerFactory factory, Object... unused) {
                 return new SingleThreadIoEventLoop(
                         this,
@@ -65,6 +76,23 @@ public final class NettyLoops implements AutoCloseable {
         List<NettyLoop> made = new ArrayList<>(count);
         group.forEach(executor -> made.add(new NettyLoop((io.netty.channel.EventLoop) executor, clock, onFault)));
         loops = List.copyOf(made);
+    }
+
+    private NettyLoops(NettyLoops workers, NettyLoops others) {
+        this.group = workers.group;
+        this.epoll = workers.epoll;
+        this.loops =
+                Stream.concat(workers.loops.stream(), others.loops.stream()).toList();
+    }
+
+    /** A view for a server whose connections run on these loops, except those that {@code others} {@linkplain #claim claim}. */
+    public NettyLoops and(NettyLoops others) {
+        return new NettyLoops(this, others);
+    }
+
+    /** Makes an accepted channel run on these loops instead of the server's workers. Before the server registers it. */
+    public void claim(Channel channel) {
+        channel.attr(OWNER).set(this);
     }
 
     /** All loops, always in the same order. */

@@ -8,6 +8,7 @@ import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.v1.AddPartitionsRequest;
 import io.lograft.proto.v1.AddPartitionsResponse;
 import java.util.List;
+import java.util.Set;
 
 /** Adds partitions to a topic, with the replication factor of its first one. */
 public final class AddPartitions {
@@ -16,6 +17,12 @@ public final class AddPartitions {
     /** UNKNOWN_TOPIC, NOT_ALLOWED, INVALID_PARTITIONS, INVALID_REPLICATION_FACTOR. */
     public static Decision<MetadataRecord, AddPartitionsResponse> decide(
             ClusterImage image, AddPartitionsRequest request, long nowMs) {
+        return decide(image, request, Set.of());
+    }
+
+    /** As above, avoiding brokers whose disks take no records. */
+    public static Decision<MetadataRecord, AddPartitionsResponse> decide(
+            ClusterImage image, AddPartitionsRequest request, Set<Integer> fullBrokers) {
         TopicImage topic = image.topic(request.getName());
         if (topic == null) {
             return refused(TopicNames.unknown(request.getName()));
@@ -38,7 +45,7 @@ public final class AddPartitions {
             return refused(numbers);
         }
         List<MetadataRecord> records =
-                List.of(NewPartitions.place(image, topic.id(), existing, (int) wanted - existing, factor));
+                List.of(NewPartitions.place(image, topic.id(), existing, (int) wanted - existing, factor, fullBrokers));
         ClusterImage after = image.apply(records, ClusterImage.UNCOMMITTED, image.term());
         AddPartitionsResponse reply = AddPartitionsResponse.newBuilder()
                 .setTopic(TopicDescription.topic(after.topic(topic.id())))

@@ -14,6 +14,7 @@ import io.lograft.proto.v1.CreateTopicResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Creates a topic with all its partitions, in one entry. */
@@ -23,8 +24,13 @@ public final class CreateTopic {
     /**
      * @param body as the client sent it
      * @param newId 128 fresh random bits
+     * @param fullBrokers brokers whose disks take no records
      */
-    public record Request(CreateTopicRequest body, TopicId newId) {}
+    public record Request(CreateTopicRequest body, TopicId newId, Set<Integer> fullBrokers) {
+        public Request(CreateTopicRequest body, TopicId newId) {
+            this(body, newId, Set.of());
+        }
+    }
 
     /** INVALID_TOPIC, TOPIC_EXISTS, INVALID_PARTITIONS, INVALID_REPLICATION_FACTOR, INVALID_CONFIG. */
     public static Decision<MetadataRecord, CreateTopicResponse> decide(
@@ -44,7 +50,8 @@ public final class CreateTopic {
                     .build());
         }
         List<MetadataRecord> records = new ArrayList<>(begin(request.newId(), body));
-        records.add(NewPartitions.place(image, request.newId(), 0, (int) partitions, (int) factor));
+        records.add(
+                NewPartitions.place(image, request.newId(), 0, (int) partitions, (int) factor, request.fullBrokers()));
         ClusterImage after = image.apply(records, ClusterImage.UNCOMMITTED, image.term());
         CreateTopicResponse reply = CreateTopicResponse.newBuilder()
                 .setTopic(TopicDescription.topic(after.topic(request.newId())))

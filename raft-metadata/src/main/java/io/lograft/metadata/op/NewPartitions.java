@@ -8,7 +8,10 @@ import io.lograft.metadata.image.RecordIds;
 import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.metadata.v1.NewPartition;
 import io.lograft.proto.metadata.v1.PartitionsRecord;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 
 /** What creating a topic and adding to one have in common. Pure. */
 final class NewPartitions {
@@ -71,9 +74,27 @@ final class NewPartitions {
         return cordoned.isEmpty() ? "" : ", not counting the cordoned " + cordoned;
     }
 
-    /** The record that adds partitions, placed on the brokers in service; the numbers were checked. */
-    static MetadataRecord place(ClusterImage image, TopicId topic, int first, int count, int replicationFactor) {
-        return place(image, Placement.candidates(image), topic, first, count, replicationFactor);
+    /**
+     * The record that adds partitions, placed on the brokers in service; the numbers were checked. A broker with full disks gets
+     * replicas only if the replication factor needs it, and then does not lead.
+     */
+    static MetadataRecord place(
+            ClusterImage image, TopicId topic, int first, int count, int replicationFactor, Set<Integer> fullBrokers) {
+        List<BrokerImage> candidates = new ArrayList<>(Placement.candidates(image));
+        candidates.sort(Comparator.comparing(broker -> fullBrokers.contains(broker.id())));
+        int withSpace = (int) candidates.stream()
+                .filter(broker -> !fullBrokers.contains(broker.id()))
+                .count();
+        int used = withSpace == 0 ? candidates.size() : Math.max(withSpace, replicationFactor);
+        MetadataRecord.Builder record =
+                place(image, candidates.subList(0, used), topic, first, count, replicationFactor).toBuilder();
+        for (NewPartition.Builder partition : record.getPartitionsBuilder().getPartitionsBuilderList()) {
+            partition.getIsrList().stream()
+                    .filter(id -> !fullBrokers.contains(id))
+                    .findFirst()
+                    .ifPresent(partition::setLeader);
+        }
+        return record.build();
     }
 
     /** As above, on these brokers, so many of which are in service that each partition gets one. */

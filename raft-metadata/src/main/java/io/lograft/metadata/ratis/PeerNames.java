@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class PeerNames extends NameResolverProvider {
-    private static final String SCHEME = "lograft";
+    /** Not a possible host name: gRPC reads the host of {@code host:port} as a scheme first. */
+    private static final String SCHEME = "lograft+host";
+
     private static final String PREFIX = SCHEME + ":///";
 
     static {

@@ -65,7 +65,7 @@ final class RaftPortGuard extends ChannelInboundHandlerAdapter implements GrpcSe
         SocketChannel accepted = (SocketChannel) message;
         InetAddress address = accepted.remoteAddress().getAddress();
         if (admit(address)) {
-            accepted.closeFuture().addListener(closed -> {
+            var unused = accepted.closeFuture().addListener(closed -> {
                 synchronized (open) {
                     open.remove(address);
                 }

@@ -102,6 +102,7 @@ final class BrokerLink implements LinkHandler<LivenessRequest> {
             breach("a heartbeat before the registration");
             return;
         }
+        contact.setDisksFull(heartbeat.getDisksFull());
         View now = view;
         HeartbeatAck.Builder ack = HeartbeatAck.newBuilder()
                 .setSequence(heartbeat.getSequence())

@@ -114,6 +114,16 @@ public final class BrokerSession {
         liveness.start();
     }
 
+    /**
+     * Sets what heartbeats report.
+     *
+     * @param blocked the broker cannot serve: heartbeats stop, so that the controller fences it
+     * @param disksFull no data directory takes records
+     */
+    public void reportHealth(boolean blocked, boolean disksFull) {
+        liveness.reportHealth(blocked, disksFull);
+    }
+
     /** The logs are recovered: the broker may be put into service. */
     public void ready() {
         liveness.ready();

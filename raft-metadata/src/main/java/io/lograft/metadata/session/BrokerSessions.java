@@ -29,7 +29,9 @@ import io.lograft.proto.metadata.v1.MetadataRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -86,6 +88,14 @@ final class BrokerSessions {
     /** Last contacts by broker; any thread may look up and stamp. */
     ConcurrentHashMap<Integer, Contact> contacts() {
         return contacts;
+    }
+
+    /** The brokers that have reported full disks. From any thread. */
+    Set<Integer> fullBrokers() {
+        return contacts.entrySet().stream()
+                .filter(entry -> entry.getValue().disksFull())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     /** Which feature levels the nodes know. */
@@ -161,6 +171,11 @@ final class BrokerSessions {
 
     private void tick() {
         if (table != null) {
+            // Fencing the only broker, in this very process, would move no leadership and only stop its clients.
+            BrokerImage own = image.broker(nodeId);
+            if (own != null && image.brokers().size() == 1 && contacts.containsKey(nodeId)) {
+                table.heard(nodeId, own.incarnation(), clock.monotonicMs());
+            }
             carryOut(table.tick(clock.monotonicMs()));
             count = table.size();
             timer = loop.schedule(table.nextTickMs(), this::tick);
@@ -234,6 +249,8 @@ final class BrokerSessions {
             before.link.refuse(Messages.refused(
                     ErrorCode.STALE_BROKER_EPOCH, "broker " + brokerId + " opened another session", nodeId));
         }
+        // The time that the registration took to commit is not the broker's silence.
+        from.contact().stamp(clock.monotonicMs());
         table.open(brokerId, incarnation, broker.epoch(), from.contact());
         contacts.put(brokerId, from.contact());
         LOG.info(

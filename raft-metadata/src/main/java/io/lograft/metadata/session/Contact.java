@@ -7,6 +7,7 @@ package io.lograft.metadata.session;
 final class Contact {
     private final long sinceMs;
     private volatile long atMs;
+    private volatile boolean disksFull;
 
     Contact(long nowMs) {
         sinceMs = nowMs;
@@ -20,6 +21,15 @@ final class Contact {
 
     void stamp(long nowMs) {
         atMs = nowMs;
+    }
+
+    void setDisksFull(boolean full) {
+        disksFull = full;
+    }
+
+    /** As of the newest heartbeat. */
+    boolean disksFull() {
+        return disksFull;
     }
 
     long atMs() {

@@ -25,6 +25,7 @@ import io.lograft.metadata.op.ElectLeaders;
 import io.lograft.metadata.op.Features;
 import io.lograft.metadata.op.Operation;
 import io.lograft.metadata.op.Outcome;
+import io.lograft.metadata.op.RecreatedTopics;
 import io.lograft.metadata.op.ReportReplicas;
 import io.lograft.metadata.op.UnregisterBroker;
 import io.lograft.proto.internal.v1.AllocateProducerIdsResponse;
@@ -33,10 +34,12 @@ import io.lograft.proto.internal.v1.ControlRequest;
 import io.lograft.proto.internal.v1.ControlResponse;
 import io.lograft.proto.internal.v1.CreateInternalTopicResponse;
 import io.lograft.proto.internal.v1.ReportReplicasResponse;
+import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.NodeFeatures;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -136,7 +139,9 @@ final class ControlCalls {
                     run(
                             CreateTopic::decide,
                             new CreateTopic.Request(
-                                    request.getCreateTopic(), new TopicId(rng.nextLong(), rng.nextLong())),
+                                    request.getCreateTopic(),
+                                    new TopicId(rng.nextLong(), rng.nextLong()),
+                                    sessions.fullBrokers()),
                             (answer, result) -> error(answer, result.hasError() ? result.getError() : null)
                                     .setCreateTopic(result));
                 case CREATE_INTERNAL_TOPIC ->
@@ -156,7 +161,7 @@ final class ControlCalls {
                                     .setDeleteTopic(result));
                 case ADD_PARTITIONS ->
                     run(
-                            AddPartitions::decide,
+                            (image, asked, nowMs) -> AddPartitions.decide(image, asked, sessions.fullBrokers()),
                             request.getAddPartitions(),
                             (answer, result) -> error(answer, result.hasError() ? result.getError() : null)
                                     .setAddPartitions(result));
@@ -235,7 +240,15 @@ final class ControlCalls {
         }
 
         private <Q, R> void run(Operation<Q, R> operation, Q body, Fill<R> fill) {
-            active.submit(operation, body, handler(fill));
+            Operation<Q, Consumer<ControlResponse.Builder>> checked = (image, asked, nowMs) -> {
+                Outcome same = RecreatedTopics.check(image, request);
+                if (!same.done()) {
+                    return Decision.noChange(answer -> outcome(answer, same));
+                }
+                Decision<MetadataRecord, R> decision = operation.decide(image, asked, nowMs);
+                return new Decision<>(decision.records(), answer -> fill.into(answer, decision.reply()));
+            };
+            active.submit(checked, body, handler((answer, result) -> result.accept(answer)));
         }
 
         private <R> ReplyHandler<R> handler(Fill<R> fill) {

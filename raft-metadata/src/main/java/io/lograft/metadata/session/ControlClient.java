@@ -20,6 +20,9 @@ import java.util.function.LongSupplier;
 final class ControlClient {
     private static final long ATTEMPT_MS = 2_000;
 
+    /** For what cannot be repeated. It leaves the caller time to find out whether the change was made. */
+    private static final long ONLY_ATTEMPT_MS = 10_000;
+
     /** After so long in vain the caller may ask another node, which is perhaps not cut off from the controller. */
     private static final long IN_VAIN_MS = 2_000;
 
@@ -96,7 +99,13 @@ final class ControlClient {
                     .setBrokerEpoch(brokerEpoch.getAsLong())
                     .setControllerEpoch(locator.highestEpoch())
                     .build();
-            net.call(peer.node(), Rpc.CONTROL, stamped, repeatable ? Math.min(leftMs, ATTEMPT_MS) : leftMs, loop, this);
+            net.call(
+                    peer.node(),
+                    Rpc.CONTROL,
+                    stamped,
+                    Math.min(leftMs, repeatable ? ATTEMPT_MS : ONLY_ATTEMPT_MS),
+                    loop,
+                    this);
         }
 
         private void giveUp() {

@@ -63,6 +63,8 @@ final class LivenessClient {
     private long sequence;
     private long progressAtMs;
     private boolean ready;
+    private boolean blocked;
+    private boolean disksFull;
     private boolean shuttingDown;
     private boolean toldFenced = true;
     private String lastRefusal = "";
@@ -136,6 +138,16 @@ final class LivenessClient {
         });
     }
 
+    void reportHealth(boolean nowBlocked, boolean nowDisksFull) {
+        loop.run(() -> {
+            if (nowBlocked && !blocked && state != State.STOPPED) {
+                LOG.warn("A data thread is blocked; heartbeats stop until it runs again. Check the disks.");
+            }
+            blocked = nowBlocked;
+            disksFull = nowDisksFull;
+        });
+    }
+
     /** Asks to leave; the callback runs on the loop once the controller agrees. */
     void beginShutdown(Runnable mayStop) {
         loop.run(() -> {
@@ -166,6 +178,10 @@ final class LivenessClient {
 
     private void connect() {
         if (state != State.IDLE) {
+            return;
+        }
+        if (blocked) {
+            timer = loop.schedule(settings.findMs(), this::connect);
             return;
         }
         state = State.REGISTERING;
@@ -302,6 +318,9 @@ final class LivenessClient {
             return;
         }
         long now = clock.monotonicMs();
+        if (blocked) {
+            progressAtMs = now;
+        }
         if (now - progressAtMs > sessionTimeoutMs / 2) {
             giveUp(-1, "no acknowledgement for " + (now - progressAtMs) + " ms");
             return;
@@ -311,7 +330,7 @@ final class LivenessClient {
     }
 
     private void beat() {
-        if (state != State.LIVE || !link.isReady()) {
+        if (state != State.LIVE || blocked || !link.isReady()) {
             return;
         }
         sequence++;
@@ -321,6 +340,7 @@ final class LivenessClient {
                         .setSequence(sequence)
                         .setMetadataVersion(metadataVersion.getAsLong())
                         .setReady(ready)
+                        .setDisksFull(disksFull)
                         .setShuttingDown(shuttingDown))
                 .build());
     }

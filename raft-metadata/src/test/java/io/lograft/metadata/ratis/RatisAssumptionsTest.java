@@ -158,7 +158,7 @@ class RatisAssumptionsTest {
             assertEquals(plain, PeerNames.target(Address.parse(plain)));
         }
         Address swarm = new Address("stack_node1", 9094);
-        assertEquals("lograft:///stack_node1:9094", PeerNames.target(swarm));
+        assertEquals("lograft+host:///stack_node1:9094", PeerNames.target(swarm));
         assertEquals(swarm, PeerNames.address(PeerNames.target(swarm)));
     }
 

@@ -30,6 +30,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
@@ -49,6 +50,7 @@ public final class GrpcServer implements NetServer {
     private final PortName name;
     private final InetSocketAddress address;
     private final NettyLoops loops;
+    private final Optional<NettyLoops> control;
     private final MethodTable methods;
     private final ConnectionGate gate;
     private final MemoryGate memory;
@@ -62,25 +64,26 @@ public final class GrpcServer implements NetServer {
 
     public GrpcServer(
             PortName name, InetSocketAddress address, PortLimits limits, NettyLoops loops, MethodTable methods) {
-        this(name, address, limits, loops, methods, Peers.AS_CONNECTED);
+        this(name, address, limits, loops, methods, Optional.empty());
     }
 
-    /** @param peers how the port learns who calls it */
+    /** @param control for the node port, the thread of other nodes' control connections */
     public GrpcServer(
             PortName name,
             InetSocketAddress address,
             PortLimits limits,
             NettyLoops loops,
             MethodTable methods,
-            Peers peers) {
+            Optional<NettyLoops> control) {
         this.name = name;
-        this.peers = peers;
+        this.control = control;
+        this.peers = control.isPresent() ? Peers.NODES : Peers.AS_CONNECTED;
         this.address = address;
-        this.loops = loops;
+        this.loops = control.map(loops::and).orElse(loops);
         this.methods = methods;
         this.limits = limits;
         this.gate = new ConnectionGate(name.title(), limits);
-        this.memory = new MemoryGate(limits.memory(), peers, loops, limits.messageBytesMax());
+        this.memory = new MemoryGate(limits.memory(), peers, this.loops, limits.messageBytesMax());
     }
 
     @Override
@@ -107,7 +110,7 @@ public final class GrpcServer implements NetServer {
     /** Begins to listen. */
     public void start() throws PortUnavailableException {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
-                .bossEventLoopGroup(loops.group())
+                .bossEventLoopGroup(control.orElse(loops).group())
                 .workerEventLoopGroup(loops.group())
                 .channelFactory(gatedChannels())
                 .directExecutor()
@@ -138,6 +141,7 @@ public final class GrpcServer implements NetServer {
         ChannelFactory<ServerChannel> plain = new ReflectiveChannelFactory<>(loops.serverChannelType());
         return () -> {
             ServerChannel channel = plain.newChannel();
+            control.ifPresent(thread -> channel.pipeline().addFirst(new ControlRouter(thread)));
             channel.pipeline().addFirst(gate, memory);
             return channel;
         };

@@ -155,6 +155,11 @@ public final class NodeOptions {
                 .orElseGet(() -> values.get(option));
     }
 
+    /** Names the keys of a Kafka configuration that have no effect, if there are any. */
+    public Optional<String> notice() {
+        return values.notice();
+    }
+
     public MemoryPlan memory() {
         return memory;
     }

@@ -9,7 +9,8 @@ public final class OptionDocuments {
         StringBuilder page = new StringBuilder();
         page.append("# Options of a node\n\n")
                 .append("Generated from the option tables; `OptionDocumentsTest` fails when this page is stale.\n\n")
-                .append("`lograft server --config node.properties` reads one file of `name=value` lines in UTF-8. Each")
+                .append(
+                        "`lograft server --config node.properties` reads one file of `name=value` lines ([syntax and units](command-line.md#files-and-values)), or\n[Kafka's](coming-from-kafka.md#kafkas-serverproperties). Each")
                 .append(" option can also be set in the\nenvironment (`client.port` as `LOGRAFT_CLIENT_PORT`), which")
                 .append(" goes before the file, and with `--override name=value`, which\ngoes before both. An empty")
                 .append(" variable counts as not set. All mistakes are reported at once, and none is ignored.\n");

@@ -1,0 +1,121 @@
+package io.lograft.server.grpc;
+
+import io.lograft.client.grpc.GrpcLimits;
+import io.lograft.client.grpc.NettyLoops;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Moves other nodes' control connections to the control thread, so that heartbeats do not wait for busy data loops. gRPC fixes a
+ * connection's thread when it takes the connection, so the HTTP/2 preface is read here first and then replayed. Sits in the
+ * listening channel, and runs on its loop.
+ */
+@NullMarked
+final class ControlRouter extends ChannelInboundHandlerAdapter {
+    private static final int PREFACE_BYTES = 24;
+    private static final int SETTINGS_AT = PREFACE_BYTES + Http2CodecUtil.FRAME_HEADER_LENGTH;
+    private static final int SETTINGS_BYTES_MAX = 256;
+    private static final int TIMEOUT_S = 10;
+
+    private final NettyLoops control;
+
+    ControlRouter(NettyLoops control) {
+        this.control = control;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext listener, Object message) {
+        Channel accepted = (Channel) message;
+        // gRPC sets its own allocator later; Netty's default would be a second pool.
+        accepted.config().setAllocator(UnpooledByteBufAllocator.DEFAULT);
+        accepted.pipeline().addFirst(new Preface(listener, accepted));
+        listener.channel().eventLoop().register(accepted).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+    }
+
+    private final class Preface extends ChannelInboundHandlerAdapter {
+        private final ChannelHandlerContext listener;
+        private final ByteBuf received = Unpooled.buffer();
+        private final Future<?> timeout;
+        private boolean routed;
+
+        Preface(ChannelHandlerContext listener, Channel accepted) {
+            this.listener = listener;
+            this.timeout = listener.executor().schedule(() -> close(accepted), TIMEOUT_S, TimeUnit.SECONDS);
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            ByteBuf bytes = (ByteBuf) message;
+            received.writeBytes(bytes);
+            bytes.release();
+            if (routed || received.readableBytes() < SETTINGS_AT) {
+                return;
+            }
+            int length = received.getUnsignedMedium(PREFACE_BYTES);
+            if (length > SETTINGS_BYTES_MAX) {
+                route(context.channel());
+            } else if (received.readableBytes() >= SETTINGS_AT + length) {
+                if (announcesControl(received.slice(SETTINGS_AT, length))) {
+                    control.claim(context.channel());
+                }
+                route(context.channel());
+            }
+        }
+
+        private void route(Channel channel) {
+            routed = true;
+            timeout.cancel(false);
+            channel.config().setAutoRead(false);
+            channel.deregister().addListener(done -> {
+                if (channel.isOpen()) {
+                    listener.fireChannelRead(channel);
+                }
+            });
+        }
+
+        @Override
+        public void channelRegistered(ChannelHandlerContext context) {
+
+            if (routed) {
+                ChannelPipeline pipeline = context.pipeline().remove(this);
+                pipeline.fireChannelRegistered().fireChannelRead(received).fireChannelReadComplete();
+                pipeline.channel().config().setAutoRead(true);
+            }
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext context) {
+            timeout.cancel(false);
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            close(context.channel());
+        }
+    }
+
+    private static boolean announcesControl(ByteBuf settings) {
+        while (settings.isReadable(Http2CodecUtil.SETTING_ENTRY_LENGTH)) {
+            char id = settings.readChar();
+            if (settings.readInt() == GrpcLimits.CONTROL_WINDOW_BYTES
+                    && id == Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static void close(Channel channel) {
+        channel.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
+    }
+}

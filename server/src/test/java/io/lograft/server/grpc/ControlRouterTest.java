@@ -1,0 +1,88 @@
+package io.lograft.server.grpc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lograft.base.Address;
+import io.lograft.base.CallHandler;
+import io.lograft.base.Closed;
+import io.lograft.base.ErrorCode;
+import io.lograft.base.real.SystemClock;
+import io.lograft.client.grpc.GrpcNet;
+import io.lograft.client.grpc.MethodTable;
+import io.lograft.client.grpc.NettyLoops;
+import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.DescribeClusterRequest;
+import io.lograft.proto.v1.DescribeClusterResponse;
+import io.lograft.server.memory.NodeMemory;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+
+class ControlRouterTest {
+    private final List<Throwable> faults = new CopyOnWriteArrayList<>();
+
+    @Test
+    void controlConnectionsAreServedWhileTheDataLoopIsBusy() throws Exception {
+        MethodTable methods = MethodTable.ofPublicApi();
+        CompletableFuture<Void> free = new CompletableFuture<>();
+        try (NettyLoops data = loops("data");
+                NettyLoops control = loops("control");
+                NettyLoops client = loops("client");
+                GrpcNet ordinary = new GrpcNet(client, methods);
+                GrpcNet heartbeats = GrpcNet.forControl(client, methods)) {
+            GrpcServer server = new GrpcServer(
+                    new PortName("node port", "node.port"),
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                    new PortLimits(10, 10, 60_000, 10, 1 << 20, new NodeMemory(1 << 20, 1 << 20, 1 << 20, 1 << 20)),
+                    data,
+                    methods,
+                    Optional.of(control));
+            server.serve(
+                    Rpc.DESCRIBE_CLUSTER,
+                    (request, peer, loop, reply) -> reply.fail(
+                            ErrorCode.NOT_READY, Thread.currentThread().getName()));
+            server.start();
+            assertTrue(servingThread(ordinary, client, server).startsWith("data"));
+
+            data.all().get(0).execute(free::join);
+            try {
+                assertTrue(servingThread(heartbeats, client, server).startsWith("control"));
+            } finally {
+                free.complete(null);
+                server.stop(0);
+            }
+        }
+        assertEquals(List.of(), faults);
+    }
+
+    private NettyLoops loops(String name) {
+        return new NettyLoops(name, 1, new SystemClock(), (what, why) -> faults.add(why));
+    }
+
+    private static String servingThread(GrpcNet net, NettyLoops client, GrpcServer server) {
+        CompletableFuture<String> name = new CompletableFuture<>();
+        net.call(
+                new Address("127.0.0.1", server.port()),
+                Rpc.DESCRIBE_CLUSTER,
+                DescribeClusterRequest.getDefaultInstance(),
+                30_000,
+                client.all().get(0),
+                new CallHandler<>() {
+                    @Override
+                    public void onReply(DescribeClusterResponse reply) {
+                        name.complete("an unexpected reply");
+                    }
+
+                    @Override
+                    public void onFailure(Closed cause) {
+                        name.complete(cause.message());
+                    }
+                });
+        return name.join();
+    }
+}

@@ -9,8 +9,8 @@ import java.util.List;
  * scrubbing. Owned by the partition's loop.
  */
 final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
-    /** A log that cannot be compacted is left alone for so long. */
-    private static final long PAUSE_MS = 10 * 60 * 1000;
+    /** A log that cannot be compacted is left alone for this many upkeep intervals. */
+    private static final long PAUSE_ROUNDS = 20;
 
     /** A segment is read again at most once in so long. */
     private static final long SCRUB_CYCLE_MS = 24L * 60 * 60 * 1000;
@@ -223,7 +223,8 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
         compacting = false;
         if (result.ending() != CompactionPlan.Ending.COMPLETE) {
             boolean blocked = result.ending() == CompactionPlan.Ending.BLOCKED;
-            pausedUntilMs = blocked ? plan.nowMs() + PAUSE_MS : Long.MIN_VALUE;
+            pausedUntilMs =
+                    blocked ? plan.nowMs() + PAUSE_ROUNDS * loops.context().upkeepIntervalMs() : Long.MIN_VALUE;
             return;
         }
         deleteHorizonMs = result.deleteHorizonMs();

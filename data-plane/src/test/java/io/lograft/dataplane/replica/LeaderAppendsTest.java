@@ -13,9 +13,12 @@ import io.lograft.dataplane.api.ControllerCalls;
 import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.ProduceReply;
+import io.lograft.dataplane.log.AppendResult;
 import io.lograft.dataplane.log.LogConfig;
+import io.lograft.dataplane.log.ProducerStates;
 import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.batch.BatchLayout;
+import io.lograft.proto.batch.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,16 +80,51 @@ class LeaderAppendsTest {
         assertEquals(List.of("offset 0"), answers);
     }
 
+    @Test
+    void aRetryOfAWrittenBatchIsAcknowledgedAlthoughTheTopicWouldRefuseItNow() {
+        LogConfig compacted = new LogConfig(1 << 20, 1_000, -1, -1, 1 << 20, false, true, false);
+        log.remember(new Verdict(null));
+        produce(compacted);
+        log.remember(new Verdict(AppendResult.duplicateOf(7, 8)));
+        produce(compacted);
+        assertEquals(List.of("INVALID_BATCH"), answers);
+
+        loop.execute(() -> appends.onHighWatermark(8));
+        scheduler.runFor(1);
+        assertEquals(List.of("INVALID_BATCH", "offset 7"), answers);
+    }
+
+    private record Verdict(AppendResult result) implements ProducerStates {
+        @Override
+        public int size() {
+            return 1;
+        }
+
+        @Override
+        public int epochOf(long producerId) {
+            return 0;
+        }
+
+        @Override
+        public AppendResult check(RecordBatch batch) {
+            return result;
+        }
+    }
+
     private void hearFromController() {
         contactMs = loop.clock().monotonicMs();
     }
 
     private void produce() {
+        produce(CONFIG);
+    }
+
+    private void produce(LogConfig config) {
         BatchBuilder batch = new BatchBuilder(256, 1 << 20);
         batch.tryAppend(0, null, new byte[10], List.of());
         ByteBuffer built =
                 batch.build(BatchLayout.NO_PRODUCER_ID, BatchLayout.NO_PRODUCER_EPOCH, BatchLayout.NO_SEQUENCE);
-        loop.execute(() -> appends.produce(Acks.ALL, 0, TIMEOUT_MS, built, CONFIG, new ProduceReply() {
+        loop.execute(() -> appends.produce(Acks.ALL, 0, TIMEOUT_MS, built, config, new ProduceReply() {
             @Override
             public void onAppended(long baseOffset) {
                 answers.add("offset " + baseOffset);

@@ -14,6 +14,7 @@ import io.lograft.dataplane.log.ReplicaLog;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 
 /**
@@ -27,6 +28,8 @@ final class StuckLogs implements LogStore, ReplicaLog {
     private long endOffset;
     private boolean writable;
     private ReadCallback read;
+
+    private ProducerStates producers;
 
     StuckLogs(TopicIdPartition id) {
         this.id = id;
@@ -245,7 +248,11 @@ final class StuckLogs implements LogStore, ReplicaLog {
 
     @Override
     public ProducerStates producers() {
-        throw unused();
+        return Objects.requireNonNull(producers, "no producers were set");
+    }
+
+    void remember(ProducerStates known) {
+        producers = known;
     }
 
     @Override

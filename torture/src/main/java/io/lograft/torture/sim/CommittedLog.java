@@ -5,8 +5,10 @@ import io.lograft.proto.batch.RecordCursor;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntPredicate;
 
 /** All that was ever committed to one partition, in order. */
@@ -23,6 +25,33 @@ final class CommittedLog {
     private final Map<Integer, Long> newestOfWriter = new HashMap<>();
     private final Map<Long, Integer> nextSequence = new HashMap<>();
     private final RecordCursor cursor = new RecordCursor();
+    private final Map<Long, Long> sentMs = new HashMap<>();
+    private final Map<Integer, Long> newestOfKey = new HashMap<>();
+    private final Set<SentRecord> givenUp = new HashSet<>();
+    private long startOffset;
+
+    /** The highest log start offset that any replica has had. */
+    long startOffset() {
+        return startOffset;
+    }
+
+    void onStartOffset(long offset) {
+        startOffset = offset;
+    }
+
+    long sentMs(long offset) {
+        return sentMs.get(offset);
+    }
+
+    /** Whether a later record has the same key. */
+    boolean isOverwritten(long offset) {
+        return newestOfKey.get(records.get(offset).key()) > offset;
+    }
+
+    /** A record whose writer gave up may still be written, also behind later ones. */
+    void onGivenUp(SentRecord record) {
+        givenUp.add(record);
+    }
 
     long end() {
         return batches.isEmpty() ? 0 : batches.get(batches.size() - 1).nextOffset();
@@ -100,9 +129,10 @@ final class CommittedLog {
      * @return what is wrong with its producer's sequence or order, null if nothing is
      */
     String add(RecordBatch batch, int leaderEpoch) {
+        boolean rewritten = batch.hasProducerId() && repeatsDeleted(batch);
         if (batch.hasProducerId()) {
             Integer due = nextSequence.put(batch.producerId(), batch.lastSequence() + 1);
-            if (due != null && batch.baseSequence() != due) {
+            if (due != null && batch.baseSequence() != due && !rewritten) {
                 return "sequence " + batch.baseSequence() + " of producer " + batch.producerId() + " instead of " + due;
             }
         }
@@ -116,14 +146,22 @@ final class CommittedLog {
         }
         cursor.reset(batch);
         while (cursor.next()) {
-            SentRecord record = SentRecord.of(cursor.value());
-            Long newest = newestOfWriter.put(record.writer(), record.number());
-            if (newest != null && newest >= record.number()) {
+            SentRecord record = SentRecord.of(cursor);
+            long newest = newestOfWriter.merge(record.writer(), record.number(), Math::max);
+            if (!rewritten && (holds(record) || (newest > record.number() && !givenUp.contains(record)))) {
                 return record + " after number " + newest;
             }
+            sentMs.put(cursor.offset(), SentRecord.sentMs(cursor.timestamp()));
+            newestOfKey.put(record.key(), cursor.offset());
             records.put(cursor.offset(), record);
             offsets.put(record, cursor.offset());
         }
         return null;
+    }
+
+    /** A replica that was copied after a batch was deleted cannot recognize a retry of it. */
+    private boolean repeatsDeleted(RecordBatch batch) {
+        long earlier = cursor.reset(batch).next() ? offsetOf(SentRecord.of(cursor)) : -1;
+        return earlier >= 0 && earlier < startOffset;
     }
 }

@@ -127,7 +127,12 @@ final class FaultInjector {
         if (!node.node().isAlive()) {
             return false;
         }
-        node.crash(rng);
+        // With flush=async a power cut loses records, which is only safe while other replicas have them.
+        if (cluster.profile() == Profile.ASYNC_FLUSH && !canSpare(node)) {
+            node.kill();
+        } else {
+            node.crash(rng);
+        }
         if (wiped) {
             restartEmpty(node, forMs, rng);
         } else {

@@ -34,7 +34,8 @@ final class FaultPlan {
      * a single disk may hold the only copy of what was acknowledged.
      */
     static boolean losesDisks(long seed) {
-        return new SimScheduler(seed).rng("loses disks").chance(600);
+        return Profile.of(seed) == Profile.ASYNC_FLUSH
+                || new SimScheduler(seed).rng("loses disks").chance(600);
     }
 
     static List<Fault> of(long seed, int nodes, long lengthMs) {

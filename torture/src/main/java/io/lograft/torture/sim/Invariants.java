@@ -1,5 +1,6 @@
 package io.lograft.torture.sim;
 
+import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
@@ -17,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,7 @@ final class Invariants {
         private long highWatermark;
         private int generation = -1;
         private int checked;
+        private long startOffset;
     }
 
     /** The replicas of one life of a node. */
@@ -54,6 +57,8 @@ final class Invariants {
     private final Map<SimNode, Life> lives = new LinkedHashMap<>();
     private final Map<TopicIdPartition, Map<Integer, String>> leaderOfEpoch = new HashMap<>();
     private final Map<TopicIdPartition, Set<SentRecord>> unplaced = new HashMap<>();
+    private final Map<SentRecord, TopicIdPartition> notWritten = new LinkedHashMap<>();
+    private final CleanupInvariants cleanup;
     private ClusterImage image = ClusterImage.EMPTY;
     private int leaderChanges;
     private int elrElections;
@@ -61,6 +66,7 @@ final class Invariants {
     Invariants(SimulatedCluster cluster) {
         this.cluster = cluster;
         this.scheduler = cluster.scheduler();
+        this.cleanup = new CleanupInvariants(cluster, this::log);
         cluster.nodes().forEach(node -> lives.put(node.node(), new Life(node)));
     }
 
@@ -82,6 +88,15 @@ final class Invariants {
             life.replicas.clear();
         }
         check(life.node, partition, life.replicas.computeIfAbsent(partition, none -> new Seen()));
+    }
+
+    CleanupInvariants cleanup() {
+        return cleanup;
+    }
+
+    /** Whether some replica has deleted the record at this offset. */
+    boolean isDeleted(TopicIdPartition partition, long offset) {
+        return offset < log(partition).startOffset();
     }
 
     /** End of what is committed to a partition. */
@@ -127,9 +142,15 @@ final class Invariants {
         log(partition).onAcknowledged(offset);
     }
 
-    /** A writer gave a record up, which it has no reason to do as long as the topic is there. */
+    /** A writer gave a record up. That takes a deleted topic, or a profile with timeouts. */
     void onGivenUp(TopicIdPartition partition, SentRecord record, LograftException why) {
-        if (image.topic(partition.topicId()) != null) {
+        log(partition).onGivenUp(record);
+        if (why.code() == ErrorCode.TIMED_OUT) {
+            notWritten.put(record, partition);
+        }
+        boolean expected = cluster.profile().hasTimeouts()
+                && (why.code() == ErrorCode.TIMED_OUT || why.code() == ErrorCode.UNKNOWN_OUTCOME);
+        if (!expected && image.topic(partition.topicId()) != null) {
             throw violated("Progress", partition, record + " was given up: " + why.code() + " " + why.getMessage());
         }
     }
@@ -171,7 +192,7 @@ final class Invariants {
             throw violated("ConsistentRead", partition, "from " + position + " on the reader got " + batch + ": a gap");
         }
         CommittedBatch there = log.batchAt(batch.baseOffset());
-        if (!CommittedBatch.of(batch).equals(there)) {
+        if (!cleanup.matchesCommitted(partition, batch)) {
             throw violated("ConsistentRead", partition, "read " + batch + ", committed is " + there);
         }
     }
@@ -184,6 +205,15 @@ final class Invariants {
                 requireFirst(log.size(), node, partition, log);
             });
         }
+        notWritten.forEach((record, partition) -> {
+            if (log(partition).holds(record)) {
+                throw violated(
+                        "NotWrittenIsNotInLog",
+                        partition,
+                        record + " was reported as not written, and is at "
+                                + log(partition).offsetOf(record));
+            }
+        });
         unplaced.forEach((partition, records) -> {
             for (SentRecord record : records) {
                 if (!log(partition).holds(record)) {
@@ -233,6 +263,7 @@ final class Invariants {
         if (before.role == partition.role()
                 && before.epoch == partition.leaderEpoch()
                 && before.highWatermark == highWatermark
+                && before.startOffset == partition.log().startOffset()
                 && before.generation == partition.log().generation()) {
             return;
         }
@@ -260,6 +291,8 @@ final class Invariants {
             }
             commit(node, partition, log, highWatermark);
         }
+        before.startOffset = partition.log().startOffset();
+        cleanup.onStartOffset(id, before.startOffset);
         before.checked = compare(node, partition, before.checked, log.batchesBelow(highWatermark));
     }
 
@@ -387,16 +420,17 @@ final class Invariants {
             return from;
         }
         CommittedLog log = log(partition.id());
-        List<ByteBuffer> batches = batchesFrom(partition, log.get(from).baseOffset());
-        for (int i = from; i < to; i++) {
-            CommittedBatch mine =
-                    i - from < batches.size() ? CommittedBatch.of(RecordBatch.of(batches.get(i - from))) : null;
-            if (!log.get(i).equals(mine)) {
+        long offset = Math.max(log.get(from).baseOffset(), partition.log().startOffset());
+        Iterator<ByteBuffer> batches = batchesFrom(partition, offset).iterator();
+        while (offset < log.get(to - 1).nextOffset()) {
+            RecordBatch mine = batches.hasNext() ? RecordBatch.of(batches.next()) : null;
+            if (mine == null || mine.baseOffset() > offset || !cleanup.matchesCommitted(partition.id(), mine)) {
                 throw violated(
                         "LogsAgreeBelowHighWatermark",
                         partition.id(),
-                        node.id() + " has " + mine + ", committed is " + log.get(i));
+                        node.id() + " has " + mine + ", committed is " + log.get(log.batchesBelow(offset)));
             }
+            offset = mine.nextOffset();
         }
         return to;
     }

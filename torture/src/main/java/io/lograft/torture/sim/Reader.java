@@ -1,5 +1,6 @@
 package io.lograft.torture.sim;
 
+import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
@@ -84,14 +85,24 @@ final class Reader {
         boolean wanted = next.generation() == generations.get(partition)
                 && !(next.batches() != null && next.partition().equals(paused));
         if (wanted && next.failure() != null) {
-            throw new IllegalStateException("a reader of " + next.partition() + " was failed", next.failure());
-        }
-        if (wanted && next.batches() == null) {
+            restartAfterDeletion(next);
+        } else if (wanted && next.batches() == null) {
             positions.put(partition, next.position());
         } else if (wanted) {
             read(partition, next);
         }
         next.release().run();
+    }
+
+    private void restartAfterDeletion(Fetched failed) {
+        int partition = failed.partition().partition();
+        if (failed.failure().code() != ErrorCode.OFFSET_OUT_OF_RANGE
+                || !invariants.isDeleted(idOf(partition), positions.get(partition))) {
+            throw new IllegalStateException("a reader of " + failed.partition() + " was failed", failed.failure());
+        }
+        positions.remove(partition);
+        epochs.remove(partition);
+        consumer.seek(failed.partition(), generations.merge(partition, 1L, Long::sum), OffsetSpec.EARLIEST);
     }
 
     private void read(int partition, Fetched next) {

@@ -16,6 +16,7 @@ import io.lograft.client.core.MetadataWatch;
 import io.lograft.client.core.OffsetLookup;
 import io.lograft.client.core.ProducerCore;
 import io.lograft.client.core.ProducerSettings;
+import io.lograft.client.core.RecordDeletion;
 import io.lograft.client.core.WaitListener;
 import io.lograft.proto.batch.Compression;
 import io.lograft.proto.v1.Acks;
@@ -53,14 +54,34 @@ final class SimulatedClient {
         return metadata;
     }
 
+    Net net() {
+        return net;
+    }
+
+    RecordDeletion recordDeletion() {
+        return new RecordDeletion(net, loop, metadata, BACKOFF, node.rng("deletion"));
+    }
+
     AdminCalls calls() {
         return new AdminCalls(net, loop, metadata, BACKOFF, node.rng("calls"));
     }
 
-    /** Idempotent, waits for all in-sync replicas, and gives no record up before the run ends. */
+    /** Idempotent, waits for all in-sync replicas, and has a delivery timeout only if the profile says so. */
     ProducerCore producer() {
+        long deliveryTimeoutMs = Profile.of(scheduler.seed()).hasTimeouts() ? Profile.DELIVERY_TIMEOUT_MS : 600_000;
         ProducerSettings settings = new ProducerSettings(
-                2_000, 4, 1 << 20, 1 << 20, 600_000, 3_000, 5, Acks.ACKS_ALL, true, Compression.NONE, 0, BACKOFF);
+                2_000,
+                4,
+                1 << 20,
+                1 << 20,
+                deliveryTimeoutMs,
+                3_000,
+                5,
+                Acks.ACKS_ALL,
+                true,
+                Compression.NONE,
+                0,
+                BACKOFF);
         ProducerCore core = new ProducerCore(
                 settings,
                 net,

@@ -68,6 +68,10 @@ final class SimulatedCluster {
         return scheduler;
     }
 
+    Profile profile() {
+        return Profile.of(scheduler.seed());
+    }
+
     SimNetwork network() {
         return network;
     }

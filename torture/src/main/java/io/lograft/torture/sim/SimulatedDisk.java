@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,8 +38,10 @@ final class SimulatedDisk {
     private static final long ROOM_BYTES = 1L << 40;
 
     private final SimNode node;
+    private final Profile profile;
     private final Map<TopicIdPartition, Long> durableEnds = new LinkedHashMap<>();
     private final Set<DurableBatches.Held> lostBatches = new HashSet<>();
+    private final Map<TopicIdPartition, Long> lostEnds = new HashMap<>();
     private final Set<String> incarnations = new HashSet<>();
     private final Set<String> beforeLoss = new HashSet<>();
     private final DurableBatches batches;
@@ -49,7 +52,8 @@ final class SimulatedDisk {
     private int duplicates;
     private int lossy;
 
-    SimulatedDisk(SimNode node) {
+    SimulatedDisk(SimNode node, Profile profile) {
+        this.profile = profile;
         this.node = node;
         this.batches = new DurableBatches(node.disk(), DIRECTORY);
         SimRng rng = node.rng("directory");
@@ -68,7 +72,14 @@ final class SimulatedDisk {
                 node.newPool("repair", 1),
                 node.newLoop("background"));
         DiskLogsOptions options = new DiskLogsOptions(
-                DIRECTORY, directoryId, "boot " + boots, 0, RESERVE_FILE_BYTES, CleanerOptions.DEFAULT);
+                DIRECTORY,
+                directoryId,
+                "boot " + boots,
+                0,
+                RESERVE_FILE_BYTES,
+                CleanerOptions.DEFAULT,
+                profile.producerBudget(),
+                profile.upkeepIntervalMs());
         node.newLoop("boot").execute(() -> {
             try {
                 node.disk().createDirectories(DIRECTORY);
@@ -99,6 +110,12 @@ final class SimulatedDisk {
     void losePower(UnsyncedFate fate) {
         boots++;
         keepEnds();
+        if (profile == Profile.ASYNC_FLUSH) {
+            closed();
+            beforeLoss.addAll(incarnations);
+            durableEnds.forEach(this::noteLost);
+            durableEnds.clear();
+        }
         node.disk().unsyncedFate(fate);
     }
 
@@ -112,6 +129,7 @@ final class SimulatedDisk {
         beforeLoss.addAll(incarnations);
         lostBatches.addAll(batches.all(""));
         node.disk().wipe();
+        durableEnds.forEach(this::noteLost);
         durableEnds.clear();
         renew(rng);
     }
@@ -126,13 +144,17 @@ final class SimulatedDisk {
         TopicIdPartition lost = all.get(rng.nextInt(all.size()));
         String suffix = "-" + lost.partition() + "." + lost.topicId();
         lostBatches.addAll(batches.all(suffix));
-        durableEnds.remove(lost);
+        noteLost(lost, durableEnds.remove(lost));
         node.disk().files().keySet().stream()
                 .map(Path::getParent)
                 .filter(directory -> directory.toString().endsWith(suffix))
                 .findFirst()
                 .ifPresent(node.disk()::lose);
         return true;
+    }
+
+    private void noteLost(TopicIdPartition id, long endOffset) {
+        lostEnds.merge(id, endOffset, Math::max);
     }
 
     private void renew(SimRng rng) {
@@ -195,8 +217,11 @@ final class SimulatedDisk {
         return batches.describe(topic, id);
     }
 
-    /** Whether a power cut now would leave the batch. */
+    /** Whether a power cut now would leave the batch; where batches are removed or synced late, whether the log got that far. */
     boolean holds(String topic, TopicIdPartition id, CommittedBatch batch) {
+        if (!profile.keepsBatchesOf(topic) && durableEnd(id) >= batch.nextOffset()) {
+            return true;
+        }
         return batches.hold(topic, id, batch.baseOffset(), batch.epoch(), batch.crc());
     }
 
@@ -204,6 +229,9 @@ final class SimulatedDisk {
      * Whether the batch was on the disk, and then lost with it; a leader may still hear of it.
      */
     boolean heldBefore(String topic, TopicIdPartition id, CommittedBatch batch) {
+        if (!profile.keepsBatchesOf(topic) && lostEnds.getOrDefault(id, 0L) >= batch.nextOffset()) {
+            return true;
+        }
         return lostBatches.contains(DurableBatches.Held.of(topic, id, batch.baseOffset(), batch.epoch(), batch.crc()));
     }
 

@@ -36,6 +36,7 @@ import io.lograft.server.memory.NodeMemory;
 import io.lograft.server.service.AdminCalls;
 import io.lograft.server.service.Barrier;
 import io.lograft.server.service.BrokerAddresses;
+import io.lograft.server.service.DeleteRecordsService;
 import io.lograft.server.service.FetchService;
 import io.lograft.server.service.GroupServices;
 import io.lograft.server.service.ImageHints;
@@ -79,7 +80,7 @@ final class SimulatedNode {
         this.id = id;
         this.loopCount = loopCount;
         this.node = new SimNode(cluster.scheduler(), "n" + id);
-        this.disk = new SimulatedDisk(node);
+        this.disk = new SimulatedDisk(node, cluster.profile());
     }
 
     int id() {
@@ -136,6 +137,11 @@ final class SimulatedNode {
         if (dataPlane != null && node.isAlive() && index >= 0) {
             ReplicaPeek.forEachOf(dataPlane, index, action);
         }
+    }
+
+    /** Runs the action later for every replica, on the loop that owns it. */
+    void visitPartitions(Consumer<Partition> action) {
+        dataLoops.forEach(loop -> loop.execute(() -> forEachPartitionOf(loop, action)));
     }
 
     /** Truncations that cut records, over all lives. */
@@ -269,6 +275,7 @@ final class SimulatedNode {
         port.serve(Rpc.PRODUCE, new ProduceService(plane, hints, memory.produce(), listener));
         port.serve(Rpc.FETCH, new FetchService(plane, hints, memory, listener));
         port.serve(Rpc.LIST_OFFSETS, new ListOffsetsService(plane, hints, listener));
+        port.serve(Rpc.DELETE_RECORDS, new DeleteRecordsService(plane, hints, listener));
         port.serve(Rpc.INIT_PRODUCER, new InitProducerService(session::control, intake, listener));
         port.serve(Rpc.WATCH_METADATA, new WatchMetadataService(view, BrokerAddresses.OF_CLIENT_PORTS));
         new AdminCalls(session::control, new Barrier(session::control, view), listener).serve(port);

@@ -116,12 +116,16 @@ final class Simulation {
             scheduler.note(groups.state());
             throw scheduler.failure(stuck.getMessage().lines().findFirst().orElse("stuck"), stuck.getCause());
         }
+        if (cluster.profile().hasTimeouts()) {
+            invariants.cleanup().checkAfterIdling();
+        }
         invariants.checkHealed();
     }
 
     private void converge() {
         scheduler.runUntil("the topics are there after healing", workload::isRunning, HEAL_MS);
         scheduler.runUntil("all replicas are in sync after healing", cluster::isHealed, HEAL_MS);
+        scheduler.runUntil("every writer makes progress after healing", workload.everyWriterProgresses(), HEAL_MS);
         workload.stopWriting();
         scheduler.runUntil("all records are answered after healing", workload::isAnswered, HEAL_MS);
         scheduler.runUntil("readers have read everything", workload::hasReadAll, HEAL_MS);

@@ -1,6 +1,8 @@
 package io.lograft.torture.sim;
 
 import io.lograft.base.ErrorCode;
+import io.lograft.base.TopicId;
+import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.SimScheduler;
@@ -15,13 +17,17 @@ import io.lograft.proto.v1.PartitionReassignmentChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** Real clients that write, read and change things. */
 final class Workload {
     static final String TOPIC = "orders";
     private static final int WRITERS = 3;
     private static final int READERS = 2;
+    private static final int PIPELINING_WRITERS = 2;
     private static final int GROUP_EVERY = 4;
     private static final long CALL_MS = 60_000;
     private static final int[] SEGMENT_MS = {2_000, 10_000, 600_000};
@@ -35,6 +41,10 @@ final class Workload {
     private final ShortLivedTopic shortLived;
     private final int brokers;
     private final GroupLoad group;
+    private final SimulatedCluster cluster;
+    private final Invariants invariants;
+    private final List<PipeliningWriter> pipelining = new ArrayList<>();
+    private final RecordDeleter deleter;
     private boolean created;
 
     Workload(SimulatedCluster cluster, Invariants invariants) {
@@ -45,6 +55,9 @@ final class Workload {
         List<TopicPartition> all = IntStream.range(0, partitions)
                 .mapToObj(partition -> new TopicPartition(TOPIC, partition))
                 .toList();
+        this.cluster = cluster;
+        this.invariants = invariants;
+        this.deleter = new RecordDeleter(admin, invariants);
         this.brokers = cluster.nodes().size();
         for (int i = 0; i < WRITERS; i++) {
             writers.add(new Writer(new SimulatedClient(cluster, "writer" + i), i, TOPIC, invariants));
@@ -73,8 +86,9 @@ final class Workload {
                 .putAllConfigs(Map.of(
                         "min.insync.replicas", Integer.toString(minIsr),
                         "segment.ms", Integer.toString(SEGMENT_MS[rng.nextInt(SEGMENT_MS.length)])))
+                .putAllConfigs(new TreeMap<>(cluster.profile().topicConfigs()))
                 .build();
-        scheduler.note(partitions + " partitions, min.insync.replicas " + minIsr);
+        scheduler.note(cluster.profile() + ", " + partitions + " partitions, min.insync.replicas " + minIsr);
         admin.calls()
                 .call(Rpc.CREATE_TOPIC, request, CreateTopicResponse::getError, true, CALL_MS)
                 .whenComplete((answer, failed) -> {
@@ -90,10 +104,47 @@ final class Workload {
                     writers.forEach(Writer::start);
                     admin.metadata()
                             .topic(TOPIC, CALL_MS)
-                            .thenAccept(topic -> readers.forEach(reader -> reader.start(topic.id())));
+                            .thenAccept(topic -> admin.loop().execute(() -> startClients(topic.id())));
                     shortLived.start();
                     startGroup();
                 });
+    }
+
+    private void startClients(TopicId topic) {
+        readers.forEach(reader -> reader.start(topic));
+        if (cluster.profile() == Profile.RETENTION) {
+            deleter.start(new TopicIdPartition(topic, 0));
+        }
+        if (cluster.profile().hasTimeouts()) {
+            for (int i = 0; i < PIPELINING_WRITERS; i++) {
+                pipelining.add(new PipeliningWriter(
+                        new SimulatedClient(cluster, "pipeliner" + i),
+                        WRITERS + 1 + i,
+                        new TopicIdPartition(topic, i),
+                        invariants));
+            }
+            pipelining.forEach(PipeliningWriter::start);
+            scheduler.schedule(
+                    rng.between(1_000, 40_000),
+                    "a writer idles",
+                    () -> writers.get(0).beSilent(Profile.PRODUCER_EXPIRATION_MS + 1_000));
+        }
+    }
+
+    /** A condition that holds once every writer has had a further record acknowledged. */
+    BooleanSupplier everyWriterProgresses() {
+        long[] before = acknowledgedByWriter();
+        return () -> {
+            long[] now = acknowledgedByWriter();
+            return IntStream.range(0, before.length).allMatch(i -> now[i] > before[i]);
+        };
+    }
+
+    private long[] acknowledgedByWriter() {
+        return LongStream.concat(
+                        writers.stream().mapToLong(Writer::acknowledged),
+                        pipelining.stream().mapToLong(PipeliningWriter::acknowledged))
+                .toArray();
     }
 
     /** Its topic gets one partition: groups of one name live on one, and the others would only take time. */
@@ -187,12 +238,15 @@ final class Workload {
             group.calm();
         }
         writers.forEach(Writer::stop);
+        pipelining.forEach(PipeliningWriter::stop);
+        deleter.stop();
         shortLived.stopWriting();
     }
 
     /** Whether every record that was taken was answered. */
     boolean isAnswered() {
-        return writers.stream().allMatch(Writer::isAnswered);
+        return writers.stream().allMatch(Writer::isAnswered)
+                && pipelining.stream().allMatch(PipeliningWriter::isAnswered);
     }
 
     boolean hasReadAll() {
@@ -200,7 +254,7 @@ final class Workload {
     }
 
     long acknowledgedRecords() {
-        return writers.stream().mapToLong(Writer::acknowledged).sum();
+        return LongStream.of(acknowledgedByWriter()).sum();
     }
 
     long unknownRecords() {

@@ -7,7 +7,6 @@ import io.lograft.base.sim.SimRng;
 import io.lograft.client.core.ProducerCore;
 import io.lograft.client.core.RecordCallback;
 import io.lograft.client.core.TopicView;
-import java.util.List;
 
 /** Sends numbered records to all partitions of a topic, in bursts, and tells the invariants what was acknowledged. */
 final class Writer {
@@ -64,7 +63,7 @@ final class Writer {
         return acknowledged;
     }
 
-    /** Records of which nobody knows whether they are there, because their topic was deleted. */
+    /** Records that timed out, or whose topic was deleted. */
     long failed() {
         return failed;
     }
@@ -97,10 +96,10 @@ final class Writer {
                 .tryAppend(
                         topic,
                         partition,
-                        client.loop().clock().wallMs(),
-                        null,
-                        record.toBytes(),
-                        List.of(),
+                        record.timestampMs(client.loop().clock().wallMs()),
+                        record.keyBytes(),
+                        record.value(),
+                        record.headers(),
                         new Told(record, new TopicIdPartition(topic.id(), partition)));
         sent += taken ? 1 : 0;
         return taken;

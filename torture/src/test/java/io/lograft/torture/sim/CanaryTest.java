@@ -16,15 +16,22 @@ class CanaryTest {
     private static final Path ROOT = Path.of("..");
 
     @ParameterizedTest
-    @CsvSource({"acknowledge-before-flush, 1", "elr-not-cleared, 1", "no-directory-sync, 1"})
-    void isFound(String name, int seed) {
-        assertEquals(1, SimMain.run("--canary", name, "--seeds", Integer.toString(seed), "--no-shrink"));
+    @CsvSource({
+        "acknowledge-before-flush, 1..10",
+        "elr-not-cleared, 2..10",
+        "no-directory-sync, 1..10",
+        "retention-deletes-early, 2",
+        "compaction-drops-latest, 4",
+        "timeout-reported-as-not-written, 2..20"
+    })
+    void isFound(String name, String seeds) {
+        assertEquals(1, SimMain.run("--canary", name, "--seeds", seeds, "--threads", "1", "--stop", "--no-shrink"));
     }
 
     @Test
     void everyOneFitsTheSource() throws IOException {
         List<Canary> all = Canary.all(ROOT);
-        assertTrue(all.size() >= 16, all::toString);
+        assertTrue(all.size() >= 29, all::toString);
         for (Canary canary : all) {
             assertTrue(!new CanaryCompiler(ROOT).compile(canary).isEmpty(), canary::name);
         }

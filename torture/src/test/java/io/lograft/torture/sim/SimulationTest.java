@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A few seeds in every build; more with {@code torture/sim}. */
 class SimulationTest {
     private static final long FIRST_SEED = Long.getLong("lograft.sim.first", 2);
-    private static final int SEEDS = Integer.getInteger("lograft.sim.whole.seeds", 4);
+    private static final int SEEDS = Integer.getInteger("lograft.sim.whole.seeds", 7);
 
     @Test
     void whateverHappensTheInvariantsHold() {

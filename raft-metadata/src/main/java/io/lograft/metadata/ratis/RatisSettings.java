@@ -1,6 +1,7 @@
 package io.lograft.metadata.ratis;
 
 import io.lograft.metadata.log.EntryCodec;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -23,8 +24,16 @@ final class RatisSettings {
     private RatisSettings() {}
 
     static RaftProperties of(RaftOptions options, Path directory, boolean foundedAlone) {
-        RaftProperties properties = new RaftProperties();
-        storage(properties, options, directory);
+        RaftProperties properties = new RaftProperties() {
+            /** Exactly one, or RECOVER formats no new node. As a property, Ratis would split the path at commas and expand variables in it. */
+            @Override
+            public List<File> getFiles(String name, List<File> byDefault) {
+                return name.equals(RaftServerConfigKeys.STORAGE_DIR_KEY)
+                        ? List.of(directory.toFile())
+                        : super.getFiles(name, byDefault);
+            }
+        };
+        storage(properties, options);
         transport(properties, options);
         elections(properties, options, foundedAlone);
         memory(properties);
@@ -32,9 +41,7 @@ final class RatisSettings {
         return properties;
     }
 
-    private static void storage(RaftProperties properties, RaftOptions options, Path directory) {
-        // Exactly one: with more, RECOVER does not format a new node. The default lies in the temporary folder.
-        RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
+    private static void storage(RaftProperties properties, RaftOptions options) {
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("16MB"));
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
         // Else one dead voter pins the log for ever; what is kept lets a short absence catch up without a snapshot.

@@ -85,19 +85,23 @@ set options=%options% -Djava.util.logging.config.file="%home%\conf\logging.prope
 rem Netty and protobuf use native code and sun.misc.Unsafe; from 24 on the JVM warns unless told that this is meant.
 if %major% GEQ 24 set options=%options% --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
 if "%command%"=="doctor" set "heap=%node_heap%"
+if "%command%"=="doctor" set "collector="
 rem The JVM refuses two collectors, and heap sizes that contradict each other.
-set own=- %JAVA_TOOL_OPTIONS% %JDK_JAVA_OPTIONS% %_JAVA_OPTIONS% %LOGRAFT_HEAP_OPTS% %LOGRAFT_JVM_OPTS%
-set "own=%own:"=%"
-if not "%own:+UseG1GC=%"=="%own%" set "collector="
-if not "%own:+UseZGC=%"=="%own%" set "collector="
-if not "%own:+UseParallelGC=%"=="%own%" set "collector="
-if not "%own:+UseShenandoahGC=%"=="%own%" set "collector="
-if not "%own:+UseSerialGC=%"=="%own%" set "collector="
-if not "%own:MaxGCPauseMillis=%"=="%own%" set "collector="
-if not "%own:-Xmx=%"=="%own%" set "heap="
-if not "%own:-Xms=%"=="%own%" set "heap="
-if not "%own:HeapSize=%"=="%own%" set "heap="
-if not "%own:RAMPercentage=%"=="%own%" set "heap="
+rem Delayed expansion, because the variables may hold quotes and pipes.
+setlocal EnableDelayedExpansion
+set "own=- !JAVA_TOOL_OPTIONS! !JDK_JAVA_OPTIONS! !_JAVA_OPTIONS! !LOGRAFT_HEAP_OPTS! !LOGRAFT_JVM_OPTS!"
+if not "!own:+UseG1GC=!"=="!own!" set "collector="
+if not "!own:+UseZGC=!"=="!own!" set "collector="
+if not "!own:+UseParallelGC=!"=="!own!" set "collector="
+if not "!own:+UseShenandoahGC=!"=="!own!" set "collector="
+if not "!own:+UseSerialGC=!"=="!own!" set "collector="
+if not "!own:MaxGCPauseMillis=!"=="!own!" set "collector="
+if not "!own:-Xms=!"=="!own!" set "heap=%node_heap%"
+if not "!own:InitialHeapSize=!"=="!own!" set "heap=%node_heap%"
+if not "!own:-Xmx=!"=="!own!" set "heap="
+if not "!own:MaxHeapSize=!"=="!own!" set "heap="
+if not "!own:MaxRAMPercentage=!"=="!own!" set "heap="
+setlocal DisableDelayedExpansion
 if defined LOGRAFT_HEAP_OPTS set "heap=%LOGRAFT_HEAP_OPTS%"
 
 "%java%" -Xshare:auto %heap% %collector% %options% "-Dlograft.home=%home%" "-Dlograft.command=%lograft_command%" %LOGRAFT_JVM_OPTS% -cp "%home%\lib\*" io.lograft.cli.Lograft %*

@@ -143,7 +143,7 @@ final class ClientServices {
         port.serve(Rpc.DELETE_RECORDS, new DeleteRecordsService(dataPlane, hints, listener));
         port.serve(Rpc.LIST_OFFSETS, new ListOffsetsService(dataPlane, hints, listener));
         port.serve(Rpc.INIT_PRODUCER, gateway.producerIds());
-        port.serve(Rpc.WATCH_METADATA, new WatchMetadataService(view, addresses));
+        port.serve(Rpc.WATCH_METADATA, new WatchMetadataService(view, addresses, memory));
     }
 
     /** What {@code grpc.health.v1} answers, for the node as a whole and for each of its services. */

@@ -10,7 +10,7 @@ import io.lograft.client.grpc.NettyLoops;
  * what each may do.
  *
  * @param data own connections and partitions
- * @param control carries the connections of heartbeats and metadata
+ * @param control carries the connections of heartbeats
  * @param http serves the HTTP port
  * @param intake builds images and runs the bridge
  * @param liveness sends heartbeats

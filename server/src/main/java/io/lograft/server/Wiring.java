@@ -9,6 +9,7 @@ import io.lograft.base.real.SystemClock;
 import io.lograft.base.real.SystemRng;
 import io.lograft.client.grpc.GrpcNet;
 import io.lograft.metadata.session.SessionSettings;
+import io.lograft.proto.batch.RecordDecompressor;
 import io.lograft.server.dir.DataDirectories;
 import io.lograft.server.dir.DirectoryLock;
 import io.lograft.server.dir.DirectoryRefusedException;
@@ -93,7 +94,10 @@ final class Wiring {
         GatewaySettings settings = new GatewaySettings(
                 List.of(options.nodeAddress()),
                 options.get(LimitOptions.GATEWAY_BYTES_MAX),
-                memory.subscriberResponses());
+                memory.subscriberResponses(),
+                (int) Math.min(
+                        RecordDecompressor.DEFAULT_LIMIT_BYTES,
+                        options.machine().heapBytes() / 8 / options.dataLoops()));
         return new GatewayParts(net, new Gateway(settings, net::onBehalfOf, rng, ids, metrics.requests()), ids);
     }
 

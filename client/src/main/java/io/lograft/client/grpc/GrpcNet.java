@@ -50,7 +50,7 @@ public final class GrpcNet implements Net, AutoCloseable {
         this.headers = headers;
     }
 
-    /** For a node's heartbeats and metadata; see {@link GrpcLimits#CONTROL_WINDOW_BYTES}. */
+    /** For a node's heartbeats; see {@link GrpcLimits#CONTROL_WINDOW_BYTES}. */
     public static GrpcNet forControl(NettyLoops loops, MethodTable methods) {
         return new GrpcNet(
                 loops, methods, new Channels(loops, "lograft", GrpcLimits.CONTROL_WINDOW_BYTES), new Metadata());

@@ -1,5 +1,8 @@
 package io.lograft.server.gateway;
 
+import io.lograft.proto.v1.PublishRecord;
+import java.util.List;
+
 /** What one request may ask for; the .proto file names the same figures. */
 final class GatewayLimits {
     static final int RECORDS_MAX = 10_000;
@@ -15,4 +18,13 @@ final class GatewayLimits {
     static final long RECORD_OVERHEAD_BYTES = 64;
 
     private GatewayLimits() {}
+
+    /** What a parsed request of published records takes. */
+    static long chargeOf(int requestBytes, List<PublishRecord> records) {
+        long parts = records.size();
+        for (PublishRecord record : records) {
+            parts += record.getHeadersCount();
+        }
+        return requestBytes + RECORD_OVERHEAD_BYTES * parts;
+    }
 }

@@ -10,8 +10,9 @@ import java.util.List;
  * @param nodes where to begin to look for the cluster: node ports, this node's own first
  * @param bytesMax what published records, and what fetched records, may take while they wait
  * @param responses the pool for messages to subscribers
+ * @param decompressedBytesMax what the records of one batch may take decompressed; each loop holds one such batch
  */
-public record GatewaySettings(List<Address> nodes, long bytesMax, MemoryPool responses) {
+public record GatewaySettings(List<Address> nodes, long bytesMax, MemoryPool responses, int decompressedBytesMax) {
     public GatewaySettings {
         nodes = List.copyOf(nodes);
     }

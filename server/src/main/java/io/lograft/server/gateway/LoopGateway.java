@@ -70,12 +70,13 @@ final class LoopGateway {
     private final OffsetLookup offsets;
     private final SequencedBatches sequenced;
     private final ClientCounters counters = new ClientCounters();
-    private final PieceReader reader = new PieceReader();
+    private final PieceReader reader;
     private final Set<GatewayStream> streams = new LinkedHashSet<>();
     private ProducerCore shared;
 
     LoopGateway(GatewaySettings settings, Net net, EventLoop loop, Rng rng) {
         this.net = net;
+        this.reader = new PieceReader(settings.decompressedBytesMax());
         this.loop = loop;
         this.rng = rng;
         this.metadata = new MetadataWatch(MetadataSettings.of(settings.nodes()), net, loop, rng);

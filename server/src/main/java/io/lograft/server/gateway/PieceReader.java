@@ -7,7 +7,6 @@ import io.lograft.base.LograftException;
 import io.lograft.client.core.Fetched;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordCursor;
-import io.lograft.proto.batch.RecordDecompressor;
 import io.lograft.proto.batch.RecordHeader;
 import io.lograft.proto.v1.Header;
 import io.lograft.proto.v1.ReceivedRecord;
@@ -20,13 +19,19 @@ import java.nio.ByteBuffer;
  */
 final class PieceReader {
     private final RecordBatch batch = new RecordBatch();
-    private final RecordCursor cursor = new RecordCursor();
+    private final RecordCursor cursor;
+    private final int decompressedBytesMax;
     private Fetched piece;
     private ByteBuffer bytes;
     private int batchAt;
     private int nextBatchAt;
     private boolean inBatch;
     private int recordBytes;
+
+    PieceReader(int decompressedBytesMax) {
+        this.decompressedBytesMax = decompressedBytesMax;
+        this.cursor = new RecordCursor(decompressedBytesMax);
+    }
 
     /**
      * Goes on with a piece.
@@ -108,7 +113,7 @@ final class PieceReader {
         } catch (LograftException unreadable) {
             String why = unreadable.code() == ErrorCode.BATCH_TOO_LARGE
                     ? "the batch at offset " + batch.baseOffset() + " takes more than "
-                            + RecordDecompressor.DEFAULT_LIMIT_BYTES
+                            + decompressedBytesMax
                             + " bytes decompressed, the most that a node takes for it; go on at offset "
                             + batch.nextOffset() + ", or read it with a client that decompresses for itself"
                     : unreadable.getMessage();

@@ -33,8 +33,7 @@ final class PublishCall implements TopicDirectory.Found {
         this.reply = reply;
         this.statuses = new Statuses(request.getRecordsCount(), this::answer, this::release);
         this.timeoutMs = request.getTimeoutMs() == 0 ? GatewayLimits.TIMEOUT_DEFAULT_MS : request.getTimeoutMs();
-        this.chargedBytes =
-                request.getSerializedSize() + GatewayLimits.RECORD_OVERHEAD_BYTES * request.getRecordsCount();
+        this.chargedBytes = GatewayLimits.chargeOf(request.getSerializedSize(), request.getRecordsList());
         this.arrivedNs = here.loop().clock().monotonicNs();
     }
 

@@ -159,8 +159,7 @@ final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayS
         private Pending(PublishStreamRequest request) {
             this.request = request;
             this.statuses = new Statuses(request.getRecordsCount(), this::onDecided, this::release);
-            this.chargedBytes =
-                    request.getSerializedSize() + GatewayLimits.RECORD_OVERHEAD_BYTES * request.getRecordsCount();
+            this.chargedBytes = GatewayLimits.chargeOf(request.getSerializedSize(), request.getRecordsList());
         }
 
         private void start(String topicName) {
@@ -169,6 +168,17 @@ final class PublishStream implements LinkHandler<PublishStreamRequest>, GatewayS
             if (!gateway.published().take(chargedBytes) && !waitingForBudget) {
                 waitingForBudget = true;
                 gateway.published().whenFree(() -> here.loop().execute(PublishStream.this::budgetIsFree));
+            }
+            // Each stream is stopped only after a request that did not fit, so many streams together need a second
+            // limit.
+            if (gateway.publishedBytes() - chargedBytes
+                    > 2 * gateway.published().bytesMax()) {
+                statuses.failRest(
+                        new LograftException(
+                                ErrorCode.THROTTLED,
+                                "unacknowledged records take " + gateway.publishedBytes()
+                                        + " bytes, more than twice gateway.bytes.max; this request was not written, send it again"));
+                return;
             }
             lookups++;
             here.topics().find(topicName, this);

@@ -16,7 +16,7 @@ import java.io.InputStream;
  * in memory, so that a limit on bytes alone would let a small request take a node's whole heap. Thread-safe.
  */
 final class CountedMessages<Q> implements MethodDescriptor.Marshaller<Q> {
-    /** Messages within a request, and fields that are not known: ten thousand records with some two dozen headers each. */
+    /** Messages and repeated strings within a request, and fields that are not known: ten thousand records with some two dozen headers each. */
     static final int ELEMENTS_MAX = 250_000;
 
     private final MethodDescriptor.Marshaller<Q> parser;
@@ -66,7 +66,8 @@ final class CountedMessages<Q> implements MethodDescriptor.Marshaller<Q> {
             boolean message = field != null
                     && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
                     && WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED;
-            if ((message || field == null) && ++elements > ELEMENTS_MAX) {
+            if ((message || field == null || (field.isRepeated() && !field.isPackable()))
+                    && ++elements > ELEMENTS_MAX) {
                 throw Status.RESOURCE_EXHAUSTED
                         .withDescription("the request has more than " + ELEMENTS_MAX
                                 + " messages within it (records, headers); send it in several")

@@ -9,6 +9,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import io.lograft.base.ErrorCode;
 import io.lograft.client.grpc.GrpcStatus;
+import io.lograft.proto.Rpc;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.NullMarked;
 
@@ -57,8 +58,11 @@ final class MeteredCall<Q, P> extends SimpleForwardingServerCall<Q, P> {
 
     void afterData() {
         if (!requests.afterData()) {
-            end("too many requests wait for memory (unfinished.bytes.max="
-                    + pools.requests().messages().limitBytes() + "); retry later, or give the node more memory");
+            end(
+                    ErrorCode.THROTTLED,
+                    "too many requests wait for memory (unfinished.bytes.max="
+                            + pools.requests().messages().limitBytes()
+                            + "); retry later, or give the node more memory");
         }
         if (requests.holdsMemory()) {
             connection.watch();
@@ -75,9 +79,11 @@ final class MeteredCall<Q, P> extends SimpleForwardingServerCall<Q, P> {
             if (++checksSinceEnd == LINGER_CHECKS) {
                 stream.closeConnection();
             }
-        } else if (requests.checkStalled()) {
-            end("the request stalled while others waited for its memory (unfinished.bytes.max="
-                    + pools.requests().messages().limitBytes() + "); send it again");
+        } else if (requests.checkStalled(!responses.isReady())) {
+            end(
+                    ErrorCode.THROTTLED,
+                    "the request stalled while others waited for its memory (unfinished.bytes.max="
+                            + pools.requests().messages().limitBytes() + "); send it again");
         } else if (pools.fromClient() && responses.checkStalled()) {
             abort(
                     "the client stopped reading while others waited for memory (response.bytes.max); it can reconnect and resume");
@@ -85,12 +91,12 @@ final class MeteredCall<Q, P> extends SimpleForwardingServerCall<Q, P> {
         return ended || requests.holdsMemory() || responses.holdsMemory();
     }
 
-    private void end(String why) {
+    private void end(ErrorCode code, String why) {
         if (closed || responses.holdsMemory()) {
             // The status would wait behind the queued responses.
             abort(why);
         } else if (markEnded(why)) {
-            delegate().close(GrpcStatus.toStatus(ErrorCode.THROTTLED, why), GrpcStatus.trailers(ErrorCode.THROTTLED));
+            delegate().close(GrpcStatus.toStatus(code, why), GrpcStatus.trailers(code));
         }
     }
 
@@ -104,6 +110,10 @@ final class MeteredCall<Q, P> extends SimpleForwardingServerCall<Q, P> {
                 }
             });
         }
+    }
+
+    private boolean is(String method) {
+        return getMethodDescriptor().getFullMethodName().equals(method);
     }
 
     private boolean markEnded(String why) {
@@ -139,8 +149,14 @@ final class MeteredCall<Q, P> extends SimpleForwardingServerCall<Q, P> {
         }
         if (stream.loop().inLoop() && message instanceof MessageLite sized) {
             if (pools.fromClient() && !responses.admits(sized.getSerializedSize())) {
-                end("responses that clients have not read take "
-                        + pools.responses().usedBytes() + " bytes, more than response.bytes.max allows; retry later");
+                // The request may have changed something, so the client must not take it for refused.
+                end(
+                        is(Rpc.FETCH.name()) || is(Rpc.SUBSCRIBE.name())
+                                ? ErrorCode.THROTTLED
+                                : ErrorCode.UNKNOWN_OUTCOME,
+                        "the response was dropped: unread responses take "
+                                + pools.responses().usedBytes()
+                                + " bytes, more than response.bytes.max allows; retry later");
                 return;
             }
             responses.onQueued(sized.getSerializedSize());
@@ -194,7 +210,8 @@ final class MeteredCall<Q, P> extends SimpleForwardingServerCall<Q, P> {
             if (!ended) {
                 super.onHalfClose();
             }
-            if (getMethodDescriptor().getType().clientSendsOneMessage()) {
+            // The gateway charges these itself. Other unary requests stay charged until they are answered.
+            if (is(Rpc.PUBLISH.name())) {
                 requests.onHandled();
             }
         }

@@ -171,22 +171,23 @@ final class RequestFlow {
         return state == State.WAITING || reserved.bytes() > 0 || unreservedBytes > 0;
     }
 
-    /** Samples progress, and returns whether the stream must be ended to free its memory. */
-    boolean checkStalled() {
+    /**
+     * Samples progress, and returns whether the stream must be ended to free its memory.
+     *
+     * @param responsesUnread the client does not read; only then is a handler that takes no more messages the client's doing
+     */
+    boolean checkStalled(boolean responsesUnread) {
         if (!holdsMemory()) {
+            return false;
+        }
+        if (state != State.RECEIVING && !(state == State.DELIVERED && responsesUnread)) {
+            stall.reset();
             return false;
         }
         stall.check(receivedBytes / PROGRESS_BYTES);
         InFlightBudget unreserved = memory.unreserved();
-        return switch (state) {
-            case RECEIVING ->
-                stall.mustYield()
-                        || (stall.isStalled()
-                                && unreservedBytes > 0
-                                && unreserved.bytesInFlight() > unreserved.bytesMax() / 2);
-            case DELIVERED -> stall.isAbandoned();
-            case IDLE, WAITING, CLOSED -> false;
-        };
+        return stall.mustYield()
+                || (stall.isStalled() && unreservedBytes > 0 && unreserved.bytesInFlight() > unreserved.bytesMax() / 2);
     }
 
     void close() {

@@ -33,6 +33,9 @@ final class StallTimer {
     }
 
     void reset() {
+        if (isStalled()) {
+            held.setStalled(false);
+        }
         checks = 0;
     }
 
@@ -40,17 +43,11 @@ final class StallTimer {
         return checks >= STALLED_CHECKS;
     }
 
-    /** Whether the stream blocks others, and has done so for a long time. */
-    boolean isAbandoned() {
-        return checks >= ABANDONED_CHECKS && held.bytes() > 0 && pool.isExhausted();
-    }
-
     /** Whether the stream must be ended. */
     boolean mustYield() {
-        return isAbandoned()
-                || (isStalled()
-                        && held.bytes() > 0
-                        && pool.isExhausted()
-                        && pool.stalledBytes() > pool.limitBytes() / 8);
+        return isStalled()
+                && held.bytes() > 0
+                && pool.isExhausted()
+                && (checks >= ABANDONED_CHECKS || pool.stalledBytes() > pool.limitBytes() / 8);
     }
 }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * A number of bytes that callers reserve before they allocate, and wait for when there are none. Thread-safe.
  *
  * <p>Waiters are served by fair queuing on bytes: a small request overtakes larger ones, but cannot starve them. Small and large
- * reservations wait in separate lanes, each limited to three quarters of the pool, so that neither kind can block the other. An
- * empty lane admits one reservation of any size, so the pool can exceed its limit by that one.
+ * reservations wait in separate lanes, each limited to three quarters of the pool, so that neither kind can block the other. While the
+ * pool is within its limit, an empty lane admits one reservation of any size, so the pool can exceed its limit by that one.
  */
 public final class MemoryPool {
     private static final long SMALL_BYTES_MAX = 2 << 20;
@@ -197,7 +197,7 @@ public final class MemoryPool {
         private boolean fits(long totalBytes) {
             Lane lane = laneOf(totalBytes);
             long othersInLane = lane.usedBytes - (lane == laneOf(bytes) ? bytes : 0);
-            return othersInLane == 0
+            return (othersInLane == 0 && usedBytes - bytes <= limitBytes)
                     || (othersInLane + totalBytes <= limitBytes - limitBytes / 4
                             && usedBytes - bytes + totalBytes <= limitBytes);
         }

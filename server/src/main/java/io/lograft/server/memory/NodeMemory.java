@@ -1,6 +1,6 @@
 package io.lograft.server.memory;
 
-/** The pools of one node's request paths. Clients cannot use the two cluster pools. Thread-safe. */
+/** The pools of one node's request paths. Produce and fetch requests cannot use the two cluster pools. Thread-safe. */
 public final class NodeMemory {
     private final ReceiveMemory clientRequests;
     private final ReceiveMemory forwardedRequests;

@@ -78,7 +78,7 @@ public final class LiveOptions {
             values.put(pool.name(), bytes);
             if (bytes < wanted) {
                 LOG.warn(
-                        "{}={} does not fit into this node's heap; using {}. Lower it, or restart with a larger heap.",
+                        "{}={} does not fit into this node's heap; using {}. Lower it, or restart with it in the node's file or with a larger heap.",
                         pool.name(),
                         wanted,
                         bytes);

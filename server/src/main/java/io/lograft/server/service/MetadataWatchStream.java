@@ -13,6 +13,7 @@ import io.lograft.proto.v1.WatchMetadataRequest;
 import io.lograft.proto.v1.WatchMetadataResponse;
 import io.lograft.server.bridge.MetadataView;
 import io.lograft.server.bridge.MetadataWatcher;
+import io.lograft.server.memory.NodeMemory;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -24,8 +25,13 @@ import java.util.TreeSet;
 final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, MetadataWatcher {
     private static final int NAMES_MAX = 10_000;
 
+    /** What a watched name takes beside its characters. */
+    private static final int NAME_BYTES = 96;
+
     private final MetadataView view;
     private final BrokerAddresses addresses;
+    private final NodeMemory memory;
+    private long namesBytes;
     private final Link<WatchMetadataResponse> link;
     private final EventLoop loop;
 
@@ -41,8 +47,13 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
     private ClusterImage newest = ClusterImage.EMPTY;
 
     MetadataWatchStream(
-            MetadataView view, BrokerAddresses addresses, Link<WatchMetadataResponse> link, EventLoop loop) {
+            MetadataView view,
+            BrokerAddresses addresses,
+            NodeMemory memory,
+            Link<WatchMetadataResponse> link,
+            EventLoop loop) {
         this.view = view;
+        this.memory = memory;
         this.addresses = addresses;
         this.link = link;
         this.loop = loop;
@@ -57,6 +68,13 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
                             + ", or all_topics");
             return;
         }
+        releaseNames();
+        long bytes = request.getSerializedSize() + (long) NAME_BYTES * request.getTopicsCount();
+        if (!memory.connections().tryTake(bytes)) {
+            close(ErrorCode.THROTTLED, memory.connectionsFull());
+            return;
+        }
+        namesBytes = bytes;
         names = new TreeSet<>(request.getTopicsList());
         allTopics = request.getAllTopics();
         complete = true;
@@ -79,6 +97,12 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
     public void onClosed(Closed cause) {
         closed = true;
         view.unwatch(this);
+        releaseNames();
+    }
+
+    private void releaseNames() {
+        memory.connections().release(namesBytes);
+        namesBytes = 0;
     }
 
     private void close(ErrorCode code, String message) {

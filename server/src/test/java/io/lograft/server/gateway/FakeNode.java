@@ -12,6 +12,7 @@ import io.lograft.base.sim.SimLoop;
 import io.lograft.base.sim.SimNetServer;
 import io.lograft.base.sim.SimNode;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.batch.RecordDecompressor;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.FetchData;
 import io.lograft.proto.v1.FetchRequest;
@@ -81,7 +82,8 @@ final class FakeNode implements RequestListener {
         bench.serveGroups(inside);
         inside.start();
         gateway = new Gateway(
-                new GatewaySettings(List.of(nodePort), gatewayBytesMax, responses),
+                new GatewaySettings(
+                        List.of(nodePort), gatewayBytesMax, responses, RecordDecompressor.DEFAULT_LIMIT_BYTES),
                 principal -> {
                     principals.add(principal);
                     return bench.network.net(node);

@@ -66,6 +66,15 @@ class MemoryPoolTest {
     }
 
     @Test
+    void remaindersOfLargeReservationsCannotPileUp() {
+        for (int i = 0; i < 100; i++) {
+            reserve(3 * MIB).release(MIB);
+        }
+
+        assertEquals(34 * MIB, pool.usedBytes());
+    }
+
+    @Test
     void aHigherLimitServesWaiters() {
         for (int i = 0; i < 40; i++) {
             reserve(MIB);

@@ -38,12 +38,14 @@ import io.lograft.proto.v1.WatchMetadataResponse;
 import io.lograft.server.FakeController;
 import io.lograft.server.TestImages;
 import io.lograft.server.bridge.MetadataView;
+import io.lograft.server.memory.NodeMemory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class MetadataServicesTest {
+    private final NodeMemory memory = new NodeMemory(1 << 20, 1 << 20, 1 << 20, 1 << 20);
     private static final TopicId FLIGHTS = new TopicId(1, 1);
     private static final TopicId OTHER = new TopicId(2, 2);
 
@@ -318,8 +320,8 @@ class MetadataServicesTest {
     }
 
     private void start() {
-        bench.serve(server ->
-                server.serve(Rpc.WATCH_METADATA, new WatchMetadataService(view, BrokerAddresses.OF_CLIENT_PORTS)));
+        bench.serve(server -> server.serve(
+                Rpc.WATCH_METADATA, new WatchMetadataService(view, BrokerAddresses.OF_CLIENT_PORTS, memory)));
         publish(
                 cluster(),
                 controller(1),
@@ -343,5 +345,21 @@ class MetadataServicesTest {
 
     private void publishLater(MetadataRecord... records) {
         intake.execute(() -> view.publish(history.step(records)));
+    }
+
+    @Test
+    void watchedNamesAreBoundedOverAllStreams() {
+        start();
+        WatchMetadataRequest large =
+                WatchMetadataRequest.newBuilder().addTopics("t".repeat(600_000)).build();
+        var first = bench.open(Rpc.WATCH_METADATA);
+        var second = bench.open(Rpc.WATCH_METADATA);
+
+        first.say(large);
+        second.say(large);
+        first.close();
+
+        assertEquals(ErrorCode.THROTTLED, second.closed.code());
+        assertEquals(0, memory.connections().bytesInFlight());
     }
 }

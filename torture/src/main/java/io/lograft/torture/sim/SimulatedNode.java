@@ -277,7 +277,7 @@ final class SimulatedNode {
         port.serve(Rpc.LIST_OFFSETS, new ListOffsetsService(plane, hints, listener));
         port.serve(Rpc.DELETE_RECORDS, new DeleteRecordsService(plane, hints, listener));
         port.serve(Rpc.INIT_PRODUCER, new InitProducerService(session::control, intake, listener));
-        port.serve(Rpc.WATCH_METADATA, new WatchMetadataService(view, BrokerAddresses.OF_CLIENT_PORTS));
+        port.serve(Rpc.WATCH_METADATA, new WatchMetadataService(view, BrokerAddresses.OF_CLIENT_PORTS, memory));
         new AdminCalls(session::control, new Barrier(session::control, view), listener).serve(port);
         new GroupServices(plane.groups(), session::control, view, cluster::nodeIds, listener).serveClients(port);
     }

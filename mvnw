@@ -249,7 +249,7 @@ if command -v unzip >/dev/null; then
 else
   # Unlike the stock wrapper, this does not switch to the .tar.gz: distributionSha256Sum is that of the .zip.
   (cd "$TMP_DOWNLOAD_DIR" && "${JAVA_HOME:+$JAVA_HOME/bin/}jar" xf "$distributionUrlName") || die "failed to unpack Maven; install unzip or a JDK"
-  chmod +x "$TMP_DOWNLOAD_DIR"/*/bin/mvn*
+  (set +f && chmod +x "$TMP_DOWNLOAD_DIR"/*/bin/mvn*)
 fi
 
 # Find the actual extracted directory name (handles snapshots where filename != directory name)

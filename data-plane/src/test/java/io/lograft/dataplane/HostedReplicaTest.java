@@ -39,6 +39,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,6 +88,14 @@ class HostedReplicaTest {
         push(ByteBuffer.allocate(0), 2);
         assertEquals(Map.of("a", 1L, "b", 2L), image());
         assertEquals(2, HostedPeek.endOffset(partition));
+    }
+
+    @Test
+    void aFollowerReportsItsImageUntilItIsClosed() {
+        push(batch(Compression.NONE, "a", 1), 1);
+        assertEquals(Set.of("a"), host.reported().keySet());
+        onLoop(() -> partition.close(ErrorCode.SHUTTING_DOWN, "stopping", () -> {}));
+        assertEquals(Map.of(), host.reported());
     }
 
     @Test

@@ -22,6 +22,7 @@ final class SimHost implements ShardHost<Map<String, Entry>> {
     private final Consumer<Shard<Map<String, Entry>>> onLead;
     private final Map<Integer, Led> led = new LinkedHashMap<>();
     private int applied;
+    private Map<String, Entry> reported = Map.of();
 
     /**
      * Leads nothing yet.
@@ -56,6 +57,16 @@ final class SimHost implements ShardHost<Map<String, Entry>> {
                 return accounts.apply(image, record, timestampMs);
             }
         };
+    }
+
+    /** The image that a replica reported last. */
+    Map<String, Entry> reported() {
+        return reported;
+    }
+
+    @Override
+    public void onReplicaImage(int partition, Map<String, Entry> image) {
+        reported = image;
     }
 
     @Override

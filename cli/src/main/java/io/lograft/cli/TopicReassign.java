@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
             "  lograft topic reassign flights:3 --replicas 4,5,6 --wait",
             "  lograft topic reassign flights --replicas 1,2,3 --dry-run",
             "  lograft topic reassign flights --brokers 4,5,6 --generate > moves.json",
-            "  lograft topic reassign --plan moves.json --throttle 50000000",
+            "  lograft topic reassign --plan moves.json --throttle 50MB",
             "  lograft topic reassign --plan moves.json --verify",
             "  lograft topic reassign --list",
             "  lograft topic reassign --cancel"

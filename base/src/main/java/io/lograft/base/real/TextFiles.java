@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class TextFiles {
     private static final int CONFIG_BYTES_MAX = 1 << 20;
-    private static final int TABLE_BYTES_MAX = 64 << 20;
+    private static final int TABLE_BYTES_MAX = 16 << 20;
 
     private TextFiles() {}
 
@@ -21,7 +21,7 @@ public final class TextFiles {
         return read(file, CONFIG_BYTES_MAX);
     }
 
-    /** Reads a plan or offsets file of up to 64 MiB. Errors name the file. */
+    /** Reads a plan or offsets file of up to 16 MiB. Errors name the file. */
     public static TextFile readTable(Path file) throws IOException {
         return read(file, TABLE_BYTES_MAX);
     }

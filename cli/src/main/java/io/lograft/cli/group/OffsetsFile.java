@@ -43,6 +43,9 @@ public final class OffsetsFile {
                 offsets.add(line);
             }
         }
+        if (offsets.byGroup.isEmpty()) {
+            throw new IOException(file.name() + ": has no offsets; check that the export succeeded");
+        }
         return offsets;
     }
 
@@ -116,12 +119,15 @@ public final class OffsetsFile {
         if (text.isEmpty()) {
             throw line.error("the " + column + " is empty; fill it in");
         }
+        if (text.chars().anyMatch(Character::isISOControl)) {
+            throw line.error("the " + column + " " + Values.shown(text) + " has a control character; remove it");
+        }
         return text;
     }
 
     private long number(Line line, List<String> fields, String column, long min, long max) throws IOException {
         String text = field(line, fields, column);
-        return Quantity.COUNT.tryParse(text).stream()
+        return Quantity.COUNT.tryParse(text.replaceFirst("\\.00?$", "")).stream()
                 .filter(number -> number >= min && number <= max)
                 .findFirst()
                 .orElseThrow(() -> line.error(

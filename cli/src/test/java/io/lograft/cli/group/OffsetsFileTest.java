@@ -22,6 +22,7 @@ final class OffsetsFileTest {
     @ValueSource(
             strings = {
                 "orders,0,7",
+                "orders,0.0,7.0",
                 "topic,partition,offset\norders,0,7",
                 "\"orders\",\"0\",\"7\"",
                 "sep=;\norders; 0; 7;\n;;",
@@ -37,6 +38,8 @@ final class OffsetsFileTest {
             strings = {
                 "orders,0,1500",
                 "orders,x,1",
+                "orders,1,1.000",
+                "a\tb,1,1",
                 "orders,-1,1",
                 "orders,1,1,500",
                 "orders,1,1.5E+9",
@@ -47,6 +50,11 @@ final class OffsetsFileTest {
         String message = assertThrows(IOException.class, () -> parse("orders,0,10\n" + row))
                 .getMessage();
         assertTrue(message.startsWith("f, line 2: "), message);
+    }
+
+    @Test
+    void aFileWithoutOffsetsIsRefused() {
+        assertThrows(IOException.class, () -> parse("topic,partition,offset\n"));
     }
 
     @Test

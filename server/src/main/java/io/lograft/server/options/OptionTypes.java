@@ -10,6 +10,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,7 +51,9 @@ public final class OptionTypes {
 
     /** Printable text up to a length. */
     public static OptionType<String> text(int lengthMax) {
-        return of("text", "up to " + lengthMax + " printable characters", "", text -> {
+        return of("text", "up to " + lengthMax + " printable characters", "", written -> {
+            String text =
+                    PRINTABLE.matcher(written).matches() ? written : Normalizer.normalize(written, Normalizer.Form.NFC);
             if (text.length() > lengthMax) {
                 throw new IllegalArgumentException("is " + text.length() + " characters long");
             }

@@ -103,6 +103,11 @@ class NodeOptionsTest {
     }
 
     @Test
+    void aDecomposedAccentNamesTheSameRack() throws Exception {
+        assertEquals("Zürich", read(file("rack=Zu\u0308rich"), Map.of()).rack());
+    }
+
+    @Test
     void anEmptyFileIsRefused() throws Exception {
         assertContains(refused(file(""), Map.of()), "sets no option");
     }

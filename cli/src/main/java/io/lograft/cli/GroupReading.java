@@ -1,6 +1,8 @@
 package io.lograft.cli;
 
 import io.lograft.base.Clock;
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
 import io.lograft.cli.group.GroupEnd;
 import io.lograft.cli.output.Terminal;
@@ -34,6 +36,7 @@ final class GroupReading {
     private final boolean commits;
     private final CountDownLatch left = new CountDownLatch(1);
     private long lastRecordMs;
+    private boolean isSettled;
 
     private volatile boolean stopped;
 
@@ -79,6 +82,7 @@ final class GroupReading {
             }
             if (commits) {
                 awaitAssignment(end);
+                awaitPositions();
                 consumer.commitSync();
             }
         } finally {
@@ -105,6 +109,19 @@ final class GroupReading {
         }
     }
 
+    /** Fails rather than end without a start position, which would make the next run skip records. */
+    private void awaitPositions() {
+        if (stopped) {
+            return;
+        }
+        if (consumer.groupEpoch() < 0) {
+            throw new LograftException(
+                    ErrorCode.TIMED_OUT,
+                    "the consumer could not join its group in time, and committed nothing; run it again");
+        }
+        consumer.assignment().forEach(consumer::position);
+    }
+
     private void write(List<ConsumerRecord> records, GroupEnd end) {
         Map<TopicPartition, Long> unwritten = new LinkedHashMap<>();
         for (ConsumerRecord record : records) {
@@ -125,6 +142,7 @@ final class GroupReading {
         }
         unwritten.forEach(consumer::seek);
         if (!records.isEmpty()) {
+            isSettled = false;
             lastRecordMs = clock.monotonicMs();
         }
         out.report(-1);
@@ -135,7 +153,10 @@ final class GroupReading {
         if (consumer.groupEpoch() < 0) {
             return false;
         }
-        consumer.commitSync();
+        if (!isSettled) {
+            isSettled = true;
+            consumer.commitSync();
+        }
         return end.isReached();
     }
 
@@ -159,6 +180,7 @@ final class GroupReading {
 
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+            isSettled = false;
             if (end != null) {
                 end.onAssigned(partitions);
             }

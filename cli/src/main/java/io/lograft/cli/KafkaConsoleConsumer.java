@@ -171,6 +171,7 @@ final class KafkaConsoleConsumer implements KafkaDoors.Door {
         settings.putAll(client.known(name -> defaults.get(name) != null, terminal::say));
         if (flags.has("from-beginning")) {
             settings.put(ConsumerConfig.AUTO_OFFSET_RESET, "earliest");
+            settings.remove(ConsumerConfig.AUTO_OFFSET_START);
         }
         if (settings.putIfAbsent(ConsumerConfig.AUTO_OFFSET_RESET, flags.has("partition") ? "latest" : "earliest")
                 == null) {

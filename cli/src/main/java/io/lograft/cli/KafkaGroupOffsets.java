@@ -136,6 +136,10 @@ final class KafkaGroupOffsets {
     private Map<String, List<OffsetMove>> movesFromFile(List<String> groups) throws IOException {
         String path = flags.get("from-file");
         OffsetsFile file = OffsetsFile.parse(TextFiles.readTable(Path.of(path)));
+        if (file.groups().isEmpty() && groups.size() > 1) {
+            throw new IOException(path + " names no group, but " + groups.size()
+                    + " are selected; give one --group, or write group,topic,partition,offset");
+        }
         Map<String, List<OffsetMove>> moves = new LinkedHashMap<>();
         for (String group : flags.has("all-groups") && !file.groups().isEmpty() ? file.groups() : groups) {
             if (file.of(group).isEmpty()) {

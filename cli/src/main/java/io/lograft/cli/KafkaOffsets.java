@@ -2,7 +2,6 @@ package io.lograft.cli;
 
 import io.lograft.base.TopicPartition;
 import io.lograft.base.real.SystemClock;
-import io.lograft.base.text.Quantity;
 import io.lograft.base.text.Timestamps;
 import io.lograft.cli.kafka.FlagTable;
 import io.lograft.cli.kafka.Flags;
@@ -73,23 +72,11 @@ final class KafkaOffsets implements KafkaDoors.Door {
         return switch (time) {
             case "latest", "-1" -> admin.endOffsets(partitions).join();
             case "earliest", "-2" -> admin.beginningOffsets(partitions).join();
-            default ->
-                since(
-                        admin,
-                        partitions,
-                        time,
-                        Quantity.COUNT
-                                .tryParse(time)
-                                .orElseGet(() -> Timestamps.parse(time, new SystemClock().wallMs())));
+            default -> since(admin, partitions, Timestamps.parse(time, new SystemClock().wallMs()));
         };
     }
 
-    private static Map<TopicPartition, Long> since(
-            Admin admin, TreeSet<TopicPartition> partitions, String text, long timestampMs) {
-        if (timestampMs < 0) {
-            throw new IllegalArgumentException(
-                    "--time " + text + " is not there; give latest, earliest, or ms since 1970");
-        }
+    private static Map<TopicPartition, Long> since(Admin admin, TreeSet<TopicPartition> partitions, long timestampMs) {
         Map<TopicPartition, Long> wanted = new HashMap<>();
         partitions.forEach(partition -> wanted.put(partition, timestampMs));
         Map<TopicPartition, Long> offsets = new HashMap<>();

@@ -36,7 +36,7 @@ final class KafkaTarget {
     static ClientProperties properties(Flags flags) throws IOException {
         return ClientProperties.read(flags.get("command-config"), flags.all("command-property"))
                 .check((name, value) -> {
-                    if (name.equals(SERVERS_PROPERTY)) {
+                    if (name.equals(SERVERS_PROPERTY) && (!flags.has(SERVERS) || value.contains("://"))) {
                         ConnectionOptions.addresses(value);
                     }
                 });

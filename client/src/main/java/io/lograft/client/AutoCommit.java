@@ -8,6 +8,7 @@ import io.lograft.client.core.Failures;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -23,6 +24,7 @@ final class AutoCommit {
     private final String group;
     private final AssignedPartitions partitions;
     private final EventLoop loop;
+    private final AtomicBoolean failedSinceLast = new AtomicBoolean();
     private long nextMs;
     private CompletableFuture<Void> startCommit = CompletableFuture.completedFuture(null);
     private volatile boolean reminded = true;
@@ -44,7 +46,7 @@ final class AutoCommit {
         commitStarts(into);
         long leftMs = nextMs - loop.clock().monotonicMs();
         if (leftMs <= 0) {
-            commit(into, partitions.done(true, true));
+            commit(into, partitions.done(true, !failedSinceLast.getAndSet(false)));
         } else if (reminded) {
             // A poll may wait for longer than that.
             reminded = false;
@@ -71,7 +73,7 @@ final class AutoCommit {
     void onRevoked(OffsetCommitter into, Collection<TopicPartition> revoked) {
         if (enabled) {
             partitions.awaitStarts();
-            Map<TopicPartition, OffsetAndMetadata> done = partitions.done(true, true);
+            Map<TopicPartition, OffsetAndMetadata> done = partitions.done(true, !failedSinceLast.get());
             done.keySet().retainAll(revoked);
             commit(into, done);
         }
@@ -85,7 +87,7 @@ final class AutoCommit {
     void onClose(OffsetCommitter into, boolean lastPollToo) {
         if (enabled) {
             partitions.awaitStarts();
-            commit(into, partitions.done(lastPollToo, true));
+            commit(into, partitions.done(lastPollToo, !failedSinceLast.get()));
         }
     }
 
@@ -102,6 +104,8 @@ final class AutoCommit {
             LograftException why = failed == null ? null : Failures.of(failed);
             // A topic that is gone has no offsets to keep.
             if (why != null && why.code() != ErrorCode.UNKNOWN_TOPIC) {
+                // The next commit also repeats offsets that have not changed.
+                failedSinceLast.set(true);
                 LOG.warn(
                         "The offsets of {} partitions were not committed to group '{}': {} What was read of them since the"
                                 + " last commit will be read again.",

@@ -36,7 +36,7 @@ final class EverydayInputIT {
                 stock.replace("9092", Integer.toString(port))
                         .replace("/tmp/kraft-combined-logs", "\"my data:1\" # the big disk"));
         run("lograft-server-start.sh -daemon server.properties").expect(0);
-        Awaitility.await().atMost(Duration.ofSeconds(120)).until(() -> log().contains(" is ready"));
+        Awaitility.await().atMost(Duration.ofMinutes(2)).until(() -> log().contains(" is ready"));
     }
 
     @AfterAll
@@ -47,6 +47,15 @@ final class EverydayInputIT {
     @Test
     void theNodeUsesAPathWithABlankAndAColon() {
         assertTrue(Files.isDirectory(directory.resolve("my data:1/metadata")));
+    }
+
+    @Test
+    void oneNoticeListsTheKeysWithoutEffect() throws IOException {
+        assertEquals(
+                1,
+                log().lines()
+                        .filter(line -> line.contains("log.retention.hours"))
+                        .count());
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.lograft.dataplane.group.image.GroupRecords;
 import io.lograft.dataplane.group.image.GroupStateMachine;
 import io.lograft.dataplane.group.image.GroupsImage;
 import io.lograft.dataplane.group.image.Offsets;
+import io.lograft.dataplane.group.op.CheckedOffsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +51,23 @@ class StartOffsetsTest {
                 StartOffsets.assigned(offsets, world.topics.partition("t", 2), 3)
                         .offset());
         assertEquals(1, StartOffsets.all(offsets, world.topics.with("t", 3)).size());
+    }
+
+    @Test
+    void aCommitInAHigherAddedPartitionDoesNotHideALowerOne() {
+        GroupStateMachine machine = new GroupStateMachine();
+        GroupsImage old = machine.apply(GroupsImage.EMPTY, GroupRecords.offset("g", talk.offset("t", 1, 5)), 1);
+        CheckedOffsets commit = CheckedOffsets.of(
+                "g",
+                List.of(talk.offset("t", 3, 1)),
+                world.topics.with("t", 4),
+                old.group("g").offsets());
+        Offsets offsets =
+                machine.apply(old, commit.records().get(0), 2).group("g").offsets();
+        assertEquals(
+                0,
+                StartOffsets.assigned(offsets, world.topics.partition("t", 2), 4)
+                        .offset());
     }
 
     private void commit(long offset) {

@@ -6,6 +6,7 @@ import io.lograft.base.LograftException;
 import io.lograft.base.Timer;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
+import io.lograft.client.core.Failures;
 import io.lograft.client.core.GroupAssignment;
 import io.lograft.client.core.GroupMember;
 import io.lograft.client.core.GroupNews;
@@ -159,7 +160,17 @@ final class GroupPlace {
     /** What cannot be committed is delivered again: to whoever has the partition then. */
     private void commit(List<GroupOffset> offsets) {
         if (!offsets.isEmpty()) {
-            member.commit(acting.serial(), offsets);
+            member.commit(acting.serial(), offsets).whenComplete((done, failed) -> {
+                // The group has no memory for a first offset. Without one, the next subscriber would skip records.
+                if (failed != null && Failures.of(failed).code() == ErrorCode.THROTTLED) {
+                    here.loop().execute(() -> {
+                        if (!closed) {
+                            owner.onFailed(
+                                    ErrorCode.THROTTLED, Failures.of(failed).getMessage());
+                        }
+                    });
+                }
+            });
         }
     }
 

@@ -103,6 +103,16 @@ class GroupSubscribeTest {
     }
 
     @Test
+    void anOffsetThatTheGroupHasNoMemoryForEndsTheSubscription() {
+        var subscriber = subscribe();
+        assign(List.of());
+        TopicIdPartition id = new TopicIdPartition(topic, 0);
+        bench.on(1, () -> joined.listener.onAssignment(new MemberAssignment(++assignments, 1, List.of(id), List.of())));
+        bench.on(1, () -> joined.commits.get(0).onReply(List.of(new RefusedOffset(id, ErrorCode.THROTTLED, "full"))));
+        assertEquals(ErrorCode.THROTTLED, subscriber.closed.code());
+    }
+
+    @Test
     void whoDisappearsMakesRoomAtOnce() {
         var subscriber = subscribe();
         assign(List.of(0), offset(0, 0));

@@ -59,7 +59,12 @@ public final class Offsets {
     /** Partitions from this index on were added after the group began to read the topic; 0 if that is not recorded. */
     public int knownPartitions(TopicId topic) {
         PSortedMap<Integer, CommittedOffset> ofTopic = byTopic.get(topic);
-        return ofTopic == null ? 0 : ofTopic.firstEntry().getValue().knownPartitions();
+        if (ofTopic == null) {
+            return 0;
+        }
+        int known = ofTopic.firstEntry().getValue().knownPartitions();
+        // The lowest offset may have been written by a release without the count.
+        return known > 0 ? known : ofTopic.lastEntry().getValue().knownPartitions();
     }
 
     /** The highest index with an offset; -1 if the topic has none. */

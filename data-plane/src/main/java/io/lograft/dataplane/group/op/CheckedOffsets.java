@@ -64,7 +64,11 @@ public record CheckedOffsets(List<StateRecord> records, List<RefusedOffset> refu
         if (committed == 0) {
             return firstPartitionCounts.getOrDefault(topic.id(), topic.partitions());
         }
-        return committed >= topic.partitions() ? committed : before.knownPartitions(topic.id());
+        if (committed >= topic.partitions()) {
+            return committed;
+        }
+        int known = before.knownPartitions(topic.id());
+        return known > 0 ? known : before.highestPartition(topic.id()) + 1;
     }
 
     private static RefusedOffset check(TopicCatalog topics, GroupOffset offset) {

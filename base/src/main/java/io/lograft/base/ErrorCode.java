@@ -113,8 +113,8 @@ public enum ErrorCode {
             24,
             false,
             false,
-            "a sequence number is missing: an earlier batch of the producer was lost or never sent",
-            "open a new producer, and send again what was not acknowledged"),
+            "a sequence number is missing: an earlier batch of the producer was lost or never sent, or its state expired or was evicted",
+            "open a new producer; an attempt that got no answer may be in the log, so check before sending it again"),
     DUPLICATE_SEQUENCE(
             25,
             false,

@@ -201,7 +201,17 @@ public final class SequencedBatches implements MetadataListener {
         boolean moved = after != null && after.hasLeader() && after.leaderEpoch() > sending.leaderEpoch;
         boolean notYetKnown = code == ErrorCode.UNKNOWN_TOPIC || code == ErrorCode.UNKNOWN_PARTITION;
         if (!code.retriable() && !(notYetKnown && after != null)) {
-            fail(sending, Failures.of(result.getError()));
+            LograftException refusal = Failures.of(result.getError());
+            boolean unknown = sending.uncertain && code == ErrorCode.OUT_OF_ORDER_SEQUENCE;
+            fail(
+                    sending,
+                    unknown
+                            ? new LograftException(
+                                    ErrorCode.UNKNOWN_OUTCOME,
+                                    "an attempt for " + sending.name
+                                            + " got no answer and may be in the log; its retry was refused: "
+                                            + refusal.getMessage())
+                            : refusal);
             return;
         }
         if (code.refreshMetadata() && !moved) {

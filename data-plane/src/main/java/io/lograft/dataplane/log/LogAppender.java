@@ -75,7 +75,7 @@ final class LogAppender {
         for (int at = batches.position(); at < batches.limit(); at = view.endPosition()) {
             noteBatch(view.wrap(batches, at), nowMs);
         }
-        loops.context().producers().enforce(loops.context().repairer());
+        loops.context().producers().enforce(loops.context().readers());
         host.onWritten(batches, baseOffset);
         return AppendResult.appended(baseOffset, state.endOffset);
     }

@@ -150,6 +150,11 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
         if (segments.isEmpty()) {
             return;
         }
+        if (scanOnly) {
+            segments = segments.stream()
+                    .filter(segment -> segment.baseOffset() < state.cleanedTo)
+                    .toList();
+        }
         if (!scanOnly && !host.isOpen()) {
             host.prepare();
             return;

@@ -5,6 +5,7 @@ import io.lograft.base.WorkerPool;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Bounds the memory for idempotent producer state across all logs of a node, open or not. Near the bound it evicts the
- * quarter of all entries with the lowest {@link ProducerEntry#rank}. Thread-safe; its lock is taken before a table's.
+ * quarter of all entries with the lowest {@link ProducerEntry#rank}. Thread-safe; locks are taken in the order eviction, budget, table.
  */
 @NullMarked
 public final class ProducerBudget {
@@ -30,6 +31,8 @@ public final class ProducerBudget {
     private final AtomicLong evictions = new AtomicLong();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Map<Replica, ProducerTable> tables = new LinkedHashMap<>();
+
+    private final Object evictionLock = new Object();
 
     private record Replica(Path dataDirectory, TopicIdPartition id) {}
 
@@ -53,11 +56,15 @@ public final class ProducerBudget {
     }
 
     /** Charges a replica's table in place of its previous one. */
-    synchronized void track(Path dataDirectory, TopicIdPartition id, ProducerTable table) {
-        release(dataDirectory, id);
-        tables.put(new Replica(dataDirectory, id), table);
-        table.countIn(entries);
-        evictAbove(entriesMax);
+    void track(Path dataDirectory, TopicIdPartition id, ProducerTable table) {
+        synchronized (this) {
+            release(dataDirectory, id);
+            tables.put(new Replica(dataDirectory, id), table);
+            table.countIn(entries);
+        }
+        if (entries.get() > entriesMax) {
+            evictAbove(entriesMax);
+        }
     }
 
     synchronized void release(Path dataDirectory, TopicIdPartition id) {
@@ -81,15 +88,21 @@ public final class ProducerBudget {
         }
     }
 
-    private synchronized void evictAbove(long limit) {
-        while (entries.get() > limit) {
-            long[] ranks = tables.values().stream()
-                    .map(ProducerTable::ranks)
-                    .flatMapToLong(Arrays::stream)
-                    .sorted()
-                    .toArray();
-            if (ranks.length > 0) {
-                evictLowestQuarter(ranks);
+    private synchronized List<ProducerTable> tables() {
+        return List.copyOf(tables.values());
+    }
+
+    private void evictAbove(long limit) {
+        synchronized (evictionLock) {
+            while (entries.get() > limit) {
+                long[] ranks = tables().stream()
+                        .map(ProducerTable::ranks)
+                        .flatMapToLong(Arrays::stream)
+                        .sorted()
+                        .toArray();
+                if (ranks.length > 0) {
+                    evictLowestQuarter(ranks);
+                }
             }
         }
     }
@@ -101,7 +114,7 @@ public final class ProducerBudget {
         long ties = Arrays.stream(ranks).filter(rank -> rank == cutoff).count();
         long tiesToEvict = ranks.length / 4 + 1 - below;
         long remainder = 0;
-        for (ProducerTable table : tables.values()) {
+        for (ProducerTable table : tables()) {
             int count = 0;
             for (long rank : table.ranks()) {
                 if (rank < cutoff) {

@@ -104,6 +104,10 @@ final class LeaderAppends {
         AppendResult earlier = intact ? log.producers().check(RecordBatch.of(produce.batch())) : null;
         if (earlier != null && earlier.duplicate()) {
             await(produce, earlier);
+        } else if (earlier != null) {
+            refuse(produce.reply(), earlier.error(), earlier.message());
+        } else if (intact && !queue.isEmpty()) {
+            refuse(produce.reply(), ErrorCode.THROTTLED, "an earlier attempt of the batch may still be queued; retry");
         } else {
             refuse(produce.reply(), check.error(), check.message());
         }

@@ -6,8 +6,11 @@ import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.compaction.BoundedRecords;
 import io.lograft.proto.batch.BatchCheck;
 import io.lograft.proto.batch.RecordBatch;
+import io.lograft.proto.batch.RecordDecompressor;
 import io.lograft.proto.batch.RecordScanner;
 import java.nio.ByteBuffer;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -16,12 +19,15 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class RecordValidator {
-    /** Bounds the time for which one highly compressed batch occupies the loop. */
-    private static final int DECOMPRESSED_BYTES_MAX = 256 << 20;
+    private static final Logger LOG = LogManager.getLogger(RecordValidator.class);
+
+    /** What consumers and the gateway read by default. A larger batch would stop them. */
+    private static final int DECOMPRESSED_BYTES_MAX = RecordDecompressor.DEFAULT_LIMIT_BYTES;
 
     private final RecordBatch view = new RecordBatch();
     private final RecordScanner scanner = new RecordScanner();
     private long largestTimestampMs;
+    private boolean warned;
 
     /** Checks a batch whose header and CRC are valid. May change its header in place. */
     BatchCheck check(ByteBuffer batch, LogConfig config, long nowMs) {
@@ -45,6 +51,10 @@ final class RecordValidator {
             }
             // A broker that cannot load the codec still stores batches to which no topic rule applies.
             largestTimestampMs = view.maxTimestamp();
+            if (!warned) {
+                warned = true;
+                LOG.warn("Compressed batches are stored without validation: {}", refused.getMessage());
+            }
         }
         if (config.timestamps().logAppendTime()) {
             view.setLogAppendTime(nowMs);

@@ -94,6 +94,13 @@ class LeaderAppendsTest {
         assertEquals(List.of("INVALID_BATCH", "offset 7"), answers);
     }
 
+    @Test
+    void aRefusalIsNotFinalIfTheLogCannotRecognizeARetry() {
+        log.remember(new Verdict(AppendResult.refused(ErrorCode.OUT_OF_ORDER_SEQUENCE, "evicted")));
+        produce(new LogConfig(1 << 20, 1_000, -1, -1, 1 << 20, false, true, false));
+        assertEquals(List.of("OUT_OF_ORDER_SEQUENCE"), answers);
+    }
+
     private record Verdict(AppendResult result) implements ProducerStates {
         @Override
         public int size() {

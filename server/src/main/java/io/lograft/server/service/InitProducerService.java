@@ -24,6 +24,7 @@ public final class InitProducerService implements CallAcceptor<InitProducerReque
     private static final int BLOCK = 1_000;
     private static final int WAITING_MAX = 10_000;
     private static final long TIMEOUT_MS = 5_000;
+    private static final long RENEWAL_TIMEOUT_MS = 500;
 
     /** A block is replaced at this age, because a log that evicted many producers may refuse all ids of old blocks. */
     private static final long BLOCK_AGE_MS_MAX = 10_000;
@@ -66,14 +67,14 @@ public final class InitProducerService implements CallAcceptor<InitProducerReque
     }
 
     private void serve() {
-        while (!waiting.isEmpty() && next < end) {
+        boolean stale = owner.clock().monotonicMs() - blockReceivedMs > BLOCK_AGE_MS_MAX;
+        while (!stale && !waiting.isEmpty() && next < end) {
             waiting.poll()
                     .accept(InitProducerResponse.newBuilder()
                             .setProducerId(next++)
                             .build());
         }
-        boolean stale = owner.clock().monotonicMs() - blockReceivedMs > BLOCK_AGE_MS_MAX;
-        if ((stale || !waiting.isEmpty()) && !asking) {
+        if (!waiting.isEmpty() && !asking) {
             ask();
         }
     }
@@ -83,12 +84,12 @@ public final class InitProducerService implements CallAcceptor<InitProducerReque
         ControlRequest request = ControlRequest.newBuilder()
                 .setAllocateProducerIds(AllocateProducerIdsRequest.newBuilder().setCount(BLOCK))
                 .build();
-        controller.ask(request, TIMEOUT_MS, owner, new ControlHandler() {
+        controller.ask(request, next < end ? RENEWAL_TIMEOUT_MS : TIMEOUT_MS, owner, new ControlHandler() {
             @Override
             public void onReply(ControlResponse reply) {
                 asking = false;
                 if (reply.hasError() || !reply.hasAllocateProducerIds()) {
-                    refuseAll(Messages.code(reply.getError()), reply.getError().getMessage());
+                    onNoBlock(Messages.code(reply.getError()), reply.getError().getMessage());
                     return;
                 }
                 AllocateProducerIdsResponse block = reply.getAllocateProducerIds();
@@ -102,12 +103,18 @@ public final class InitProducerService implements CallAcceptor<InitProducerReque
             public void onFailure(ErrorCode code, String message) {
                 asking = false;
                 // Ids that were handed out and lost are never used; there are enough of them.
-                refuseAll(ErrorCode.NO_CONTROLLER, message);
+                onNoBlock(ErrorCode.NO_CONTROLLER, message);
             }
         });
     }
 
-    private void refuseAll(ErrorCode code, String message) {
+    private void onNoBlock(ErrorCode code, String message) {
+        if (next < end) {
+            // Without a controller, the old block is better than none.
+            blockReceivedMs = owner.clock().monotonicMs();
+            serve();
+            return;
+        }
         ErrorCode shown = code == ErrorCode.NONE ? ErrorCode.UNKNOWN : code;
         for (Consumer<InitProducerResponse> answer = waiting.poll(); answer != null; answer = waiting.poll()) {
             answer.accept(refusal(shown, message));

@@ -304,6 +304,19 @@ class MetadataServicesTest {
         assertEquals(9_500, initProducer());
     }
 
+    @Test
+    void anOldBlockOfProducerIdsIsOnlyUsedWithoutAController() {
+        bench.serve(server -> server.serve(Rpc.INIT_PRODUCER, new InitProducerService(controller, intake, bench)));
+        bench.scheduler.schedule(100, "the first block", () -> block(5_000, 1_000));
+        assertEquals(5_000, initProducer());
+        bench.scheduler.runFor(11_000);
+        bench.scheduler.schedule(100, "the second block", () -> block(9_000, 1_000));
+        assertEquals(9_000, initProducer());
+        bench.scheduler.runFor(11_000);
+        bench.scheduler.schedule(100, "no controller", () -> controller.last().fail(ErrorCode.NO_CONTROLLER, "nobody"));
+        assertEquals(9_001, initProducer());
+    }
+
     private void block(long first, int count) {
         controller
                 .last()

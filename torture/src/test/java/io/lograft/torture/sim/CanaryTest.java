@@ -20,6 +20,7 @@ class CanaryTest {
         "acknowledge-before-flush, 1..10",
         "elr-not-cleared, 2..10",
         "no-directory-sync, 1..10",
+        "reply-from-speculative-image, 1..10",
         "retention-deletes-early, 2",
         "compaction-drops-latest, 4",
         "timeout-reported-as-not-written, 2..20"

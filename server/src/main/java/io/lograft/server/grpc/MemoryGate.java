@@ -112,6 +112,7 @@ final class MemoryGate extends ChannelInboundHandlerAdapter implements ServerInt
 
     private void rejected(String what) {
         rejections.increment();
+        LOG.debug("Ended {}.", what);
         long nowMs = loops.current().clock().monotonicMs();
         if (nowMs >= nextWarningMs) {
             nextWarningMs = nowMs + WARNING_INTERVAL_MS;

@@ -63,7 +63,7 @@ final class RequestFlow {
         this.messageBytesMax = (long) messageBytesMax + MessageLengths.PREFIX_BYTES;
         this.readMessage = readMessage;
         this.reserved = memory.messages().newReservation();
-        this.stall = new StallTimer(memory.messages(), reserved);
+        this.stall = new StallTimer(reserved);
     }
 
     /** Before gRPC takes a DATA frame. */

@@ -24,7 +24,7 @@ final class ResponseFlow {
         this.stream = stream;
         this.pool = pool;
         this.queued = pool.newReservation();
-        this.stall = new StallTimer(pool, queued);
+        this.stall = new StallTimer(queued);
     }
 
     /**

@@ -15,13 +15,12 @@ final class StallTimer {
     private static final int STALLED_CHECKS = 8;
     private static final int ABANDONED_CHECKS = 120;
 
-    private final MemoryPool pool;
     private final MemoryPool.Reservation held;
     private long lastProgress;
     private int checks;
 
-    StallTimer(MemoryPool pool, MemoryPool.Reservation held) {
-        this.pool = pool;
+    StallTimer(MemoryPool.Reservation held) {
+
         this.held = held;
     }
 
@@ -45,9 +44,6 @@ final class StallTimer {
 
     /** Whether the stream must be ended. */
     boolean mustYield() {
-        return isStalled()
-                && held.bytes() > 0
-                && pool.isExhausted()
-                && (checks >= ABANDONED_CHECKS || pool.stalledBytes() > pool.limitBytes() / 8);
+        return isStalled() && held.isNeeded() && (checks >= ABANDONED_CHECKS || held.isLaneClogged());
     }
 }

@@ -22,7 +22,7 @@ public final class MemoryPool {
     private final Lane large = new Lane();
     private volatile long limitBytes;
     private volatile long usedBytes;
-    private long stalledBytes;
+
     private long arrivals;
 
     private record Waiter(Reservation reservation, long bytes, long finishTime, long arrival, Runnable granted) {}
@@ -31,6 +31,7 @@ public final class MemoryPool {
         final NavigableSet<Waiter> waiters =
                 new TreeSet<>(Comparator.comparingLong(Waiter::finishTime).thenComparingLong(Waiter::arrival));
         long usedBytes;
+        long stalledBytes;
 
         /** The bytes that each waiter would have received if all were served at the same time. */
         long virtualTime;
@@ -71,18 +72,6 @@ public final class MemoryPool {
     public int waiters() {
         synchronized (lock) {
             return small.waiters.size() + large.waiters.size();
-        }
-    }
-
-    /** Whether memory that is released now is needed by another caller. */
-    public boolean isExhausted() {
-        return usedBytes > limitBytes || waiters() > 0;
-    }
-
-    /** The bytes of all reservations that are marked as stalled. */
-    public long stalledBytes() {
-        synchronized (lock) {
-            return stalledBytes;
         }
     }
 
@@ -167,12 +156,28 @@ public final class MemoryPool {
             }
         }
 
+        /** Whether releasing this reservation would help another caller. */
+        public boolean isNeeded() {
+            synchronized (lock) {
+                Lane lane = laneOf(bytes);
+                boolean limitsOtherLane = waiters() > 0 && lane.usedBytes > limitBytes / 2;
+                return bytes > 0 && (usedBytes > limitBytes || !lane.waiters.isEmpty() || limitsOtherLane);
+            }
+        }
+
+        /** Whether stalled reservations of this one's lane hold more than an eighth of the pool. */
+        public boolean isLaneClogged() {
+            synchronized (lock) {
+                return laneOf(bytes).stalledBytes > limitBytes / 8;
+            }
+        }
+
         /** Records whether the holder has stopped making progress. */
         public void setStalled(boolean now) {
             synchronized (lock) {
                 if (now != stalled) {
                     stalled = now;
-                    stalledBytes += now ? bytes : -bytes;
+                    laneOf(bytes).stalledBytes += now ? bytes : -bytes;
                 }
             }
         }
@@ -210,7 +215,10 @@ public final class MemoryPool {
         private void resize(long totalBytes) {
             laneOf(bytes).usedBytes -= bytes;
             laneOf(totalBytes).usedBytes += totalBytes;
-            stalledBytes += stalled ? totalBytes - bytes : 0;
+            if (stalled) {
+                laneOf(bytes).stalledBytes -= bytes;
+                laneOf(totalBytes).stalledBytes += totalBytes;
+            }
             bytes = totalBytes;
             usedBytes = small.usedBytes + large.usedBytes;
         }

@@ -9,6 +9,8 @@ import io.lograft.dataplane.DataPlane;
 import io.lograft.proto.v1.FetchRequest;
 import io.lograft.proto.v1.FetchResponse;
 import io.lograft.server.memory.NodeMemory;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Accepts fetch streams. Thread-safe. */
@@ -18,6 +20,7 @@ public final class FetchService implements StreamAcceptor<FetchRequest, FetchRes
     private final RequestListener listener;
     private final NodeMemory memory;
     private final AtomicInteger streams = new AtomicInteger();
+    private final Map<EventLoop, FetchScheduler> schedulers = new ConcurrentHashMap<>();
 
     public FetchService(DataPlane dataPlane, LeaderHints hints, NodeMemory memory, RequestListener listener) {
         this.memory = memory;
@@ -28,6 +31,7 @@ public final class FetchService implements StreamAcceptor<FetchRequest, FetchRes
 
     @Override
     public LinkHandler<FetchRequest> accept(Link<FetchResponse> link, Peer peer, EventLoop loop) {
-        return new FetchStream(dataPlane, hints, memory, streams, listener, link, loop);
+        FetchScheduler scheduler = schedulers.computeIfAbsent(loop, own -> new FetchScheduler(own, streams));
+        return new FetchStream(dataPlane, hints, memory, scheduler, listener, link, loop);
     }
 }

@@ -20,7 +20,6 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * One consumer's stream: any number of subscriptions that share the stream's credit in turn. A read gets memory only while the
@@ -46,8 +45,7 @@ final class FetchStream implements LinkHandler<FetchRequest> {
     private final NodeMemory memory;
     private final FetchWindow window;
 
-    /** The open fetch streams of the port. */
-    private final AtomicInteger streams;
+    private final FetchScheduler scheduler;
 
     /** The memory of the data in {@link #response}. */
     private final List<FetchWindow.Lease> responseLeases = new ArrayList<>();
@@ -71,7 +69,7 @@ final class FetchStream implements LinkHandler<FetchRequest> {
             DataPlane dataPlane,
             LeaderHints hints,
             NodeMemory memory,
-            AtomicInteger streams,
+            FetchScheduler scheduler,
             RequestListener listener,
             Link<FetchResponse> link,
             EventLoop loop) {
@@ -82,8 +80,8 @@ final class FetchStream implements LinkHandler<FetchRequest> {
         this.loop = loop;
         this.memory = memory;
         this.window = new FetchWindow(memory.responses());
-        this.streams = streams;
-        streams.incrementAndGet();
+        this.scheduler = scheduler;
+        scheduler.onOpened();
     }
 
     @Override
@@ -112,7 +110,7 @@ final class FetchStream implements LinkHandler<FetchRequest> {
             return;
         }
         closed = true;
-        streams.decrementAndGet();
+        scheduler.onClosed(this);
         releaseResponse();
         memory.connections().release((long) SUBSCRIPTION_BYTES * positions.size());
         positions.values().forEach(FetchPosition::close);
@@ -221,7 +219,7 @@ final class FetchStream implements LinkHandler<FetchRequest> {
 
     /** An equal part of half the pool, so that consumers that stop reading cannot fill it. */
     private long shareBytes() {
-        long share = memory.responses().limitBytes() / 2 / Math.max(1, streams.get());
+        long share = memory.responses().limitBytes() / 2 / Math.max(1, scheduler.openStreams());
         return Math.max(READ_BYTES_MIN, Math.min(WINDOW_BYTES_MAX, share));
     }
 
@@ -229,10 +227,22 @@ final class FetchStream implements LinkHandler<FetchRequest> {
         window.resize(link.isReady() ? Math.min(credit, shareBytes()) : 0);
     }
 
-    /** Reads one window's worth at most, so that the loop's other connections get their turn. */
+    private boolean canRead() {
+        return !closed && waiting == null && !turns.isEmpty() && window.hasRoom();
+    }
+
+    /** Sends what was read, and asks for a turn to read more. */
     private void pump() {
         flush();
-        while (!closed && waiting == null && !turns.isEmpty() && window.hasRoom()) {
+        gateReading();
+        if (canRead()) {
+            scheduler.enqueue(this);
+        }
+    }
+
+    /** The stream's turn: starts one window's worth of reads at most. */
+    void startReads() {
+        while (canRead()) {
             FetchPosition next = nextTurn();
             if (next.prepare(window, () -> loop.execute(() -> onReserved(next)))) {
                 read(next);
@@ -240,8 +250,6 @@ final class FetchStream implements LinkHandler<FetchRequest> {
                 waiting = next;
             }
         }
-        flush();
-        gateReading();
     }
 
     private void onReserved(FetchPosition position) {

@@ -1,6 +1,7 @@
 package io.lograft.server.memory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayDeque;
@@ -72,6 +73,20 @@ class MemoryPoolTest {
         }
 
         assertEquals(34 * MIB, pool.usedBytes());
+    }
+
+    @Test
+    void aSmallHolderIsNotBlamedForAQueueOfLargeRequests() {
+        MemoryPool.Reservation small = reserve(MIB);
+        MemoryPool.Reservation large = reserve(20 * MIB);
+        small.setStalled(true);
+        large.setStalled(true);
+        assertFalse(large.isNeeded());
+
+        reserve(8 * MIB);
+
+        assertTrue(large.isNeeded() && large.isLaneClogged());
+        assertFalse(small.isNeeded() || small.isLaneClogged());
     }
 
     @Test

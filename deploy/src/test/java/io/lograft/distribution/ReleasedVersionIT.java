@@ -1,6 +1,7 @@
 package io.lograft.distribution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -57,6 +58,11 @@ final class ReleasedVersionIT {
             assertEquals(extended, output(shell, current + "$cli up >&2\n" + readAll));
             assertEquals("dots\n", output(shell, current + "$cli consume ..x --from-beginning --exit-at-end"));
             assertEquals("", output(shell, "grep -r --include=node.log LOSSY ~/.lograft || true"));
+
+            String setting = "$cli topic config set plain message.timestamp.type=LogAppendTime\n";
+            assertTrue(shell.bash(current + setting).expect(1).err().contains("lograft feature upgrade"));
+            output(shell, current + "$cli feature upgrade\n" + setting);
+            assertEquals(extended, output(shell, old + readAll));
         } finally {
             shell.wipe(shell.home().resolve(".lograft/local"));
         }

@@ -1,6 +1,7 @@
 package io.lograft.metadata.image;
 
 import com.google.protobuf.Message;
+import io.lograft.proto.metadata.v1.MetadataRecord;
 
 /**
  * What the cluster's metadata may hold: one number for all nodes, so that two releases can run a cluster together and the
@@ -14,14 +15,23 @@ public record FeatureLevel(int number, String release) {
     public static final FeatureLevel OLDEST = new FeatureLevel(1, "0.1.0");
 
     /** The newest level that this release reads and writes. New clusters begin with it. */
-    public static final FeatureLevel NEWEST = new FeatureLevel(3, "0.1.0");
+    public static final FeatureLevel NEWEST = new FeatureLevel(4, "0.1.0");
 
     /** From here on every node learns from the controller who votes, so that the quorum may change. */
     public static final int QUORUM_CHANGES = 2;
 
+    /** From here on every leader obeys the {@code message.timestamp.*} settings; older ones would ignore them. */
+    private static final int TIMESTAMP_SETTINGS = 4;
+
     /** Whether every node of a cluster at this level can read the message; its definition says since when it exists. */
     public boolean allows(Message message) {
-        return SinceLevel.of(message) <= number;
+        return SinceLevel.of(message) <= number && (number >= TIMESTAMP_SETTINGS || !setsTimestampSetting(message));
+    }
+
+    private static boolean setsTimestampSetting(Message message) {
+        return message instanceof MetadataRecord record
+                && record.getConfig().getSetList().stream()
+                        .anyMatch(setting -> setting.getKey().startsWith("message.timestamp."));
     }
 
     /** Whether this release reads and writes the level. */

@@ -9,9 +9,11 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.lograft.base.golden.GoldenFile;
 import io.lograft.metadata.sim.RandomHistory;
+import io.lograft.proto.metadata.v1.ConfigRecord;
 import io.lograft.proto.metadata.v1.FeatureLevelRecord;
 import io.lograft.proto.metadata.v1.LevelOptions;
 import io.lograft.proto.metadata.v1.MetadataRecord;
+import io.lograft.proto.metadata.v1.Setting;
 import io.lograft.proto.metadata.v1.SnapshotItem;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -82,6 +84,19 @@ class FeatureLevelTest {
                 assertThrows(MetadataFormatException.class, () -> ClusterImage.EMPTY.apply(List.of(later), 1, 1));
         assertTrue(stop.getMessage().contains("feature level 99"), stop.getMessage());
         assertTrue(stop.getMessage().endsWith("start Lograft 7.1.0 or newer"), stop.getMessage());
+    }
+
+    @Test
+    void timestampSettingsWaitUntilEveryLeaderObeysThem() {
+        MetadataRecord record = MetadataRecord.newBuilder()
+                .setConfig(ConfigRecord.newBuilder()
+                        .addSet(Setting.newBuilder()
+                                .setKey("message.timestamp.type")
+                                .setValue("LogAppendTime")))
+                .build();
+
+        assertFalse(new FeatureLevel(3, "0.1.0").allows(record));
+        assertTrue(FeatureLevel.NEWEST.allows(record));
     }
 
     @Test

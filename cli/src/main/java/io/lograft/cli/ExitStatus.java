@@ -29,7 +29,7 @@ enum ExitStatus {
             "check the spelling; the message names the command that lists what there is"),
     HALTED(
             70,
-            "the node halted itself: its last disk failed, or something happened that must never happen",
+            "the node halted itself: its last disk failed, a disk hung, or an invariant was violated",
             "find the cause in its log before it is started again; other replicas have taken over"),
     INTERRUPTED(130, "ended by Ctrl-C (SIGINT)", "nothing to do: what was sent before is flushed"),
     KILLED(

@@ -80,7 +80,7 @@ final class Node {
         NodeOptions options = parts.options();
         warnOfPlaintext(options);
         options.notice().ifPresent(LOG::warn);
-        LOG.info("{} data loops, {}.", options.dataLoops(), options.memory());
+        LOG.info("data.loops={}, {}.", options.dataLoops(), options.memory());
         try {
             openFirstPorts(options);
         } catch (PortUnavailableException taken) {

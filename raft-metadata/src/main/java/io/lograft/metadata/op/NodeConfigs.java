@@ -21,7 +21,7 @@ public final class NodeConfigs {
             "in.flight.bytes.max",
             "33554432",
             new ConfigType.Whole(1 << 20, 16L << 30, false),
-            "Produced bytes that wait for replicas on this node; above it, clients are read more slowly.");
+            "Produced bytes that wait for replicas on this node; above it, producers wait. Unless it is set, each node derives it from its heap.");
     public static final ConfigKey COMPACTION_RATE = new ConfigKey(
             "compaction.rate.bytes",
             "67108864",
@@ -46,7 +46,7 @@ public final class NodeConfigs {
             "group.state.bytes.max",
             "33554432",
             new ConfigType.Whole(1 << 20, 16L << 30, false),
-            "Memory for the groups that this node coordinates or replicates. New groups are refused above 90% of it, new members and offsets above 95%.");
+            "Memory for the groups that this node coordinates or replicates. New groups are refused above 90% of it, new members and offsets above 95%. Unless it is set, each node derives it from its heap.");
     public static final ConfigKey GROUP_LAG_SERIES_MAX = new ConfigKey(
             "group.lag.series.max",
             "1000",

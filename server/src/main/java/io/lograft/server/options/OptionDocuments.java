@@ -38,7 +38,7 @@ public final class OptionDocuments {
 
     private static String defaultCell(Option<?> option) {
         if (option.defaultText() == null) {
-            return option.defaultMeaning();
+            return option.defaultShown();
         }
         return option.defaultText().isEmpty() ? "empty" : "`" + option.defaultText() + "`";
     }
@@ -66,7 +66,7 @@ public final class OptionDocuments {
         }
         file.append("\n# ").append(option.description()).append('\n');
         file.append("# Allowed: ").append(option.type().range());
-        file.append(option.defaultText() == null ? ". Default: " + option.defaultMeaning() : "")
+        file.append(option.defaultText() == null ? ". Default: " + option.defaultShown() : "")
                 .append(".\n");
         file.append('#').append(option.name()).append('=');
         file.append(option.defaultText() == null ? "" : option.defaultText()).append('\n');

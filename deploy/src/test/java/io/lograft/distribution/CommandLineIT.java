@@ -332,10 +332,10 @@ final class CommandLineIT {
 
     @Test
     void theDoctorLooksAtAFileBeforeTheStart() throws IOException, InterruptedException {
-        Path file = Files.writeString(
-                directory.resolve("broken.properties"), "node.id=7\nbroker.id=7\nclient.port=" + basePort + "\n");
+        Path file =
+                Files.writeString(directory.resolve("broken.properties"), "node.idd=7\nclient.port=" + basePort + "\n");
         Result mistaken = shell.lograft("doctor", "--config", file.toString()).expect(1);
-        assertTrue(mistaken.out().contains("write node.id=7"), mistaken::toString);
+        assertTrue(mistaken.out().contains("did you mean node.id?"), mistaken::toString);
         Files.writeString(file, "node.id=7\nclient.port=" + basePort + "\ndata.dir=" + directory + "\n");
         Result taken = shell.lograft("doctor", "--config", file.toString()).expect(1);
         assertTrue(taken.out().contains("FAIL  port " + basePort), taken::toString);

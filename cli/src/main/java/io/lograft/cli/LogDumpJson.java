@@ -3,7 +3,7 @@ package io.lograft.cli;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lograft.dataplane.inspect.BatchEntry;
 import io.lograft.dataplane.inspect.LogDump;
-import io.lograft.dataplane.log.StoredFiles;
+import io.lograft.dataplane.log.store.StoredFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -2,7 +2,7 @@ package io.lograft.cli;
 
 import io.lograft.dataplane.inspect.BatchEntry;
 import io.lograft.dataplane.inspect.LogDump;
-import io.lograft.dataplane.log.StoredFiles;
+import io.lograft.dataplane.log.store.StoredFiles;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.stream.Collectors;

@@ -12,7 +12,7 @@ import io.lograft.dataplane.coordinator.Accounts.Entry;
 import io.lograft.dataplane.coordinator.HostedPeek;
 import io.lograft.dataplane.coordinator.Shard;
 import io.lograft.dataplane.log.LogConfig;
-import io.lograft.dataplane.log.LogContents;
+import io.lograft.dataplane.log.store.LogContents;
 import io.lograft.dataplane.replica.Partition;
 import io.lograft.proto.batch.EmptyBatch;
 import io.lograft.proto.batch.RecordBatch;

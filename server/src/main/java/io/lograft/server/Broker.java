@@ -7,7 +7,7 @@ import io.lograft.base.Rng;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.NodeDataPlane;
 import io.lograft.dataplane.api.DataPlaneOptions;
-import io.lograft.dataplane.group.GroupLimits;
+import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.metadata.identity.Voter;
 import io.lograft.metadata.session.BrokerProfile;

@@ -5,6 +5,7 @@ import io.lograft.base.EventLoop;
 import io.lograft.base.SteadyClock;
 import io.lograft.base.TopicId;
 import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.GroupReply;
 import io.lograft.dataplane.api.group.TopicCatalog;
 import io.lograft.dataplane.coordinator.Operation;

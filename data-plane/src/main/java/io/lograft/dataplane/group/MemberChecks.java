@@ -2,6 +2,7 @@ package io.lograft.dataplane.group;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.GroupSubscription;
 import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.dataplane.group.assign.Assignors;

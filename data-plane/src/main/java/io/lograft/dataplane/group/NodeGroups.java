@@ -7,6 +7,7 @@ import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.group.GroupDescription;
+import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.GroupMemberListener;
 import io.lograft.dataplane.api.group.GroupMembership;
 import io.lograft.dataplane.api.group.GroupNames;

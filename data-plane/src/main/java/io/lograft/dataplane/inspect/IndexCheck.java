@@ -2,7 +2,7 @@ package io.lograft.dataplane.inspect;
 
 import io.lograft.base.Disk;
 import io.lograft.base.LograftException;
-import io.lograft.dataplane.log.StoredFiles;
+import io.lograft.dataplane.log.store.StoredFiles;
 import io.lograft.proto.batch.BatchChecksums;
 import io.lograft.proto.batch.RecordBatch;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.lograft.dataplane.inspect;
 
 import io.lograft.base.Disk;
 import io.lograft.base.LograftException;
-import io.lograft.dataplane.log.StoredFiles;
+import io.lograft.dataplane.log.store.StoredFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.TreeMap;

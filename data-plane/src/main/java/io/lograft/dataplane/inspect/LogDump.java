@@ -3,7 +3,7 @@ package io.lograft.dataplane.inspect;
 import io.lograft.base.Disk;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
-import io.lograft.dataplane.log.StoredFiles;
+import io.lograft.dataplane.log.store.StoredFiles;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.lograft.dataplane.inspect;
 
 import io.lograft.base.Disk;
-import io.lograft.dataplane.log.StoredFiles;
+import io.lograft.dataplane.log.store.StoredFiles;
 import io.lograft.proto.batch.RecordBatch;
 import java.io.IOException;
 import java.util.Iterator;

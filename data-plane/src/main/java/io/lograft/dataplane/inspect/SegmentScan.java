@@ -2,7 +2,7 @@ package io.lograft.dataplane.inspect;
 
 import io.lograft.base.Disk;
 import io.lograft.base.DiskFile;
-import io.lograft.dataplane.log.StoredFiles;
+import io.lograft.dataplane.log.store.StoredFiles;
 import io.lograft.proto.batch.BatchCheck;
 import io.lograft.proto.batch.BatchLayout;
 import io.lograft.proto.batch.BatchValidator;

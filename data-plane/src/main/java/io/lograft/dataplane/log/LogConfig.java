@@ -118,7 +118,7 @@ public record LogConfig(
     }
 
     /** Age at which a segment is rolled: the newest one is never compacted, so that the lag limits it too. */
-    long rollMs() {
+    public long rollMs() {
         return compact ? Math.min(segmentMs, Math.max(1, compaction.maxLagMs())) : segmentMs;
     }
 }

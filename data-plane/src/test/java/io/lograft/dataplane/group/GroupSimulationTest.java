@@ -4,6 +4,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.sim.SimFailure;
 import io.lograft.base.sim.SimRng;
+import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.GroupSubscription;
 import io.lograft.dataplane.api.group.TopicCatalog;
 import java.util.ArrayList;

@@ -7,6 +7,7 @@ import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.GroupSubscription;
 import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.dataplane.coordinator.MemoryPartition;

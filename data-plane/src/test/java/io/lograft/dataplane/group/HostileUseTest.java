@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.GroupMemberListener;
 import io.lograft.dataplane.api.group.GroupMembership;
 import io.lograft.dataplane.api.group.GroupSubscription;

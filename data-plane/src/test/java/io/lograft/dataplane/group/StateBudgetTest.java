@@ -3,6 +3,7 @@ package io.lograft.dataplane.group;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.GroupSubscription;
 import io.lograft.dataplane.api.group.MemberStart;

@@ -2,6 +2,9 @@ package io.lograft.dataplane.log;
 
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.sim.SimDisk;
+import io.lograft.dataplane.log.disk.PartitionDirectory;
+import io.lograft.dataplane.log.segment.LogFiles;
+import io.lograft.dataplane.log.segment.SegmentHeader;
 import io.lograft.proto.batch.RecordBatch;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

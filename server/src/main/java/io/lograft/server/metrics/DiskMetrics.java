@@ -1,7 +1,7 @@
 package io.lograft.server.metrics;
 
-import io.lograft.dataplane.log.DiskLogs;
 import io.lograft.dataplane.log.DiskSpace;
+import io.lograft.dataplane.log.store.DiskLogs;
 import java.util.function.ToLongFunction;
 
 /** One data directory and its disk. Thread-safe. */

@@ -2,11 +2,11 @@ package io.lograft.server.store;
 
 import io.lograft.base.EventLoop;
 import io.lograft.base.TopicIdPartition;
-import io.lograft.dataplane.log.DiskLogs;
 import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.log.ReplicaLog;
+import io.lograft.dataplane.log.store.DiskLogs;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

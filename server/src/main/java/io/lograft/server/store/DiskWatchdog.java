@@ -2,7 +2,7 @@ package io.lograft.server.store;
 
 import io.lograft.base.EventLoop;
 import io.lograft.base.FatalHandler;
-import io.lograft.dataplane.log.DiskLogs;
+import io.lograft.dataplane.log.store.DiskLogs;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -1,7 +1,7 @@
 package io.lograft.server.store;
 
 import io.lograft.dataplane.log.CleanerOptions;
-import io.lograft.dataplane.log.ProducerBudget;
+import io.lograft.dataplane.log.producer.ProducerBudget;
 
 /**
  * Settings of a node's store.

@@ -6,7 +6,7 @@ import io.lograft.dataplane.inspect.Finding;
 import io.lograft.dataplane.inspect.LogDiff;
 import io.lograft.dataplane.inspect.LogDump;
 import io.lograft.dataplane.inspect.LogVerify;
-import io.lograft.dataplane.log.StoredFiles;
+import io.lograft.dataplane.log.store.StoredFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.lograft.torture.sim;
 
-import io.lograft.dataplane.log.DiskLogsOptions;
-import io.lograft.dataplane.log.ProducerBudget;
+import io.lograft.dataplane.log.producer.ProducerBudget;
+import io.lograft.dataplane.log.store.DiskLogsOptions;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 

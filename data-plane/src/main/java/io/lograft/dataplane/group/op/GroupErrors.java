@@ -1,7 +1,7 @@
 package io.lograft.dataplane.group.op;
 
+import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.MemberStart;
-import io.lograft.dataplane.group.GroupLimits;
 import io.lograft.dataplane.group.image.GroupImage;
 import io.lograft.dataplane.group.image.GroupsImage;
 import io.lograft.dataplane.group.image.Member;

@@ -2,11 +2,11 @@ package io.lograft.dataplane.group.op;
 
 import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
+import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.TopicCatalog;
 import io.lograft.dataplane.coordinator.Operation;
 import io.lograft.dataplane.coordinator.StateRecord;
-import io.lograft.dataplane.group.GroupLimits;
 import io.lograft.dataplane.group.image.GroupImage;
 import io.lograft.dataplane.group.image.GroupRecords;
 import io.lograft.dataplane.group.image.GroupsImage;

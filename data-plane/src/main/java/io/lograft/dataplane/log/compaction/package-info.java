@@ -1,5 +1,2 @@
-/**
- * What compaction decides: which records of a log are the last of their key, and what is left of a batch. Knows batches,
- * no files and no threads.
- */
+/** Log compaction: selects the latest record of each key and rewrites segments in the background. */
 package io.lograft.dataplane.log.compaction;

@@ -1,0 +1,102 @@
+package io.lograft.dataplane.log.producer;
+
+import io.lograft.proto.batch.RecordBatch;
+
+/** What a log remembers of one idempotent producer: its epoch and its last five batches. */
+public final class ProducerEntry {
+    public static final int BATCHES = 5;
+
+    private static final int HALF_OF_SEQUENCES = 1 << 30;
+    private static final long SENIORITY_MS_MAX = 300_000;
+
+    public final long producerId;
+    public short epoch;
+    public long lastSeenMs;
+
+    /** When this process saw the producer first. Not stored in snapshots. */
+    long firstSeenMs;
+
+    /** Where its transaction began, -1 outside of one. Kept from format version 1 on; there are no transactions yet. */
+    long transactionFirstOffset = -1;
+
+    /** Epoch of the coordinator that ended its last transaction, -1 if none did. As above. */
+    int coordinatorEpoch = -1;
+
+    private final int[] sequences = new int[BATCHES];
+    private final int[] deltas = new int[BATCHES];
+    private final long[] offsets = new long[BATCHES];
+    private int count;
+    private int newest = -1;
+
+    ProducerEntry(long producerId, short epoch) {
+        this.producerId = producerId;
+        this.epoch = epoch;
+    }
+
+    public int batches() {
+        return count;
+    }
+
+    /** Slot of the i-th oldest batch. */
+    private int slot(int i) {
+        return (newest - count + 1 + i + BATCHES) % BATCHES;
+    }
+
+    public int sequence(int i) {
+        return sequences[slot(i)];
+    }
+
+    int delta(int i) {
+        return deltas[slot(i)];
+    }
+
+    public long offset(int i) {
+        return offsets[slot(i)];
+    }
+
+    /** The sequence that its next batch must begin with; 0 if it has written nothing in this epoch. */
+    int nextSequence() {
+        return count == 0 ? 0 : (sequences[newest] + deltas[newest] + 1) & Integer.MAX_VALUE;
+    }
+
+    void begin(short newEpoch) {
+        epoch = newEpoch;
+        count = 0;
+        newest = -1;
+    }
+
+    void add(int baseSequence, int lastOffsetDelta, long baseOffset) {
+        newest = (newest + 1) % BATCHES;
+        sequences[newest] = baseSequence;
+        deltas[newest] = lastOffsetDelta;
+        offsets[newest] = baseOffset;
+        count = Math.min(count + 1, BATCHES);
+    }
+
+    /** Which of the remembered batches this one repeats, as an index for {@link #offset}; -1 if none. */
+    int repeated(RecordBatch batch) {
+        for (int i = count - 1; i >= 0; i--) {
+            if (sequence(i) == batch.baseSequence() && delta(i) == batch.lastOffsetDelta()) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /**
+     * Whether the sequence precedes a full window of remembered batches; sequences wrap. Never true for a retry of a
+     * producer that has at most {@link #BATCHES} batches in flight.
+     */
+    boolean isBeforeWindow(int sequence) {
+        return count == BATCHES && ((sequence - sequence(0)) & Integer.MAX_VALUE) >= HALF_OF_SEQUENCES;
+    }
+
+    /** Lower ranks are evicted first. A producer that has been writing for a while outranks a burst of short-lived ones. */
+    long rank() {
+        return lastSeenMs + Math.min(lastSeenMs - firstSeenMs, SENIORITY_MS_MAX);
+    }
+
+    long newestOffset() {
+        return count == 0 ? -1 : offsets[newest];
+    }
+}

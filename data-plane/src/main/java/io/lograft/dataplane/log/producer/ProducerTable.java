@@ -1,0 +1,257 @@
+package io.lograft.dataplane.log.producer;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.dataplane.log.AppendResult;
+import io.lograft.dataplane.log.ProducerStates;
+import io.lograft.proto.batch.EmptyBatch;
+import io.lograft.proto.batch.RecordBatch;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
+
+/**
+ * The idempotent producers that wrote to one log. An open-addressed table by producer id, made when the first producer
+ * comes. Only the partition's loop changes entries; {@link ProducerBudget} evicts them from any thread.
+ */
+public final class ProducerTable implements ProducerStates {
+
+    /** Above this many, the half with the lowest rank is evicted. */
+    static final int MAX_PRODUCERS = 100_000;
+
+    private static final int INITIAL_SLOTS = 8;
+
+    private final EvictedProducers evicted = new EvictedProducers();
+    private AtomicLong counter = new AtomicLong();
+    private ProducerEntry[] slots;
+    private int size;
+    private boolean forgetful;
+    private long newestMs;
+
+    /** No entry was last seen before this time. */
+    private long oldestMs = Long.MAX_VALUE;
+
+    @Override
+    public synchronized int size() {
+        return size;
+    }
+
+    @Override
+    public synchronized int epochOf(long producerId) {
+        ProducerEntry entry = find(producerId);
+        return entry == null ? -1 : entry.epoch;
+    }
+
+    /**
+     * Whether producers may have been here that are not known any more. Until then the first batch of an unknown producer
+     * must have sequence 0; afterwards a {@linkplain RecordBatch#isResuming resuming} batch may have any.
+     */
+    public synchronized boolean isForgetful() {
+        return forgetful;
+    }
+
+    public synchronized void markForgetful() {
+        forgetful = true;
+    }
+
+    @Override
+    public synchronized AppendResult check(RecordBatch batch) {
+        if (!batch.hasProducerId()) {
+            return null;
+        }
+        ProducerEntry entry = find(batch.producerId());
+        if (entry == null) {
+            return checkUnknown(batch);
+        }
+        if (batch.producerEpoch() < entry.epoch) {
+            return AppendResult.refused(
+                    ErrorCode.FENCED_PRODUCER,
+                    "producer " + batch.producerId() + " wrote with epoch " + entry.epoch + ", the batch has epoch "
+                            + batch.producerEpoch() + "; a newer instance has taken over, stop this one");
+        }
+        if (batch.producerEpoch() > entry.epoch) {
+            return batch.baseSequence() == 0 ? null : outOfOrder(batch, 0);
+        }
+        return checkSequence(entry, batch);
+    }
+
+    /** Accepting any sequence, as Kafka does, would let a batch overtake an earlier one that was refused. */
+    private AppendResult checkUnknown(RecordBatch batch) {
+        if (evicted.mayContain(batch.producerId())) {
+            return AppendResult.refused(
+                    ErrorCode.OUT_OF_ORDER_SEQUENCE,
+                    "the state of producer " + batch.producerId() + " may have been evicted to stay within"
+                            + " producer.state.bytes.max; this attempt was not written, an earlier one may have been;"
+                            + " continue with a new producer id, and reuse producers or raise the limit");
+        }
+        return batch.baseSequence() == 0 || (forgetful && batch.isResuming()) ? null : outOfOrder(batch, 0);
+    }
+
+    private static AppendResult checkSequence(ProducerEntry entry, RecordBatch batch) {
+        if (batch.baseSequence() == entry.nextSequence()) {
+            return null;
+        }
+        int repeated = entry.repeated(batch);
+        if (repeated >= 0) {
+            long base = entry.offset(repeated);
+            return AppendResult.duplicateOf(base, base + batch.lastOffsetDelta() + 1);
+        }
+        if (entry.isBeforeWindow(batch.baseSequence())) {
+            return AppendResult.refused(
+                    ErrorCode.DUPLICATE_SEQUENCE,
+                    "producer " + batch.producerId() + " sent sequence " + batch.baseSequence() + ", the next is "
+                            + entry.nextSequence() + " and only the last " + ProducerEntry.BATCHES
+                            + " batches are remembered; the batch was written before");
+        }
+        return outOfOrder(batch, entry.nextSequence());
+    }
+
+    private static AppendResult outOfOrder(RecordBatch batch, int expected) {
+        return AppendResult.refused(
+                ErrorCode.OUT_OF_ORDER_SEQUENCE,
+                "producer " + batch.producerId() + " (epoch " + batch.producerEpoch() + ") sent sequence "
+                        + batch.baseSequence() + ", expected is " + expected
+                        + "; an earlier batch is missing or the producer's state expired; continue with a new producer id");
+    }
+
+    /** Base offsets of all batches that are remembered, ascending. */
+    public long[] batchOffsets() {
+        return all().stream()
+                .flatMapToLong(entry -> LongStream.range(0, entry.batches()).map(i -> entry.offset((int) i)))
+                .sorted()
+                .toArray();
+    }
+
+    /** Remembers a batch that is in the log. Where compaction left an empty one, there may have been producers. */
+    public synchronized void update(RecordBatch batch, long nowMs) {
+        if (!batch.hasProducerId()) {
+            forgetful |= EmptyBatch.is(batch);
+            return;
+        }
+        ProducerEntry entry = find(batch.producerId());
+        if (entry == null) {
+            entry = new ProducerEntry(batch.producerId(), batch.producerEpoch());
+            entry.lastSeenMs = Math.max(newestMs, nowMs);
+            insert(entry);
+        } else if (entry.epoch != batch.producerEpoch()) {
+            entry.begin(batch.producerEpoch());
+        }
+        entry.add(batch.baseSequence(), batch.lastOffsetDelta(), batch.baseOffset());
+        // Who wrote while the clock was wrongly back must not look old once it is put right.
+        newestMs = Math.max(newestMs, nowMs);
+        entry.lastSeenMs = newestMs;
+    }
+
+    synchronized void insert(ProducerEntry entry) {
+        if (size >= MAX_PRODUCERS) {
+            evict(size / 2);
+        }
+        if (slots == null) {
+            slots = new ProducerEntry[INITIAL_SLOTS];
+        } else if (2 * (size + 1) > slots.length) {
+            rebuild(all(), 2 * slots.length);
+        }
+        place(entry);
+        size++;
+        counter.incrementAndGet();
+        entry.firstSeenMs = entry.lastSeenMs;
+        oldestMs = Math.min(oldestMs, entry.lastSeenMs);
+        newestMs = Math.max(newestMs, entry.lastSeenMs);
+    }
+
+    /** Drops the producers whose last write was before this time. */
+    public synchronized void expire(long beforeMs) {
+        evicted.expire(beforeMs);
+        if (oldestMs >= beforeMs) {
+            return;
+        }
+        List<ProducerEntry> entries = all();
+        if (entries.removeIf(entry -> entry.lastSeenMs < beforeMs)) {
+            keepOnly(entries);
+        }
+        oldestMs = entries.stream().mapToLong(entry -> entry.lastSeenMs).min().orElse(Long.MAX_VALUE);
+    }
+
+    public synchronized List<ProducerEntry> all() {
+        List<ProducerEntry> entries = new ArrayList<>(size + 1);
+        if (slots != null) {
+            for (ProducerEntry entry : slots) {
+                if (entry != null) {
+                    entries.add(entry);
+                }
+            }
+        }
+        return entries;
+    }
+
+    /** Moves this table's entries, present and future, to another counter. */
+    synchronized void countIn(AtomicLong other) {
+        counter.addAndGet(-size);
+        counter = other;
+        counter.addAndGet(size);
+    }
+
+    synchronized long[] ranks() {
+        return all().stream().mapToLong(ProducerEntry::rank).toArray();
+    }
+
+    /** Evicts up to this many entries, lowest rank first, and returns their number. */
+    synchronized int evict(int countMax) {
+        int count = Math.min(countMax, size);
+        if (count == 0) {
+            return 0;
+        }
+        List<ProducerEntry> entries = all();
+        entries.sort(Comparator.comparingLong(ProducerEntry::rank).thenComparingLong(ProducerEntry::newestOffset));
+        for (ProducerEntry entry : entries.subList(0, count)) {
+            noteEvicted(new EvictedProducers.Range(entry.producerId, entry.producerId, entry.lastSeenMs));
+        }
+        keepOnly(entries.subList(count, entries.size()));
+        return count;
+    }
+
+    synchronized void noteEvicted(EvictedProducers.Range range) {
+        evicted.add(range);
+    }
+
+    synchronized List<EvictedProducers.Range> evictedRanges() {
+        return evicted.ranges();
+    }
+
+    private void keepOnly(List<ProducerEntry> entries) {
+        forgetful = true;
+        counter.addAndGet(entries.size() - size);
+        rebuild(entries, Math.max(INITIAL_SLOTS, 4 * Integer.highestOneBit(entries.size())));
+    }
+
+    private void rebuild(List<ProducerEntry> entries, int length) {
+        slots = new ProducerEntry[length];
+        entries.forEach(this::place);
+        size = entries.size();
+    }
+
+    private void place(ProducerEntry entry) {
+        int at = slotOf(entry.producerId, slots.length);
+        while (slots[at] != null) {
+            at = (at + 1) & (slots.length - 1);
+        }
+        slots[at] = entry;
+    }
+
+    private ProducerEntry find(long producerId) {
+        if (slots == null) {
+            return null;
+        }
+        int at = slotOf(producerId, slots.length);
+        while (slots[at] != null && slots[at].producerId != producerId) {
+            at = (at + 1) & (slots.length - 1);
+        }
+        return slots[at];
+    }
+
+    private static int slotOf(long producerId, int length) {
+        long mixed = producerId * 0x9E3779B97F4A7C15L;
+        return (int) (mixed >>> 40) & (length - 1);
+    }
+}

@@ -1,0 +1,2 @@
+/** Recovery of a partition log from its files. */
+package io.lograft.dataplane.log.recovery;

@@ -1,0 +1,2 @@
+/** Background checksum verification of stored segments. */
+package io.lograft.dataplane.log.scrub;

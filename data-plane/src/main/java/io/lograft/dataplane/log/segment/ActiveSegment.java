@@ -1,0 +1,153 @@
+package io.lograft.dataplane.log.segment;
+
+import io.lograft.base.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.UUID;
+
+/**
+ * A segment whose file is open for appends. Owned by the partition's loop, but for {@link #writtenEnd}, which flushers
+ * read. The file stays open while somebody uses it, also after the segment was sealed.
+ */
+public final class ActiveSegment {
+    private final DiskFile file;
+    private final UUID uuid;
+    private final long createdMs;
+
+    private long baseOffset;
+    private SegmentIndex index;
+    private boolean named;
+    private int persistedBlocks;
+    private int users;
+    private boolean retired;
+
+    /** Where the spare room ends that was made last; the file has none if its batches reach as far. */
+    private int roomEnd;
+
+    /** Offset after the last batch that was handed to the file system; read by flushers before they force the file. */
+    private volatile long writtenEnd;
+
+    public ActiveSegment(DiskFile file, UUID uuid, long createdMs, long baseOffset, SegmentIndex index, boolean named) {
+        this.file = file;
+        this.uuid = uuid;
+        this.createdMs = createdMs;
+        this.baseOffset = baseOffset;
+        this.index = index;
+        this.named = named;
+        this.writtenEnd = index.endOffset();
+    }
+
+    public DiskFile file() {
+        return file;
+    }
+
+    public UUID uuid() {
+        return uuid;
+    }
+
+    public long createdMs() {
+        return createdMs;
+    }
+
+    public long baseOffset() {
+        return baseOffset;
+    }
+
+    public SegmentIndex index() {
+        return index;
+    }
+
+    /** Bytes of the header and the batches; {@link SpareRoom} may follow in the file. */
+    public int sizeBytes() {
+        return index.endPosition();
+    }
+
+    public boolean isEmpty() {
+        return index.endPosition() == SegmentHeader.BYTES;
+    }
+
+    /**
+     * Writes batches after the last one; they count once they are in the index. A failure leaves an unknown prefix behind.
+     *
+     * @param synced whether a sync will follow soon, so that {@link SpareRoom} is worth its cost
+     */
+    public void append(ByteBuffer batches, boolean synced) throws IOException {
+        int position = sizeBytes();
+        int bytes = batches.remaining();
+        file.write(batches, position);
+        int end = position + bytes;
+        if (!synced || end <= roomEnd) {
+            return;
+        }
+        int wanted = SpareRoom.endAfter(end, bytes);
+        if (wanted > end) {
+            roomEnd = wanted;
+            SpareRoom.make(file, end, wanted);
+        }
+    }
+
+    public boolean hasSpareRoom() {
+        return roomEnd > sizeBytes();
+    }
+
+    /** The file was found to have room up to there. */
+    public void keepSpareRoom(int end) {
+        roomEnd = end;
+    }
+
+    /** The file is being cut to its last batch. */
+    public void forgetSpareRoom() {
+        roomEnd = 0;
+    }
+
+    /** Begins to be the active segment, at this offset; its file gets its name later. */
+    public void beginAt(long offset) {
+        baseOffset = offset;
+        index = new SegmentIndex(offset);
+        writtenEnd = offset;
+    }
+
+    public void noteWritten(long endOffset) {
+        writtenEnd = endOffset;
+    }
+
+    public long writtenEnd() {
+        return writtenEnd;
+    }
+
+    public void noteNamed() {
+        named = true;
+    }
+
+    public boolean isNamed() {
+        return named;
+    }
+
+    /** Blocks of the index that are in the index file. */
+    public int persistedBlocks() {
+        return persistedBlocks;
+    }
+
+    public void notePersisted(int blocks) {
+        persistedBlocks = blocks;
+    }
+
+    /** Nothing will be appended any more. */
+    public void retire() {
+        retired = true;
+    }
+
+    /** Keeps the file open until {@link #release}. */
+    public void use() {
+        users++;
+    }
+
+    public void release() {
+        users--;
+    }
+
+    /** Whether the file can be closed. */
+    public boolean isDone() {
+        return retired && named && users == 0;
+    }
+}

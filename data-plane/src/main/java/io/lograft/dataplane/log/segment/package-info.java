@@ -1,0 +1,2 @@
+/** Segment files, their indexes and preallocation. */
+package io.lograft.dataplane.log.segment;

@@ -1,0 +1,46 @@
+package io.lograft.dataplane.log.store;
+
+import io.lograft.base.Clock;
+import io.lograft.base.Disk;
+import io.lograft.base.Latencies;
+import io.lograft.base.Rng;
+import io.lograft.base.TopicIdPartition;
+import io.lograft.base.WorkerPool;
+import io.lograft.dataplane.log.checkpoint.CheckpointLog;
+import io.lograft.dataplane.log.compaction.DiskCleaner;
+import io.lograft.dataplane.log.disk.DiskJobs;
+import io.lograft.dataplane.log.disk.SpaceGuard;
+import io.lograft.dataplane.log.producer.ProducerBudget;
+import io.lograft.dataplane.log.producer.ProducerTable;
+import io.lograft.dataplane.log.scrub.DiskScrubber;
+import io.lograft.dataplane.log.segment.LogFiles;
+import java.nio.file.Path;
+
+/** What the logs of one disk share. */
+record DiskContext(
+        Disk disk,
+        Clock clock,
+        Rng rng,
+        Path directory,
+        DiskJobs jobs,
+        GentleDeletion deletion,
+        CheckpointLog checkpoints,
+        SpaceGuard space,
+        WorkerPool flushers,
+        Latencies syncs,
+        WorkerPool readers,
+        WorkerPool repairer,
+        DiskJobs.Outcome outcome,
+        DiskCleaner cleaner,
+        DiskScrubber scrubber,
+        ProducerBudget producers,
+        long upkeepIntervalMs,
+        StallDetector stalls) {
+    void trackProducers(TopicIdPartition id, ProducerTable table) {
+        producers.track(directory, id, table);
+    }
+
+    LogFiles files(String name, TopicIdPartition id) {
+        return new LogFiles(disk, clock, rng, directory.resolve(name), id);
+    }
+}

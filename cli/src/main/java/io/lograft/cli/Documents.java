@@ -1,6 +1,7 @@
 package io.lograft.cli;
 
 import io.lograft.base.Version;
+import io.lograft.cli.command.CommandTree;
 import io.lograft.cli.completion.Shell;
 import io.lograft.cli.man.ManPage;
 import java.io.IOException;

@@ -1,2 +1,2 @@
-/** The file that {@code lograft debug bundle} writes: what somebody needs who looks into a failure from afar. */
+/** The {@code lograft debug} commands, which collect diagnostics. */
 package io.lograft.cli.debug;

@@ -1,2 +1,2 @@
-/** What commands know of consumer groups: how far they are, against what the logs hold, and how that is changed. */
+/** The {@code lograft group} commands: members, lag and committed offsets. */
 package io.lograft.cli.group;

@@ -1,5 +1,2 @@
-/**
- * What Kafka's tools take and print: options, properties, lines and tables. Knows no cluster; the doors themselves ({@code
- * io.lograft.cli.Kafka...}) ask it.
- */
+/** The Kafka-style scripts, with the options and output formats of Kafka's tools. */
 package io.lograft.cli.kafka;

@@ -1,0 +1,56 @@
+package io.lograft.cli.broker;
+
+import io.lograft.base.real.SystemClock;
+import io.lograft.cli.common.Connection;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.WaitOptions;
+import io.lograft.cli.output.Terminal;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code lograft broker drain}. */
+@Command(
+        name = "drain",
+        description = {
+            "Takes the leaderships off a broker, for maintenance, and keeps leaderships and new partitions away from it.",
+            "Its replicas go on following. Stays so, over restarts too, until `lograft broker resume`."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  lograft broker drain 3",
+            "  lograft broker drain 3 --timeout 60 && ssh node3 systemctl stop lograft"
+        })
+public final class BrokerDrain implements Callable<Integer> {
+    @Mixin
+    private BrokerTarget broker;
+
+    @Mixin
+    private WaitOptions wait;
+
+    @Override
+    public Integer call() throws Exception {
+        long limitMs = wait.limitMs();
+        Terminal terminal = Terminal.standard();
+        try (Connection connection = broker.connect(terminal)) {
+            Brokers brokers = new Brokers(connection.admin());
+            BrokerHoldings before = brokers.one(broker.id());
+            broker.ask(connection.admin(), "drained");
+            if (broker.dryRun().isSet() || !wait.waits()) {
+                terminal.say(broker.dryRun()
+                        .told(
+                                "broker " + broker.id()
+                                        + " is being drained; `lograft broker list` shows how far it is",
+                                "take " + before.leaders() + " leaderships off broker " + broker.id()));
+                broker.print(brokers.one(broker.id()));
+                return ExitCode.DONE;
+            }
+            BrokerHoldings drained = new BrokerWait(brokers, new SystemClock(), terminal)
+                    .await(broker.id(), BrokerWait.LEADERSHIPS, limitMs);
+            terminal.say("broker " + broker.id() + " leads nothing and may be stopped; `lograft broker resume "
+                    + broker.id() + "` puts it back into full service");
+            broker.print(drained);
+        }
+        return ExitCode.DONE;
+    }
+}

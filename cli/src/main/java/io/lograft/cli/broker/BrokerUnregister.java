@@ -1,0 +1,43 @@
+package io.lograft.cli.broker;
+
+import io.lograft.cli.common.Connection;
+import io.lograft.cli.common.ConnectionOptions;
+import io.lograft.cli.common.DryRunOption;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.output.Terminal;
+import io.lograft.client.Admin;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code lograft broker unregister}. */
+@Command(
+        name = "unregister",
+        description = {
+            "Forgets a broker that was decommissioned and stopped for good, with its settings.",
+            "Refused while it is in service, votes or has replicas. If its node starts again, it is a new broker."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  lograft broker unregister 3"})
+public final class BrokerUnregister implements Callable<Integer> {
+    @Mixin
+    private ConnectionOptions target;
+
+    @Mixin
+    private DryRunOption dryRun;
+
+    @Parameters(paramLabel = "ID", description = "The broker's id, the option node.id of its node.")
+    private int id;
+
+    @Override
+    public Integer call() throws Exception {
+        Terminal terminal = Terminal.standard();
+        try (Connection connection = Connection.open(target.addresses(), terminal)) {
+            Admin admin = connection.admin();
+            (dryRun.isSet() ? admin.validateUnregistration(id) : admin.unregisterBroker(id)).join();
+            terminal.say(dryRun.told("broker " + id + " is forgotten", "forget broker " + id));
+        }
+        return ExitCode.DONE;
+    }
+}

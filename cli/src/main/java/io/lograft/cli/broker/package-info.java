@@ -1,0 +1,2 @@
+/** The {@code lograft broker} commands. */
+package io.lograft.cli.broker;

@@ -1,0 +1,91 @@
+package io.lograft.cli.cluster;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.lograft.cli.common.Connection;
+import io.lograft.cli.common.ConnectionOptions;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.OutputOption;
+import io.lograft.cli.common.WatchOption;
+import io.lograft.cli.health.Finding;
+import io.lograft.cli.health.Health;
+import io.lograft.cli.output.Json;
+import io.lograft.cli.output.Terminal;
+import io.lograft.client.Admin;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code lograft cluster health}. */
+@Command(
+        name = "health",
+        description = {
+            "Says whether the cluster is healthy, degraded or critical, why, and what to run next.",
+            "Exits 0 if it is healthy, 1 if not, 3 if no node answers. Hints change neither verdict nor exit code."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  lograft cluster health",
+            "  lograft cluster health --watch",
+            "  lograft cluster health --output json"
+        })
+public final class ClusterHealth implements Callable<Integer> {
+    @Mixin
+    private ConnectionOptions target;
+
+    @Mixin
+    private OutputOption output;
+
+    @Mixin
+    private WatchOption watch;
+
+    private boolean healthy;
+
+    @Override
+    public Integer call() throws Exception {
+        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+            Admin admin = connection.admin();
+            watch.print(out -> {
+                Health health = Health.of(
+                        admin.describeCluster().join(), admin.describeTopics().join());
+                healthy = health.isHealthy();
+                print(out, health);
+            });
+        }
+        return healthy ? ExitCode.DONE : ExitCode.FAILED;
+    }
+
+    private void print(PrintStream out, Health health) throws IOException {
+        if (output.json()) {
+            Json.print(out, json -> write(json, health));
+            return;
+        }
+        out.println(health.verdict());
+        for (Finding finding : health.findings()) {
+            out.println(word(finding) + ": " + finding.what());
+            out.println("  next: " + finding.next());
+        }
+    }
+
+    private static void write(JsonGenerator json, Health health) throws IOException {
+        json.writeStartObject();
+        json.writeStringField("verdict", health.verdict());
+        json.writeArrayFieldStart("findings");
+        for (Finding finding : health.findings()) {
+            json.writeStartObject();
+            json.writeStringField("severity", word(finding));
+            json.writeStringField("kind", finding.kind());
+            json.writeStringField("what", finding.what());
+            json.writeStringField("next", finding.next());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+        json.writeEndObject();
+    }
+
+    private static String word(Finding finding) {
+        return finding.severity().name().toLowerCase(Locale.ROOT);
+    }
+}

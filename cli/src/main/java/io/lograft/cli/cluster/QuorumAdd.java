@@ -1,0 +1,40 @@
+package io.lograft.cli.cluster;
+
+import io.lograft.base.Address;
+import io.lograft.cli.common.AddressConverter;
+import io.lograft.client.QuorumChange;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code lograft quorum add}. */
+@Command(
+        name = "add",
+        description = {
+            "Lets a node vote in the metadata quorum.",
+            "The node runs and has the role controller; it is brought up to date first. One change at a time."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  lograft quorum add 4", "  lograft quorum add 4 --node-address controller-4:9093"})
+public final class QuorumAdd implements Callable<Integer> {
+    @Mixin
+    private QuorumAction action;
+
+    @Parameters(paramLabel = "ID", description = "The node's id.")
+    private int id;
+
+    @Option(
+            names = "--node-address",
+            paramLabel = "HOST:PORT",
+            converter = AddressConverter.class,
+            description = "Its node port; needed for a node that is no broker, as the cluster does not know it yet.")
+    private Address nodeAddress;
+
+    @Override
+    public Integer call() throws Exception {
+        QuorumChange change = nodeAddress == null ? QuorumChange.add(id) : QuorumChange.add(id, nodeAddress);
+        return action.carryOut(change, "node " + id + " votes", "let node " + id + " vote");
+    }
+}

@@ -1,0 +1,23 @@
+package io.lograft.cli.cluster;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code lograft quorum ...}. */
+@Command(
+        name = "quorum",
+        description = "Shows and changes who votes in the metadata quorum.",
+        synopsisSubcommandLabel = "COMMAND",
+        footerHeading = "%nExamples:%n",
+        footer = {"  lograft quorum describe", "  lograft quorum add 4", "  lograft quorum remove 3"})
+public final class QuorumCommand implements Runnable {
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "a command is missing: what of the quorum?");
+    }
+}

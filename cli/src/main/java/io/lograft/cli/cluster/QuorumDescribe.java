@@ -1,0 +1,110 @@
+package io.lograft.cli.cluster;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.lograft.base.Address;
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.common.Connection;
+import io.lograft.cli.common.ConnectionOptions;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.OutputOption;
+import io.lograft.cli.output.Durations;
+import io.lograft.cli.output.Json;
+import io.lograft.cli.output.Table;
+import io.lograft.cli.output.Terminal;
+import io.lograft.client.ClusterDescription;
+import io.lograft.client.QuorumDescription;
+import io.lograft.client.QuorumDescription.VoterDescription;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code lograft quorum describe}. */
+@Command(
+        name = "describe",
+        description = {
+            "Shows who votes in the metadata quorum, who of them is the controller, and how far each is.",
+            "LAG is in entries of the metadata log, SILENT how long the controller has heard nothing of the voter."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  lograft quorum describe", "  lograft quorum describe --output json"})
+public final class QuorumDescribe implements Callable<Integer> {
+    /** Longer than between any two signs of life of a voter that is well. */
+    private static final long SILENT_MS = 2_000;
+
+    @Mixin
+    private ConnectionOptions target;
+
+    @Mixin
+    private OutputOption output;
+
+    @Override
+    public Integer call() throws Exception {
+        ClusterDescription cluster;
+        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+            cluster = connection.admin().describeCluster().join();
+        }
+        QuorumDescription quorum = cluster.quorum()
+                .orElseThrow(() -> new CommandFailure(
+                        ExitCode.FAILED,
+                        "the quorum has no leader that could be asked: a majority of its voters, nodes "
+                                + cluster.voters() + ", must run and reach each other"));
+        if (output.json()) {
+            Json.print(System.out, json -> write(json, quorum));
+        } else {
+            print(System.out, quorum);
+        }
+        return ExitCode.DONE;
+    }
+
+    private static long answering(QuorumDescription quorum) {
+        return quorum.voters().stream()
+                .filter(voter -> voter.silentMs() <= SILENT_MS)
+                .count();
+    }
+
+    private static int majority(QuorumDescription quorum) {
+        return quorum.voters().size() / 2 + 1;
+    }
+
+    private static long lag(QuorumDescription quorum, VoterDescription voter) {
+        return Math.max(0, quorum.commitIndex() - voter.commitIndex());
+    }
+
+    private static void print(PrintStream out, QuorumDescription quorum) {
+        out.println("controller node " + quorum.leader() + ", epoch " + quorum.term() + "; "
+                + quorum.voters().size() + " voters, of which " + majority(quorum) + " must answer and "
+                + answering(quorum) + " do; metadata committed up to " + quorum.commitIndex());
+        Table table = new Table("VOTER", "NODE ADDRESS", "ROLE", "LAG", "SILENT");
+        for (VoterDescription voter : quorum.voters()) {
+            table.row(
+                    voter.id(),
+                    voter.nodeAddress().map(Address::toString).orElse(""),
+                    voter.id() == quorum.leader() ? "leader" : "follower",
+                    lag(quorum, voter),
+                    voter.silentMs() > SILENT_MS ? Durations.coarse(voter.silentMs()) : "");
+        }
+        table.print(out);
+    }
+
+    private static void write(JsonGenerator json, QuorumDescription quorum) throws IOException {
+        json.writeStartObject();
+        json.writeNumberField("controller", quorum.leader());
+        json.writeNumberField("epoch", quorum.term());
+        json.writeNumberField("committed", quorum.commitIndex());
+        json.writeNumberField("majority", majority(quorum));
+        json.writeArrayFieldStart("voters");
+        for (VoterDescription voter : quorum.voters()) {
+            json.writeStartObject();
+            json.writeNumberField("id", voter.id());
+            json.writeStringField(
+                    "nodeAddress", voter.nodeAddress().map(Address::toString).orElse(null));
+            json.writeNumberField("lag", lag(quorum, voter));
+            json.writeNumberField("silentMs", voter.silentMs());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+        json.writeEndObject();
+    }
+}

@@ -1,0 +1,254 @@
+package io.lograft.cli.command;
+
+import io.lograft.cli.broker.BrokerCommand;
+import io.lograft.cli.broker.BrokerDecommission;
+import io.lograft.cli.broker.BrokerDisks;
+import io.lograft.cli.broker.BrokerDrain;
+import io.lograft.cli.broker.BrokerList;
+import io.lograft.cli.broker.BrokerResume;
+import io.lograft.cli.broker.BrokerUnregister;
+import io.lograft.cli.cluster.ClusterBalance;
+import io.lograft.cli.cluster.ClusterCommand;
+import io.lograft.cli.cluster.ClusterDescribe;
+import io.lograft.cli.cluster.ClusterHealth;
+import io.lograft.cli.cluster.FeatureCommand;
+import io.lograft.cli.cluster.FeatureDescribe;
+import io.lograft.cli.cluster.FeatureUpgrade;
+import io.lograft.cli.cluster.QuorumAdd;
+import io.lograft.cli.cluster.QuorumCommand;
+import io.lograft.cli.cluster.QuorumDescribe;
+import io.lograft.cli.cluster.QuorumRemove;
+import io.lograft.cli.cluster.QuorumTransfer;
+import io.lograft.cli.common.Failures;
+import io.lograft.cli.config.ConfigCommand;
+import io.lograft.cli.config.ConfigDelete;
+import io.lograft.cli.config.ConfigGet;
+import io.lograft.cli.config.ConfigSet;
+import io.lograft.cli.config.TopicConfigCommand;
+import io.lograft.cli.config.TopicConfigDelete;
+import io.lograft.cli.config.TopicConfigGet;
+import io.lograft.cli.config.TopicConfigSet;
+import io.lograft.cli.consume.Consume;
+import io.lograft.cli.debug.DebugBundle;
+import io.lograft.cli.debug.DebugCommand;
+import io.lograft.cli.doctor.Doctor;
+import io.lograft.cli.group.GroupCommand;
+import io.lograft.cli.group.GroupDelete;
+import io.lograft.cli.group.GroupDeleteOffsets;
+import io.lograft.cli.group.GroupDescribe;
+import io.lograft.cli.group.GroupLag;
+import io.lograft.cli.group.GroupList;
+import io.lograft.cli.group.GroupReset;
+import io.lograft.cli.log.LogCommand;
+import io.lograft.cli.log.LogDiffCommand;
+import io.lograft.cli.log.LogDumpCommand;
+import io.lograft.cli.log.LogVerifyCommand;
+import io.lograft.cli.node.Demo;
+import io.lograft.cli.node.Down;
+import io.lograft.cli.node.Server;
+import io.lograft.cli.node.Status;
+import io.lograft.cli.node.Up;
+import io.lograft.cli.perf.PerfCommand;
+import io.lograft.cli.perf.PerfConsume;
+import io.lograft.cli.perf.PerfEndToEnd;
+import io.lograft.cli.perf.PerfProduce;
+import io.lograft.cli.produce.Produce;
+import io.lograft.cli.reassign.TopicReassign;
+import io.lograft.cli.shell.ShellCommand;
+import io.lograft.cli.topic.TopicAddPartitions;
+import io.lograft.cli.topic.TopicCommand;
+import io.lograft.cli.topic.TopicCreate;
+import io.lograft.cli.topic.TopicDelete;
+import io.lograft.cli.topic.TopicDeleteRecords;
+import io.lograft.cli.topic.TopicDescribe;
+import io.lograft.cli.topic.TopicElectLeaders;
+import io.lograft.cli.topic.TopicList;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine;
+
+/**
+ * All commands by their path. To read a command's annotations takes longer than most commands run, so only those are
+ * read that the arguments name; where they name none that exists, all are, for help and for what was probably meant.
+ */
+public final class CommandTree {
+    private static final int HELP_WIDTH = 110;
+    private static final int LONG_OPTIONS_WIDTH = 34;
+
+    private CommandTree() {}
+
+    /** The parser for these arguments. */
+    public static CommandLine commandLine(String... arguments) {
+        return configured(add(new CommandLine(new Root()), "", words(arguments)));
+    }
+
+    /** Every command there is. */
+    public static CommandLine whole() {
+        return commandLine();
+    }
+
+    private static CommandLine configured(CommandLine root) {
+        Failures failures = new Failures();
+        return root.setExecutionExceptionHandler(failures)
+                .setParameterExceptionHandler(failures)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setUsageHelpLongOptionsMaxWidth(LONG_OPTIONS_WIDTH)
+                .setUsageHelpWidth(HELP_WIDTH);
+    }
+
+    /** The arguments that may name commands; {@code help} and {@code completion} are about other commands. */
+    private static List<String> words(String... arguments) {
+        List<String> words = new ArrayList<>();
+        for (String argument : arguments) {
+            if (!argument.startsWith("-")) {
+                words.add(argument);
+            }
+        }
+        boolean ofAll =
+                !words.isEmpty() && (words.get(0).equals("help") || words.get(0).equals("completion"));
+        return ofAll ? List.of() : words;
+    }
+
+    private static CommandLine add(CommandLine group, String path, List<String> words) {
+        List<String> names = names(path);
+        boolean known = !words.isEmpty() && names.contains(words.get(0));
+        for (String name : known ? words.subList(0, 1) : names) {
+            String longer = path.isEmpty() ? name : path + " " + name;
+            CommandLine command = new CommandLine(make(longer));
+            group.addSubcommand(name, command);
+            add(command, longer, known ? words.subList(1, words.size()) : List.of());
+        }
+        return group;
+    }
+
+    /** The names below a command, in the order of its help; none below one that does something itself. */
+    private static List<String> names(String path) {
+        return switch (path) {
+            case "" ->
+                List.of(
+                        "demo",
+                        "up",
+                        "status",
+                        "down",
+                        "topic",
+                        "produce",
+                        "consume",
+                        "group",
+                        "perf",
+                        "config",
+                        "cluster",
+                        "feature",
+                        "quorum",
+                        "broker",
+                        "shell",
+                        "profile",
+                        "log",
+                        "doctor",
+                        "debug",
+                        "errors",
+                        "server",
+                        "completion",
+                        "help");
+            case "topic" ->
+                List.of(
+                        "create",
+                        "list",
+                        "describe",
+                        "delete",
+                        "delete-records",
+                        "add-partitions",
+                        "reassign",
+                        "elect-leaders",
+                        "config");
+            case "topic config", "config" -> List.of("get", "set", "delete");
+            case "group" -> List.of("list", "describe", "lag", "reset", "delete", "delete-offsets");
+            case "perf" -> List.of("produce", "consume", "e2e");
+            case "cluster" -> List.of("describe", "health", "balance");
+            case "feature" -> List.of("describe", "upgrade");
+            case "quorum" -> List.of("describe", "add", "remove", "transfer");
+            case "broker" -> List.of("list", "disks", "drain", "resume", "decommission", "unregister");
+            case "profile" -> List.of("list", "set", "delete");
+            case "log" -> List.of("dump", "verify", "diff");
+            case "errors" -> List.of("lookup", "list");
+            case "debug" -> List.of("bundle");
+            default -> List.of();
+        };
+    }
+
+    private static Object make(String path) {
+        return switch (path) {
+            case "demo" -> new Demo();
+            case "up" -> new Up();
+            case "status" -> new Status();
+            case "down" -> new Down();
+            case "topic" -> new TopicCommand();
+            case "topic create" -> new TopicCreate();
+            case "topic list" -> new TopicList();
+            case "topic describe" -> new TopicDescribe();
+            case "topic delete" -> new TopicDelete();
+            case "topic delete-records" -> new TopicDeleteRecords();
+            case "topic add-partitions" -> new TopicAddPartitions();
+            case "topic reassign" -> new TopicReassign();
+            case "topic elect-leaders" -> new TopicElectLeaders();
+            case "topic config" -> new TopicConfigCommand();
+            case "topic config get" -> new TopicConfigGet();
+            case "topic config set" -> new TopicConfigSet();
+            case "topic config delete" -> new TopicConfigDelete();
+            case "produce" -> new Produce();
+            case "consume" -> new Consume();
+            case "group" -> new GroupCommand();
+            case "group list" -> new GroupList();
+            case "group describe" -> new GroupDescribe();
+            case "group lag" -> new GroupLag();
+            case "group reset" -> new GroupReset();
+            case "group delete" -> new GroupDelete();
+            case "group delete-offsets" -> new GroupDeleteOffsets();
+            case "perf" -> new PerfCommand();
+            case "perf produce" -> new PerfProduce();
+            case "perf consume" -> new PerfConsume();
+            case "perf e2e" -> new PerfEndToEnd();
+            case "config" -> new ConfigCommand();
+            case "config get" -> new ConfigGet();
+            case "config set" -> new ConfigSet();
+            case "config delete" -> new ConfigDelete();
+            case "cluster" -> new ClusterCommand();
+            case "cluster describe" -> new ClusterDescribe();
+            case "cluster health" -> new ClusterHealth();
+            case "cluster balance" -> new ClusterBalance();
+            case "feature" -> new FeatureCommand();
+            case "feature describe" -> new FeatureDescribe();
+            case "feature upgrade" -> new FeatureUpgrade();
+            case "quorum" -> new QuorumCommand();
+            case "quorum describe" -> new QuorumDescribe();
+            case "quorum add" -> new QuorumAdd();
+            case "quorum remove" -> new QuorumRemove();
+            case "quorum transfer" -> new QuorumTransfer();
+            case "broker" -> new BrokerCommand();
+            case "broker list" -> new BrokerList();
+            case "broker disks" -> new BrokerDisks();
+            case "broker drain" -> new BrokerDrain();
+            case "broker resume" -> new BrokerResume();
+            case "broker decommission" -> new BrokerDecommission();
+            case "broker unregister" -> new BrokerUnregister();
+            case "shell" -> new ShellCommand();
+            case "profile" -> new ProfileCommand();
+            case "profile list" -> new ProfileList();
+            case "profile set" -> new ProfileSet();
+            case "profile delete" -> new ProfileDelete();
+            case "log" -> new LogCommand();
+            case "log dump" -> new LogDumpCommand();
+            case "log verify" -> new LogVerifyCommand();
+            case "log diff" -> new LogDiffCommand();
+            case "doctor" -> new Doctor();
+            case "debug" -> new DebugCommand();
+            case "debug bundle" -> new DebugBundle();
+            case "errors" -> new ErrorsCommand();
+            case "errors lookup" -> new ErrorsLookup();
+            case "errors list" -> new ErrorsList();
+            case "server" -> new Server();
+            case "completion" -> new Completion();
+            case "help" -> new Help();
+            default -> throw new IllegalArgumentException("no command '" + path + "'");
+        };
+    }
+}

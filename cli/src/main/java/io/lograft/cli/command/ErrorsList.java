@@ -1,0 +1,30 @@
+package io.lograft.cli.command;
+
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.OutputOption;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code lograft errors list}. */
+@Command(
+        name = "list",
+        description = "Lists all error codes and exit codes.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  lograft errors list", "  lograft errors list --output json"})
+final class ErrorsList implements Callable<Integer> {
+    @Mixin
+    private OutputOption output;
+
+    @Override
+    public Integer call() throws IOException {
+        ErrorsReport all = ErrorsReport.ofAll();
+        if (output.json()) {
+            all.printJson(System.out);
+        } else {
+            all.printTables(System.out);
+        }
+        return ExitCode.DONE;
+    }
+}

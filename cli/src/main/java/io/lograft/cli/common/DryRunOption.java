@@ -1,0 +1,18 @@
+package io.lograft.cli.common;
+
+import picocli.CommandLine.Option;
+
+/** {@code --dry-run} of a command that changes something. */
+public final class DryRunOption {
+    @Option(names = "--dry-run", description = "Check everything and say what would be done, and change nothing.")
+    private boolean dryRun;
+
+    public boolean isSet() {
+        return dryRun;
+    }
+
+    /** What to say: what was done, or what would have been. */
+    public String told(String done, String would) {
+        return dryRun ? "dry run: would " + would + "; nothing was changed" : done;
+    }
+}

@@ -1,0 +1,51 @@
+package io.lograft.cli.config;
+
+import io.lograft.cli.common.Connection;
+import io.lograft.cli.common.ConnectionOptions;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.OutputOption;
+import io.lograft.cli.output.Terminal;
+import io.lograft.client.ConfigSetting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code lograft config get}. */
+@Command(
+        name = "get",
+        description = "Shows settings: the value in force, where it comes from, and the default.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  lograft config get --cluster",
+            "  lograft config get --broker 2",
+            "  lograft config get --topic flights retention.ms --output json",
+            "  lograft config get --broker-loggers 2"
+        })
+public final class ConfigGet implements Callable<Integer> {
+    @Mixin
+    private ConnectionOptions target;
+
+    @Mixin
+    private OutputOption output;
+
+    @Mixin
+    private ConfigOwnerOptions owner;
+
+    @Parameters(arity = "0..*", paramLabel = "KEY", description = "Which settings; none for all.")
+    private List<String> names = new ArrayList<>();
+
+    @Override
+    public Integer call() throws Exception {
+        ConfigOwner asked = owner.owner();
+        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+            List<ConfigSetting> settings = connection.about(
+                    asked.name(),
+                    () -> asked.settings().describe(connection.admin()).join());
+            new ConfigReport(asked, settings, names).print(System.out, output);
+        }
+        return ExitCode.DONE;
+    }
+}

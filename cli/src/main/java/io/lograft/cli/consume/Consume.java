@@ -1,0 +1,246 @@
+package io.lograft.cli.consume;
+
+import io.lograft.base.Clock;
+import io.lograft.base.TopicPartition;
+import io.lograft.base.real.SystemClock;
+import io.lograft.cli.common.Connection;
+import io.lograft.cli.common.ConnectionOptions;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.OnSignal;
+import io.lograft.cli.common.QuantityConverters;
+import io.lograft.cli.completion.GroupNames;
+import io.lograft.cli.completion.TopicNames;
+import io.lograft.cli.group.GroupEnd;
+import io.lograft.cli.output.Progress;
+import io.lograft.cli.output.RecordOutput;
+import io.lograft.cli.output.Terminal;
+import io.lograft.cli.records.Position;
+import io.lograft.client.Consumer;
+import io.lograft.client.ConsumerConfig;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code lograft consume}: writes records to standard output. */
+@Command(
+        name = "consume",
+        description = {
+            "Writes the value of each record to standard output, byte for byte, and a newline after it.",
+            "Begins with records that are written from now on, and goes on until it is interrupted, unless options say"
+                    + " otherwise. A partition without a leader is waited for.",
+            "With --group, all who give the same name share the topics, each partition being read by one of them, and the"
+                    + " group remembers what was written: the next one goes on after that."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  lograft consume flights",
+            "  lograft consume flights --from-beginning --exit-at-end > flights.jsonl",
+            "  lograft consume flights --offset -10 --exit-at-end --print-key",
+            "  lograft consume flights --offset @-15m --filter 'value:\"to\":\"LHR\"'",
+            "  lograft consume flights --partition 2 --offset 1000 --max-messages 10",
+            "  lograft consume flights orders --group radar --from-beginning",
+            "  lograft consume flights --from-beginning --format '%%p %%o %%d %%k=%%v\\n'"
+        })
+public final class Consume implements Callable<Integer> {
+    private final Clock clock = new SystemClock();
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ConnectionOptions target;
+
+    @Mixin
+    private ConsumeFormat format;
+
+    @Parameters(
+            paramLabel = "TOPIC",
+            arity = "1..*",
+            completionCandidates = TopicNames.class,
+            description = "The topics.")
+    private List<String> topics;
+
+    @Option(
+            names = {"-g", "--group"},
+            paramLabel = "GROUP",
+            completionCandidates = GroupNames.class,
+            description = "Share the topics with the other members of this group, and commit what was written.")
+    private String group;
+
+    @Option(
+            names = "--from-beginning",
+            description = "Begin with the first record that the log holds; with --group only in partitions where the"
+                    + " group has committed nothing.")
+    private boolean fromBeginning;
+
+    @Option(
+            names = "--offset",
+            paramLabel = "WHERE",
+            description = {
+                "Where to begin in each partition: N (that offset; needs --partition), -N (the last N records), beginning,"
+                        + " end, or @TIME (the first record not older): @1700000000000 (ms since 1970 UTC), @2026-11-22,"
+                        + " @2026-11-22T18:30, @2026-11-22T18:30:00+01:00 (UTC unless an offset is given), @-15m (ago: s,"
+                        + " m, h or d)."
+            })
+    private String offset;
+
+    @Option(names = "--partition", paramLabel = "P", description = "Read this partition only.")
+    private Integer partition;
+
+    @Option(names = "--max-messages", paramLabel = "N", description = "Stop after this many records.")
+    private Long maxMessages;
+
+    @Option(
+            names = "--exit-at-end",
+            description = "Stop where the log ended when this command began; with --group when the group has read up to"
+                    + " there, whoever of its members did.")
+    private boolean exitAtEnd;
+
+    @Option(
+            names = "--timeout-ms",
+            paramLabel = "MS",
+            converter = QuantityConverters.Millis.class,
+            description = "Stop when no record came for this long.")
+    private Long timeoutMs;
+
+    private volatile GroupReading groupReading;
+
+    @Override
+    public Integer call() throws Exception {
+        Position start = start();
+        Terminal terminal = Terminal.standard();
+        RecordOutput out = new RecordOutput(new FileOutputStream(FileDescriptor.out));
+        Progress progress = Terminal.isOutputWatched() ? null : new Progress(terminal, clock, "written");
+        Writing writing = new Writing(format.writer(), format.filter(), out, progress);
+        OnSignal onSignal = OnSignal.first(() -> {
+            GroupReading shared = groupReading;
+            if (shared != null) {
+                shared.stop();
+            }
+            out.end();
+            terminal.leave();
+        });
+        try (Connection connection = Connection.open(target.addresses(), terminal)) {
+            if (group == null) {
+                read(connection, writing, start);
+            } else {
+                readInGroup(connection, writing, terminal);
+            }
+        } finally {
+            terminal.clear();
+            out.flush();
+            onSignal.disarm();
+        }
+        return ExitCode.DONE;
+    }
+
+    private void read(Connection connection, Writing writing, Position start) throws Exception {
+        try (Consumer consumer = connection.client().consumer(config(start))) {
+            Reading reading = new Reading(consumer, writing, clock, limits());
+            List<TopicPartition> partitions = partitions(connection, consumer);
+            if (exitAtEnd) {
+                reading.toTheEnd(partitions, start);
+            } else {
+                reading.onAndOn(partition == null ? topics : List.of(), partitions, start);
+            }
+        }
+    }
+
+    private void readInGroup(Connection connection, Writing writing, Terminal terminal) throws Exception {
+        try (Consumer consumer = connection.client().consumer(GroupReading.config(group, fromBeginning))) {
+            List<TopicPartition> partitions = partitions(connection, consumer);
+            GroupEnd end = exitAtEnd ? GroupEnd.now(connection.admin(), group, partitions, fromBeginning) : null;
+            groupReading = new GroupReading(consumer, writing, clock, limits(), terminal, true);
+            groupReading.read(topics, end);
+        }
+    }
+
+    private Reading.Limits limits() {
+        return new Reading.Limits(maxMessages, timeoutMs);
+    }
+
+    private Position start() {
+        refuseNegative("--max-messages", maxMessages);
+        refuseNegative("--timeout-ms", timeoutMs);
+        refuseNegative("--partition", partition);
+        if (group != null) {
+            refuseOwnPlaces();
+        }
+        if (partition != null && topics.size() > 1) {
+            throw usage("--partition " + partition + " needs one topic, got " + topics.size());
+        }
+        if (offset == null) {
+            return fromBeginning ? Position.BEGINNING : Position.END;
+        }
+        if (fromBeginning) {
+            throw usage("--offset and --from-beginning name two places to begin; give one of them");
+        }
+        Position start = parsedOffset();
+        if (partition == null && !start.fitsAnyPartition()) {
+            throw usage("--offset " + offset
+                    + " needs --partition: offsets of different partitions have nothing to do with each other");
+        }
+        return start;
+    }
+
+    private void refuseOwnPlaces() {
+        if (group.isBlank()) {
+            throw usage("--group needs a name");
+        }
+        if (partition != null || offset != null) {
+            throw usage((partition != null ? "--partition" : "--offset") + " and --group do not go together: the group"
+                    + " says who reads which partition, and where; `lograft group reset` moves it");
+        }
+    }
+
+    private Position parsedOffset() {
+        try {
+            return Position.parse(offset, clock.wallMs());
+        } catch (IllegalArgumentException malformed) {
+            throw usage("--offset: " + malformed.getMessage());
+        }
+    }
+
+    private void refuseNegative(String option, Number value) {
+        if (value != null && value.longValue() < 0) {
+            throw usage(option + " must be 0 or more, got " + value);
+        }
+    }
+
+    private ParameterException usage(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+
+    /** Whatever takes long is waited for: a leader will come back. */
+    private static ConsumerConfig config(Position start) {
+        String reset = switch (start.kind()) {
+            case END -> "latest";
+            case OFFSET -> "none";
+            case BEGINNING, LAST, TIME -> "earliest";
+        };
+        return ConsumerConfig.defaults()
+                .with(ConsumerConfig.AUTO_OFFSET_RESET, reset)
+                .with(ConsumerConfig.DEFAULT_API_TIMEOUT_MS, Integer.MAX_VALUE);
+    }
+
+    private List<TopicPartition> partitions(Connection connection, Consumer consumer) throws Exception {
+        if (partition != null) {
+            return List.of(new TopicPartition(topics.get(0), partition));
+        }
+        List<TopicPartition> partitions = new ArrayList<>();
+        for (String topic : new LinkedHashSet<>(topics)) {
+            partitions.addAll(connection.about(topic, () -> consumer.partitionsOf(topic)));
+        }
+        return partitions;
+    }
+}

@@ -1,0 +1,2 @@
+/** The {@code lograft consume} command. */
+package io.lograft.cli.consume;

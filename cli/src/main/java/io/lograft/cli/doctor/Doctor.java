@@ -1,0 +1,124 @@
+package io.lograft.cli.doctor;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.lograft.base.Address;
+import io.lograft.base.Clock;
+import io.lograft.base.LograftException;
+import io.lograft.base.real.SystemClock;
+import io.lograft.cli.common.Connection;
+import io.lograft.cli.common.ConnectionOptions;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.HttpPortOption;
+import io.lograft.cli.common.NodeClasses;
+import io.lograft.cli.common.OutputOption;
+import io.lograft.cli.output.Json;
+import io.lograft.cli.output.Terminal;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code lograft doctor}. */
+@Command(
+        name = "doctor",
+        description = {
+            "Looks for what keeps nodes and clients from working together, and says how to mend it: addresses as clients"
+                    + " see them, names, clocks, versions, limits, disks.",
+            "With --config it looks at this machine and the file instead, before the node starts: mistakes, ports, names,"
+                    + " disks and how long they take to make a write durable.",
+            "Ends with 1 if something does not work."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  lograft doctor",
+            "  lograft doctor -b a.example.org:9092 --output json",
+            "  lograft doctor --config node.properties"
+        })
+public final class Doctor implements Callable<Integer> {
+    private final Clock clock = new SystemClock();
+
+    @Mixin
+    private ConnectionOptions target;
+
+    @Mixin
+    private OutputOption output;
+
+    @Option(names = "--config", paramLabel = "FILE", description = "A node's options, for a look before its start.")
+    private Path config;
+
+    @Mixin
+    private HttpPortOption http;
+
+    @Override
+    public Integer call() throws Exception {
+        List<Finding> findings = config == null ? cluster() : machine();
+        Verdict worst =
+                findings.stream().map(Finding::verdict).max(Verdict::compareTo).orElse(Verdict.PASS);
+        if (output.json()) {
+            Json.print(System.out, json -> write(json, worst, findings));
+        } else {
+            findings.forEach(finding -> print(System.out, finding));
+        }
+        return worst == Verdict.FAIL ? ExitCode.FAILED : ExitCode.DONE;
+    }
+
+    private List<Finding> machine() throws IOException {
+        try {
+            return new MachineChecks(clock, NodeClasses.preview(config)).all();
+        } catch (IOException | RuntimeException failure) {
+            throw failure;
+        } catch (Exception mistakes) {
+            return mistakes.getMessage()
+                    .lines()
+                    .map(mistake -> new Finding("options", Verdict.FAIL, mistake, "correct " + config))
+                    .toList();
+        }
+    }
+
+    private List<Finding> cluster() throws IOException {
+        List<Address> addresses = target.addresses();
+        ClusterChecks checks = new ClusterChecks(clock);
+        List<Finding> findings = new ArrayList<>(checks.bootstrap(addresses));
+        try (Connection connection = Connection.open(addresses, Terminal.standard())) {
+            findings.addAll(
+                    checks.brokers(connection.admin().describeCluster().join().brokers(), addresses, http::of));
+        } catch (LograftException | CompletionException refused) {
+            findings.add(new Finding(
+                    "cluster",
+                    Verdict.FAIL,
+                    (refused instanceof CompletionException ? refused.getCause() : refused).getMessage(),
+                    "start a node, or name one that runs: -b HOST:PORT; lograft doctor --config FILE looks at one that"
+                            + " does not start"));
+        }
+        return findings;
+    }
+
+    private static void print(PrintStream out, Finding finding) {
+        out.println(finding.verdict() + "  " + finding.check() + ": " + finding.found());
+        if (!finding.fix().isEmpty()) {
+            out.println("      " + finding.fix());
+        }
+    }
+
+    static void write(JsonGenerator json, Verdict worst, List<Finding> findings) throws IOException {
+        json.writeStartObject();
+        json.writeStringField("verdict", worst.name());
+        json.writeArrayFieldStart("checks");
+        for (Finding finding : findings) {
+            json.writeStartObject();
+            json.writeStringField("check", finding.check());
+            json.writeStringField("verdict", finding.verdict().name());
+            json.writeStringField("found", finding.found());
+            json.writeStringField("fix", finding.fix());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+        json.writeEndObject();
+    }
+}

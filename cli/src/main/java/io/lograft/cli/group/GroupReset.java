@@ -1,0 +1,205 @@
+package io.lograft.cli.group;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.TopicPartition;
+import io.lograft.base.real.SystemClock;
+import io.lograft.base.text.Timestamps;
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.common.Connection;
+import io.lograft.cli.common.ConnectionOptions;
+import io.lograft.cli.common.DryRunOption;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.OutputOption;
+import io.lograft.cli.common.PartitionName;
+import io.lograft.cli.common.PartitionNameConverter;
+import io.lograft.cli.common.PartitionRanges;
+import io.lograft.cli.completion.GroupNames;
+import io.lograft.cli.completion.TopicNames;
+import io.lograft.cli.output.Terminal;
+import io.lograft.cli.reassign.ReassignmentReport;
+import io.lograft.cli.records.Position;
+import io.lograft.client.GroupDescription;
+import io.lograft.client.OffsetAndMetadata;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code lograft group reset}. */
+@Command(
+        name = "reset",
+        description = {
+            "Says where a group without members reads on, and prints from where to where it moves.",
+            "A place that a log does not hold becomes the nearest that it holds."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  lograft group reset radar --to-earliest --dry-run",
+            "  lograft group reset radar --to-datetime 2026-11-22T18:30 --topic flights",
+            "  lograft group reset radar --to-offset 1000 --topic flights:3",
+            "  lograft group reset radar --shift-by -100"
+        })
+public final class GroupReset implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ConnectionOptions target;
+
+    @Mixin
+    private OutputOption output;
+
+    @Mixin
+    private DryRunOption dryRun;
+
+    @Parameters(paramLabel = "GROUP", completionCandidates = GroupNames.class, description = "The group.")
+    private String name;
+
+    @ArgGroup(exclusive = true, multiplicity = "1")
+    private Place place;
+
+    @Option(
+            names = "--topic",
+            paramLabel = "TOPIC[:PARTITION]",
+            completionCandidates = TopicNames.class,
+            converter = PartitionNameConverter.class,
+            description =
+                    "Only this topic or partition, also if the group has not read it yet; may be repeated. Default:"
+                            + " all partitions in which the group has committed something.")
+    private List<PartitionName> topics = new ArrayList<>();
+
+    /** Where it shall read on; exactly one. */
+    private static final class Place {
+        @Option(names = "--to-earliest", description = "At the first record that each log holds.")
+        private boolean earliest;
+
+        @Option(names = "--to-latest", description = "At the end: with records that are written from now on.")
+        private boolean latest;
+
+        @Option(names = "--to-offset", paramLabel = "N", description = "At this offset of each partition.")
+        private Long offset;
+
+        @Option(
+                names = "--to-datetime",
+                paramLabel = "TIME",
+                description = "At the first record that is not older: 2026-11-22, 2026-11-22T18:30,"
+                        + " 2026-11-22T18:30:00+01:00 (UTC unless an offset is given), 1700000000000 (ms since 1970 UTC),"
+                        + " -15m (ago: s, m, h or d).")
+        private String time;
+
+        @Option(names = "--shift-by", paramLabel = "N", description = "So many offsets on, or back if negative.")
+        private Long shift;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        Position to = position();
+        Terminal terminal = Terminal.standard();
+        try (Connection connection = Connection.open(target.addresses(), terminal)) {
+            Map<TopicPartition, OffsetAndMetadata> committed = committed(connection, terminal);
+            Collection<TopicPartition> partitions = partitions(connection, committed);
+            MovePlan plan = new MovePlan(connection.admin(), committed);
+            List<OffsetMove> moves = to == null ? plan.shifted(place.shift, partitions) : plan.to(to, partitions);
+            if (!dryRun.isSet()) {
+                connection.admin().alterGroupOffsets(name, offsets(moves)).join();
+            }
+            MoveReport.print(System.out, moves, output.json());
+            terminal.say(dryRun.told(
+                    "group " + name + " reads on there, in " + ReassignmentReport.partitions(moves.size()),
+                    "move group " + name + " in " + ReassignmentReport.partitions(moves.size())));
+            MoveReport.sayClipped(terminal, moves);
+        }
+        return ExitCode.DONE;
+    }
+
+    /** Null for a shift. */
+    private Position position() {
+        if (place.shift != null) {
+            return null;
+        }
+        if (place.offset != null) {
+            if (place.offset < 0) {
+                throw usage("--to-offset must be 0 or more, got " + place.offset + "; --shift-by goes back");
+            }
+            return new Position(Position.Kind.OFFSET, place.offset);
+        }
+        if (place.time != null) {
+            try {
+                return new Position(Position.Kind.TIME, Timestamps.parse(place.time, new SystemClock().wallMs()));
+            } catch (IllegalArgumentException malformed) {
+                throw usage("--to-datetime: " + malformed.getMessage());
+            }
+        }
+        return place.earliest ? Position.BEGINNING : Position.END;
+    }
+
+    private ParameterException usage(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+
+    /** How far the group is. One that does not exist yet can be given its first places, if the topics are named. */
+    private Map<TopicPartition, OffsetAndMetadata> committed(Connection connection, Terminal terminal)
+            throws Exception {
+        Callable<GroupDescription> describe =
+                () -> connection.admin().describeGroup(name).join();
+        GroupDescription group;
+        try {
+            group = topics.isEmpty() ? connection.aboutGroup(name, describe) : describe.call();
+        } catch (CompletionException failure) {
+            if (!topics.isEmpty() && Connection.isRefusal(failure, ErrorCode.UNKNOWN_GROUP)) {
+                terminal.say("group " + name + " is new: there was none of this name");
+                return Map.of();
+            }
+            throw failure;
+        }
+        if (!group.members().isEmpty()) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "nothing was changed: group " + name + " has " + GroupReport.named(group.members())
+                            + ", which would go on from where they are; stop them, and reset it then");
+        }
+        return group.offsets();
+    }
+
+    private Collection<TopicPartition> partitions(
+            Connection connection, Map<TopicPartition, OffsetAndMetadata> committed) throws Exception {
+        Collection<TopicPartition> partitions = new TreeSet<>(topics.isEmpty() ? committed.keySet() : List.of());
+        for (PartitionName topic : topics) {
+            partitions.addAll(connection.about(topic.topic(), () -> topic.partitions(connection.admin())));
+        }
+        if (partitions.isEmpty()) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "group " + name + " has committed nothing yet, so nothing can be moved; name what it shall read:"
+                            + " --topic TOPIC");
+        }
+        List<TopicPartition> unread = partitions.stream()
+                .filter(partition -> !committed.containsKey(partition))
+                .toList();
+        if (place.shift != null && !unread.isEmpty()) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "nothing was changed: group " + name + " has committed nothing in " + PartitionRanges.of(unread)
+                            + ", so there is nothing to shift; say where it begins, for example --to-earliest");
+        }
+        return partitions;
+    }
+
+    private static Map<TopicPartition, OffsetAndMetadata> offsets(List<OffsetMove> moves) {
+        Map<TopicPartition, OffsetAndMetadata> offsets = new LinkedHashMap<>();
+        moves.forEach(move -> offsets.put(move.partition(), new OffsetAndMetadata(move.to())));
+        return offsets;
+    }
+}

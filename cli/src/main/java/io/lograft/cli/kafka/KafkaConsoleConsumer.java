@@ -1,0 +1,207 @@
+package io.lograft.cli.kafka;
+
+import io.lograft.base.Clock;
+import io.lograft.base.TopicPartition;
+import io.lograft.base.real.SystemClock;
+import io.lograft.cli.common.Connection;
+import io.lograft.cli.common.OnSignal;
+import io.lograft.cli.consume.GroupReading;
+import io.lograft.cli.consume.Reading;
+import io.lograft.cli.consume.Writing;
+import io.lograft.cli.output.RecordOutput;
+import io.lograft.cli.output.Terminal;
+import io.lograft.cli.records.Position;
+import io.lograft.cli.records.RecordWriter;
+import io.lograft.client.Admin;
+import io.lograft.client.Consumer;
+import io.lograft.client.ConsumerConfig;
+import io.lograft.client.TopicSummary;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** {@code kafka-console-consumer}. Without {@code --group} it is, as there, the only member of a group made for it. */
+final class KafkaConsoleConsumer implements KafkaDoors.Door {
+    private static final String NONE = "NoOpMessageFormatter";
+    private static final List<String> FORMATTERS = List.of("DefaultMessageFormatter", NONE);
+    private static final int OWN_GROUPS = 100_000;
+
+    private final Terminal terminal = Terminal.unwatched();
+    private final Clock clock = new SystemClock();
+    private volatile GroupReading groupReading;
+    private boolean isCountTold;
+
+    @Override
+    public FlagTable flags() {
+        return KafkaTarget.flags("Writes records to standard output.")
+                .value("topic", "NAME", "The topic.")
+                .value("include", "REGEX", "Topics that exist now, by a regular expression.")
+                .also("whitelist", "include")
+                .flag("from-beginning", "Begin with the oldest records where the group has no place yet.")
+                .value("group", "NAME", "The group; default: one of its own.")
+                .value("partition", "N", "Read this partition only, without a group.")
+                .value("offset", "OFFSET", "Where to begin in it: a number, earliest or latest.")
+                .value("max-messages", "N", "Stop after this many records.")
+                .value("timeout-ms", "MS", "Stop when no record came for this long.")
+                .also("consumer.config", "command-config")
+                .value("command-property", "NAME=VALUE", "A setting of the consumer. May be repeated.")
+                .also("consumer-property", "command-property")
+                .value("formatter-property", "NAME=VALUE", "What is printed: print.key=true, key.separator=: ...")
+                .also("property", "formatter-property")
+                .value("formatter-config", "FILE", "The same, from a file.")
+                .value("formatter", "CLASS", "One of " + String.join(", ", FORMATTERS) + ".")
+                .value("key-deserializer", "CLASS", "Type of the keys, for example LongDeserializer.")
+                .value("value-deserializer", "CLASS", "Type of the values.")
+                .value("isolation-level", "LEVEL", "Taken and ignored: there are no transactions yet.")
+                .flag("skip-message-on-error", "Taken and ignored.");
+    }
+
+    @Override
+    public void open(Flags flags) throws Exception {
+        if (flags.has("topic") == flags.has("include")) {
+            throw new IllegalArgumentException("Exactly one of --include/--topic is required.");
+        }
+        Reading.Limits limits = new Reading.Limits(positive(flags, "max-messages"), positive(flags, "timeout-ms"));
+        ClientProperties client = KafkaTarget.properties(flags);
+        ConsumerConfig config = config(flags, client);
+        RecordOutput out = new RecordOutput(new FileOutputStream(FileDescriptor.out));
+        Writing writing = new Writing(writer(flags), record -> true, out, null);
+        OnSignal onSignal = OnSignal.first(() -> stop(out, writing));
+        try (Connection connection = KafkaTarget.connect(flags, client, terminal)) {
+            if (flags.has("partition") || flags.has("offset")) {
+                readByHand(connection, flags, config, writing, limits);
+            } else {
+                readInGroup(connection, flags, config, writing, limits);
+            }
+        } finally {
+            out.flush();
+            onSignal.disarm();
+        }
+        tellCount(writing);
+    }
+
+    private void stop(RecordOutput out, Writing writing) {
+        GroupReading reading = groupReading;
+        if (reading != null) {
+            reading.stop();
+        }
+        out.end();
+        tellCount(writing);
+    }
+
+    /** Once: a signal may come just when the end is reached. */
+    private synchronized void tellCount(Writing writing) {
+        if (isCountTold) {
+            return;
+        }
+        isCountTold = true;
+        terminal.say("Processed a total of " + writing.written() + " messages");
+    }
+
+    private void readByHand(
+            Connection connection, Flags flags, ConsumerConfig config, Writing writing, Reading.Limits limits)
+            throws Exception {
+        String topic = flags.need("topic");
+        if (!flags.has("partition")) {
+            throw new IllegalArgumentException("The partition is required when offset is specified.");
+        }
+        if (flags.has("offset") && flags.has("from-beginning")) {
+            throw new IllegalArgumentException("from-beginning and offset cannot be specified together.");
+        }
+        if (flags.has("group")) {
+            throw new IllegalArgumentException("group and partition cannot be specified together.");
+        }
+        String absent = flags.has("from-beginning") ? "earliest" : "latest";
+        Position start = Position.parse(flags.has("offset") ? flags.get("offset") : absent, clock.wallMs());
+        TopicPartition partition = new TopicPartition(topic, flags.count("partition", 0, 0));
+        try (Consumer consumer = connection.client().consumer(config)) {
+            connection.about(topic, () -> consumer.partitionsOf(topic));
+            new Reading(consumer, writing, clock, limits).onAndOn(List.of(), List.of(partition), start);
+        }
+    }
+
+    private void readInGroup(
+            Connection connection, Flags flags, ConsumerConfig config, Writing writing, Reading.Limits limits) {
+        List<String> topics = topics(connection.admin(), flags);
+        String group = flags.has("group") ? flags.get("group") : config.get(ConsumerConfig.GROUP_ID);
+        boolean isOwn = group.isEmpty();
+        boolean commits = !isOwn && Boolean.parseBoolean(config.get(ConsumerConfig.ENABLE_AUTO_COMMIT));
+        ConsumerConfig member = config.with(
+                        ConsumerConfig.GROUP_ID,
+                        isOwn
+                                ? "console-consumer-"
+                                        + ThreadLocalRandom.current().nextInt(OWN_GROUPS)
+                                : group)
+                .with(ConsumerConfig.ENABLE_AUTO_COMMIT, commits);
+        groupReading =
+                new GroupReading(connection.client().consumer(member), writing, clock, limits, terminal, commits);
+        groupReading.read(topics, null);
+    }
+
+    private List<String> topics(Admin admin, Flags flags) {
+        if (flags.has("topic")) {
+            KafkaTarget.makeIfAbsent(admin, flags.get("topic"), terminal);
+            return List.of(flags.get("topic"));
+        }
+        NamePattern wanted = new NamePattern(flags.get("include"));
+        List<String> found = admin.listTopics().join().stream()
+                .filter(topic -> !topic.isInternal())
+                .map(TopicSummary::name)
+                .filter(wanted::matches)
+                .toList();
+        if (found.isEmpty()) {
+            throw new IllegalArgumentException("--include " + flags.get("include") + ": no topic has such a name yet");
+        }
+        return found;
+    }
+
+    private ConsumerConfig config(Flags flags, ClientProperties client) {
+        ConsumerConfig defaults = ConsumerConfig.defaults();
+        client.check((name, value) -> {
+            if (defaults.get(name) != null) {
+                defaults.with(name, value);
+            }
+        });
+        Map<String, String> settings = new LinkedHashMap<>();
+        settings.put(ConsumerConfig.AUTO_COMMIT_INTERVAL_MS, "1000");
+        settings.putAll(client.known(name -> defaults.get(name) != null, terminal::say));
+        if (flags.has("from-beginning")) {
+            settings.put(ConsumerConfig.AUTO_OFFSET_RESET, "earliest");
+            settings.remove(ConsumerConfig.AUTO_OFFSET_START);
+        }
+        if (settings.putIfAbsent(ConsumerConfig.AUTO_OFFSET_RESET, flags.has("partition") ? "latest" : "earliest")
+                == null) {
+            // A new group starts at the end, but one that retention overtook reads what is left.
+            settings.putIfAbsent(ConsumerConfig.AUTO_OFFSET_START, "latest");
+        }
+        return ConsumerConfig.of(settings);
+    }
+
+    private RecordWriter writer(Flags flags) throws IOException {
+        String formatter = flags.has("formatter") ? flags.get("formatter") : FORMATTERS.get(0);
+        if (FORMATTERS.stream().noneMatch(formatter::endsWith)) {
+            throw new IllegalArgumentException("--formatter " + formatter
+                    + ": classes of your own cannot be loaded here; `lograft consume --format` prints what you like");
+        }
+        Map<String, String> properties = new LinkedHashMap<>();
+        for (String typed : List.of("key", "value")) {
+            if (flags.has(typed + "-deserializer")) {
+                properties.put(typed + ".deserializer", flags.get(typed + "-deserializer"));
+            }
+        }
+        String file = flags.get("formatter-config");
+        properties.putAll(
+                ClientProperties.read(file, flags.all("formatter-property")).known(name -> true, terminal::say));
+        return formatter.endsWith(NONE) ? (record, out) -> {} : new MessageWriter(properties);
+    }
+
+    /** Null for no limit, which Kafka also writes as -1. */
+    private static Long positive(Flags flags, String name) {
+        Long number = flags.number(name, -1);
+        return number == null || number < 0 ? null : number;
+    }
+}

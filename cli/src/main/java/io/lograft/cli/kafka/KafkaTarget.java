@@ -1,0 +1,101 @@
+package io.lograft.cli.kafka;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.common.Connection;
+import io.lograft.cli.common.ConnectionOptions;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.output.Terminal;
+import io.lograft.cli.topic.TopicReport;
+import io.lograft.client.Admin;
+import io.lograft.client.NewTopic;
+import io.lograft.client.TopicDescription;
+import io.lograft.client.TopicSummary;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+
+/** Which cluster one of Kafka's tools is about, and which of its topics. */
+final class KafkaTarget {
+    private static final String SERVERS = "bootstrap-server";
+    private static final String SERVERS_PROPERTY = "bootstrap.servers";
+    private static final String ZOOKEEPER = "zookeeper";
+
+    private KafkaTarget() {}
+
+    /** The options that all tools share. */
+    static FlagTable flags(String purpose) {
+        return new FlagTable(purpose)
+                .value(SERVERS, "HOST:PORT,...", "Nodes to ask first. Default: as for every lograft command.")
+                .also("broker-list", SERVERS)
+                .value(ZOOKEEPER, "HOST:PORT", "Taken and ignored: there is no ZooKeeper.")
+                .value("command-config", "FILE", "Properties of the client.");
+    }
+
+    /** Read once, since the file may be a pipe. */
+    static ClientProperties properties(Flags flags) throws IOException {
+        return ClientProperties.read(flags.get("command-config"), flags.all("command-property"))
+                .check((name, value) -> {
+                    if (name.equals(SERVERS_PROPERTY) && (!flags.has(SERVERS) || value.contains("://"))) {
+                        ConnectionOptions.addresses(value);
+                    }
+                });
+    }
+
+    /** For tools that have no client settings of their own. */
+    static Connection connect(Flags flags, Terminal terminal) throws IOException {
+        ClientProperties properties = properties(flags);
+        properties.known(name -> false, terminal::say);
+        return connect(flags, properties, terminal);
+    }
+
+    static Connection connect(Flags flags, ClientProperties properties, Terminal terminal) throws IOException {
+        String configured = properties.get(SERVERS_PROPERTY);
+        String servers = flags.has(SERVERS) ? flags.get(SERVERS) : configured;
+        if (servers == null) {
+            servers = ConnectionOptions.standard();
+        } else if (configured != null && !configured.equals(servers)) {
+            terminal.say("WARN: --" + SERVERS + " " + servers + " overrides " + SERVERS_PROPERTY + "=" + configured);
+        }
+        if (flags.has(ZOOKEEPER)) {
+            terminal.say("--" + ZOOKEEPER + " " + flags.get(ZOOKEEPER)
+                    + " is not needed, Lograft has no ZooKeeper; asking " + servers + " (--" + SERVERS + ")");
+        }
+        String clientId =
+                Objects.requireNonNullElse(properties.get("client.id"), "").strip();
+        return Connection.open(
+                ConnectionOptions.addresses(servers), clientId.isEmpty() ? Connection.CLIENT_ID : clientId, terminal);
+    }
+
+    /** The topics that {@code --topic} means, all without it; a failure if it means none. */
+    static List<TopicSummary> topics(Admin admin, Flags flags, boolean isNoneFine) throws CommandFailure {
+        NamePattern wanted = new NamePattern(flags.has("topic") ? flags.get("topic") : ".*");
+        List<TopicSummary> found = admin.listTopics().join().stream()
+                .filter(topic -> wanted.matches(topic.name()))
+                .filter(topic -> !flags.has("exclude-internal") || !topic.isInternal())
+                .toList();
+        if (found.isEmpty() && flags.has("topic") && !isNoneFine) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "Topic '" + flags.get("topic") + "' does not exist as expected; --list shows those that exist");
+        }
+        return found;
+    }
+
+    /** Makes the topic if there is none of this name: Kafka's brokers do that for their console tools. */
+    static void makeIfAbsent(Admin admin, String topic, Terminal terminal) {
+        if (admin.listTopics().join().stream().anyMatch(found -> found.name().equals(topic))) {
+            return;
+        }
+        try {
+            TopicDescription made = admin.createTopic(new NewTopic(topic, NewTopic.DEFAULT, NewTopic.DEFAULT))
+                    .join();
+            terminal.say("WARN: there was no topic " + topic + ", so it was created: " + TopicReport.size(made));
+        } catch (CompletionException failure) {
+            if (!Connection.isRefusal(failure, ErrorCode.TOPIC_EXISTS)) {
+                throw failure;
+            }
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** The {@code lograft perf} commands. */
+package io.lograft.cli.perf;

@@ -1,0 +1,2 @@
+/** The {@code lograft produce} command. */
+package io.lograft.cli.produce;

@@ -1,0 +1,2 @@
+/** Partition reassignment: plans, throttles, progress and rollback plans. */
+package io.lograft.cli.reassign;

@@ -1,0 +1,2 @@
+/** The {@code lograft topic} commands. */
+package io.lograft.cli.topic;

@@ -151,7 +151,7 @@ final class DocumentsTest {
     @Test
     void everyTortureThatIsNamedExists() throws IOException {
         StringBuilder scenarios = new StringBuilder();
-        try (Stream<Path> sources = Files.list(SCENARIOS)) {
+        try (Stream<Path> sources = Files.walk(SCENARIOS).filter(Files::isRegularFile)) {
             for (Path source : sources.toList()) {
                 scenarios.append(Files.readString(source));
             }

@@ -7,7 +7,7 @@ import io.lograft.torture.cluster.NodeCommand;
 import io.lograft.torture.cluster.NodeKind;
 import io.lograft.torture.load.ClusterClient;
 import io.lograft.torture.replica.ReplicaFormat;
-import io.lograft.torture.scenario.BrokerUnderTest;
+import io.lograft.torture.scenario.harness.BrokerUnderTest;
 import java.nio.file.Path;
 import java.util.Map;
 

@@ -2,6 +2,7 @@ package io.lograft.torture.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.lograft.torture.scenario.harness.Scenario;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,0 +1,54 @@
+package io.lograft.torture.scenario.crash;
+
+import io.lograft.torture.cluster.ClusterState;
+import io.lograft.torture.cluster.NodeProcess;
+import io.lograft.torture.scenario.harness.Bench;
+import io.lograft.torture.scenario.harness.NodeDeath;
+import io.lograft.torture.scenario.harness.RepeatedFault;
+import io.lograft.torture.scenario.harness.Report;
+import io.lograft.torture.scenario.harness.Round;
+import io.lograft.torture.scenario.harness.Victim;
+import java.util.Optional;
+import java.util.Set;
+
+/** A node dies; the partitions that it only followed are looked at (row M02 of the matrix). */
+public final class KilledFollower implements RepeatedFault {
+    private static final long GAP_LIMIT_MS = 1_200;
+    private static final long FULL_ISR_LIMIT_MS = 15_000;
+
+    @Override
+    public String name() {
+        return "killed-follower";
+    }
+
+    @Override
+    public Optional<String> row() {
+        return Optional.of("M02");
+    }
+
+    @Override
+    public boolean breaksAnyBroker() {
+        return true;
+    }
+
+    @Override
+    public String summary() {
+        return "kill -9 of a follower, restart after 10 s (M02): partitions that it did not lead go on within 1.2 s";
+    }
+
+    @Override
+    public Round strike(Bench bench, Report report, int round) throws Exception {
+        ClusterState before = bench.describe();
+        NodeProcess follower = Victim.FOLLOWER.choose(bench, before);
+        Set<Integer> followed = before.notLedBy(follower.id(), Bench.TOPIC);
+        long killedAt = bench.nowNs();
+        Round all = new NodeDeath("follower killed", NodeDeath.LONG_MS).suffer(bench, before, follower, at -> {});
+        return new Round(all.kind(), all.detail(), bench.gapMsSince(killedAt, followed), all.recoveredMs());
+    }
+
+    @Override
+    public void judge(Bench bench, Report report) {
+        report.limit("worst gap, ms", report.gaps(null).worst(), GAP_LIMIT_MS);
+        report.limit("slowest full ISR, ms", report.recoveries(null).worst(), FULL_ISR_LIMIT_MS);
+    }
+}

@@ -1,0 +1,2 @@
+/** Scenarios that kill or stop nodes. */
+package io.lograft.torture.scenario.crash;

@@ -1,0 +1,2 @@
+/** Scenarios with failed, full, corrupt or replaced disks. */
+package io.lograft.torture.scenario.disk;

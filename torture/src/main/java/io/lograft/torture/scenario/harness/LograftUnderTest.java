@@ -1,0 +1,39 @@
+package io.lograft.torture.scenario.harness;
+
+import io.lograft.base.Clock;
+import io.lograft.torture.cluster.ClusterView;
+import io.lograft.torture.cluster.LograftNodes;
+import io.lograft.torture.cluster.NodeCommand;
+import io.lograft.torture.cluster.NodeKind;
+import io.lograft.torture.cluster.NodeView;
+import io.lograft.torture.load.ClusterClient;
+import io.lograft.torture.load.LograftClusterClient;
+import io.lograft.torture.replica.ReplicaFormat;
+import java.util.Map;
+
+/**
+ * What all this is about.
+ *
+ * @param options of every node
+ */
+public record LograftUnderTest(Map<String, String> options) implements BrokerUnderTest {
+    @Override
+    public NodeKind nodes(NodeCommand lograft) {
+        return new LograftNodes(lograft, options);
+    }
+
+    @Override
+    public ClusterView view(Clock clock) {
+        return new NodeView(clock);
+    }
+
+    @Override
+    public ClusterClient connect(String bootstrapServers) {
+        return new LograftClusterClient(bootstrapServers);
+    }
+
+    @Override
+    public ReplicaFormat replicas() {
+        return ReplicaFormat.LOGRAFT;
+    }
+}

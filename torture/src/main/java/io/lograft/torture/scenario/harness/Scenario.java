@@ -1,0 +1,31 @@
+package io.lograft.torture.scenario.harness;
+
+import java.io.IOException;
+import java.util.Optional;
+
+/** One way to break a cluster. */
+public interface Scenario {
+    /** As it is called on the command line. */
+    String name();
+
+    /** What it does and demands, in one line. */
+    String summary();
+
+    /** The row of the fault matrix in docs/reliability.md that it shows, such as {@code M07}; it goes by that name too. */
+    default Optional<String> row() {
+        return Optional.empty();
+    }
+
+    /** Whether it begins with a cluster of an older release, which somebody has to name. */
+    default boolean needsOlderRelease() {
+        return false;
+    }
+
+    /** Whether it can be done to other brokers than Lograft. */
+    default boolean breaksAnyBroker() {
+        return false;
+    }
+
+    /** Does all of it, from an empty directory to the verdict, and ends whatever it started. What it finds is noted. */
+    void perform(Stage stage, Report report) throws IOException;
+}

@@ -1,0 +1,57 @@
+package io.lograft.torture.scenario.operation;
+
+import io.lograft.torture.cluster.ClusterState;
+import io.lograft.torture.cluster.NodeCommand;
+import io.lograft.torture.cluster.NodeProcess;
+import io.lograft.torture.scenario.harness.Bench;
+import io.lograft.torture.scenario.harness.Report;
+import io.lograft.torture.scenario.harness.Round;
+
+/** Stops a node in good order and starts it again, perhaps from another release. */
+final class CleanRestart {
+    private static final long CALM_MS = 2_000;
+    private static final long GAP_LIMIT_MS = 300;
+    private static final long STOP_LIMIT_MS = 10_000;
+    private static final long FULL_ISR_LIMIT_MS = 15_000;
+
+    private final Bench bench;
+    private final Report report;
+
+    CleanRestart(Bench bench, Report report) {
+        this.bench = bench;
+        this.report = report;
+    }
+
+    /**
+     * One round.
+     *
+     * @param kind what the round is called
+     * @param command from what the node starts afterwards
+     */
+    void perform(String kind, int id, NodeCommand command) throws Exception {
+        ClusterState before = bench.describe();
+        NodeProcess node = bench.cluster().node(id);
+        long stopAt = bench.nowNs();
+        node.terminate();
+        long stoppedMs = (bench.nowNs() - stopAt) / 1_000_000;
+        report.limit("time to stop, ms", stoppedMs, STOP_LIMIT_MS);
+        node.startFrom(command);
+        long recovered = bench.awaitFullIsr();
+        Round result = new Round(
+                kind + (before.controller() == id ? " of the controller" : ""),
+                "node " + id + ", led " + before.ledBy(id, Bench.TOPIC) + ", stopped in " + stoppedMs + " ms",
+                bench.gapMsSince(stopAt),
+                recovered);
+        report.add(result);
+        bench.progress(result.kind() + " " + result.detail() + ": gap " + result.gapMs() + " ms, full ISR "
+                + result.recoveredMs() + " ms after restart");
+        bench.await().pass(CALM_MS);
+    }
+
+    /** What all rounds together must have kept to. */
+    void judge() {
+        report.limit("worst gap, ms", report.gaps(null).worst(), GAP_LIMIT_MS);
+        report.limit("slowest full ISR, ms", report.recoveries(null).worst(), FULL_ISR_LIMIT_MS);
+        report.limit("sends that failed", bench.workload().failed(), 0);
+    }
+}

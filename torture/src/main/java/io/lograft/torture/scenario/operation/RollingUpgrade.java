@@ -1,0 +1,163 @@
+package io.lograft.torture.scenario.operation;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
+import io.lograft.client.Admin;
+import io.lograft.client.FeatureDescription;
+import io.lograft.client.LograftClient;
+import io.lograft.torture.cluster.NodeCommand;
+import io.lograft.torture.cluster.NodeProcess;
+import io.lograft.torture.cluster.Release;
+import io.lograft.torture.scenario.harness.Bench;
+import io.lograft.torture.scenario.harness.Report;
+import io.lograft.torture.scenario.harness.Settings;
+import java.io.IOException;
+import java.util.concurrent.CompletionException;
+
+/**
+ * A cluster of an older release gets the present one, node after node, goes back to the older one, comes forward again, and is
+ * finalised. Clients are those of the present release throughout, and those of the older one look in between the steps.
+ */
+public final class RollingUpgrade implements Drill {
+    private static final long END_LIMIT_MS = 60_000;
+    private static final String VISITED = "visited";
+
+    @Override
+    public String name() {
+        return "rolling-upgrade";
+    }
+
+    @Override
+    public String summary() {
+        return "three nodes of an older release (--old) get the present one in turn, go back, come forward and are finalised:"
+                + " gap within 0.3 s, no send fails, the older release is refused afterwards";
+    }
+
+    @Override
+    public boolean needsOlderRelease() {
+        return true;
+    }
+
+    @Override
+    public NodeCommand firstCommand(Settings settings) {
+        return settings.older().orElseThrow().node();
+    }
+
+    @Override
+    public void run(Bench bench, Report report) throws Exception {
+        try (LograftClient client = LograftClient.connect(bench.cluster().bootstrapServers())) {
+            new Run(bench, report, client.admin()).perform();
+        }
+    }
+
+    /** One run. */
+    private static final class Run {
+        private final Bench bench;
+        private final Report report;
+        private final Admin admin;
+        private final Release older;
+        private final CleanRestart restart;
+        private int visits;
+
+        private Run(Bench bench, Report report, Admin admin) {
+            this.bench = bench;
+            this.report = report;
+            this.admin = admin;
+            this.older = bench.settings().older().orElseThrow();
+            this.restart = new CleanRestart(bench, report);
+        }
+
+        void perform() throws Exception {
+            int olderLevel = admin.describeFeatures().join().newestLevel();
+            older.run("", "topic", "create", VISITED, "--partitions", "1", "--bootstrap-server", servers());
+            olderClientVisits();
+            restartAll("upgrade", bench.settings().command());
+            olderClientVisits();
+            restartAll("way back", older.node());
+            olderClientVisits();
+            restart.perform("upgrade", 1, bench.settings().command());
+            boolean raises = admin.describeFeatures().join().newestLevel() > olderLevel;
+            if (raises) {
+                mustRefuseToFinalise();
+            }
+            restart.perform("upgrade", 2, bench.settings().command());
+            restart.perform("upgrade", 3, bench.settings().command());
+            restart.judge();
+            finalise();
+            olderClientVisits();
+            if (raises) {
+                olderNodeMustBeRefused(bench.cluster().node(2));
+            }
+        }
+
+        private void restartAll(String kind, NodeCommand command) throws Exception {
+            for (NodeProcess node : bench.cluster().nodes()) {
+                restart.perform(kind, node.id(), command);
+            }
+        }
+
+        private String servers() {
+            return bench.cluster().bootstrapServers();
+        }
+
+        /** As a member of a group, which must find again how far it was, whichever release coordinated it before. */
+        private void olderClientVisits() throws IOException {
+            String record = "visit " + ++visits;
+            older.run(record + "\n", "produce", VISITED, "--bootstrap-server", servers());
+            String read = older.run(
+                    "",
+                    "consume",
+                    VISITED,
+                    "--group",
+                    "visitors",
+                    "--from-beginning",
+                    "--max-messages",
+                    "1",
+                    "--bootstrap-server",
+                    servers());
+            if (!read.contains(record)) {
+                report.violated("a client of the older release should have read '" + record + "', and read: " + read);
+            }
+        }
+
+        private void mustRefuseToFinalise() {
+            try {
+                admin.upgradeFeatures().join();
+                report.violated("the feature level was raised while two nodes ran the older release");
+            } catch (CompletionException refused) {
+                boolean asItShould = refused.getCause() instanceof LograftException why
+                        && why.code() != ErrorCode.UNKNOWN_OUTCOME
+                        && why.code() != ErrorCode.TIMED_OUT;
+                if (!asItShould) {
+                    report.violated("raising the feature level too early: " + refused.getCause());
+                }
+            }
+        }
+
+        private void finalise() {
+            int before = admin.describeFeatures().join().level();
+            int after = admin.upgradeFeatures().join();
+            FeatureDescription features = admin.describeFeatures().join();
+            report.figure("feature level before", before);
+            report.figure("feature level after", after);
+            if (after != features.newestLevel() || features.level() != after) {
+                report.violated("finalised at level " + after + ", and the cluster says " + features);
+            }
+        }
+
+        private void olderNodeMustBeRefused(NodeProcess node) throws Exception {
+            node.terminate();
+            node.startFrom(older.node());
+            bench.await()
+                    .until(
+                            "a node of the older release to end, since it cannot read the metadata",
+                            END_LIMIT_MS,
+                            () -> node.isAlive() ? "it runs" : null);
+            if (!node.lastWords().contains("start the newer version")) {
+                report.violated("a node of the older release should say what it needs, and said: " + node.lastWords());
+            }
+            node.startFrom(bench.settings().command());
+            bench.awaitBack(node);
+        }
+    }
+}

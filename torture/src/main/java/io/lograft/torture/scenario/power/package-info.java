@@ -1,0 +1,2 @@
+/** Scenarios that lose unflushed writes in a power cut. */
+package io.lograft.torture.scenario.power;

@@ -1,0 +1,2 @@
+/** Scenarios with overload, resource exhaustion, malformed input or sustained load. */
+package io.lograft.torture.scenario.stress;

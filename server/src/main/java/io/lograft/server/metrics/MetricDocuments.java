@@ -9,23 +9,22 @@ public final class MetricDocuments {
 
     /** The page, in Markdown. */
     public static String reference() {
-        StringBuilder page = new StringBuilder();
-        page.append("# Metrics of a node\n\n")
-                .append("Generated from the table of metrics; `MetricDocumentsTest` fails when this page is stale.\n\n")
-                .append(
-                        "Every node shows them at `/metrics` on its HTTP port (`http.port`), in Prometheus' text format.")
-                .append(
-                        " [monitoring.md](monitoring.md) says how\nto watch a cluster with them. A counter counts from the")
-                .append(
-                        " node's start. Of a histogram there are `_bucket`, `_count` and `_sum`, of a\nsummary `_count` and")
-                .append(" `_sum`. A metric without values is left out of the page. What a Java client measures is in\n")
-                .append("[its README](../client/README.md#figures).\n");
+        StringBuilder page = new StringBuilder("""
+                # Metrics
+
+                Generated from the code; `MetricDocumentsTest` fails when this page is stale.
+
+                Every node serves `/metrics` on `http.port`, in the Prometheus text format. Counters reset when the node restarts.
+                A histogram has `_bucket`, `_count` and `_sum` series; a summary has `_count` and `_sum`. A metric without series is
+                omitted. See [Monitoring](monitoring.md) for dashboards and alerts, and the [Java client](../client/README.md) for
+                client metrics.
+                """);
         for (MetricSection section : MetricSection.values()) {
             page.append("\n## ").append(section.title()).append("\n\n");
             if (!section.note().isEmpty()) {
                 page.append(section.note()).append("\n\n");
             }
-            page.append("| metric | kind | labels | meaning |\n|---|---|---|---|\n");
+            page.append("| Metric | Type | Labels | Description |\n|---|---|---|---|\n");
             for (Metric metric : Metric.values()) {
                 if (metric.section() == section) {
                     row(page, metric);

@@ -2,25 +2,25 @@ package io.lograft.server.metrics;
 
 /** A part of the reference page. */
 public enum MetricSection {
-    NODE("The node and its cluster"),
+    NODE("Node and cluster"),
     REPLICATION("Partitions and replication"),
     TRAFFIC("Traffic"),
     TOPICS(
             "Topics",
-            "Of the topics with a replica on the node; `metrics.topics.max` of them. What is said of led partitions is left out"
-                    + " where the node leads none."),
-    PARTITIONS("Single partitions", "Only with `metrics.partitions=true`."),
+            "Reported for up to `metrics.topics.max` topics with a replica on the node. ISR and lag metrics are omitted"
+                    + " if the node leads no partition of the topic."),
+    PARTITIONS("Partitions", "Reported only with `metrics.partitions=true`."),
     REQUESTS("Requests"),
     STORAGE("Storage"),
     MEMORY("Memory", "Reported by brokers. [Sizing](sizing.md) describes the pools."),
-    CONTROLLER("Controller", "By the nodes with the role `controller`. One of them is the active controller."),
-    RAFT("Raft", "By the nodes with the role `controller`: the quorum that keeps the metadata."),
+    CONTROLLER("Controller", "Reported by nodes with the `controller` role. One of them is the active controller."),
+    RAFT("Raft", "Reported by nodes with the `controller` role, which form the metadata quorum."),
     GROUPS(
             "Consumer groups",
-            "By the node that coordinates the group. Members and lag are looked at every ten seconds;"
-                    + " `group.lag.series.max` lines of each lag are shown."),
+            "Reported by the group coordinator. Members and lag are sampled every ten seconds."
+                    + " Each lag metric has at most `group.lag.series.max` series."),
     GATEWAY("Gateway"),
-    PROCESS("Java and the process", "Most of them are Micrometer's, under its names.");
+    PROCESS("JVM and process", "Most of these come from Micrometer's JVM binders.");
 
     private final String title;
     private final String note;

@@ -2,6 +2,7 @@ package io.lograft.server.metrics;
 
 import io.lograft.server.http.HttpAnswer;
 import io.lograft.server.http.HttpPage;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -16,17 +17,17 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /**
- * The metrics page: where the values of each {@link Metric} come from, and Micrometer's view of the JVM. What parts of the
- * node count is read where it lies when the page is asked for; what only their threads may read is gathered before. Bound at
- * start; thread-safe.
+ * The node's Micrometer registry, and the metrics page that it writes. Components keep their own counters, which are sampled into
+ * meters before each scrape; state that belongs to other threads is gathered first. Thread-safe.
  */
 public final class NodeMetrics implements HttpPage.Content {
     private static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
@@ -34,8 +35,9 @@ public final class NodeMetrics implements HttpPage.Content {
     private static final int PAGE_BYTES = 4_096;
     private static final double MS_PER_SECOND = 1_000;
 
-    private final PrometheusMeterRegistry machine = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final Map<Metric, MetricFamily> families = new ConcurrentSkipListMap<>();
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final Map<Metric, List<Readings.Source>> sources = new EnumMap<>(Metric.class);
+    private final List<Runnable> refreshes = new ArrayList<>();
     private final List<Gathering> gatherings = new CopyOnWriteArrayList<>();
     private final RequestMetrics requests = new RequestMetrics(this);
     private final GroupMetrics groups = new GroupMetrics(this);
@@ -54,7 +56,7 @@ public final class NodeMetrics implements HttpPage.Content {
                 new ProcessorMetrics(),
                 new UptimeMetrics(),
                 new FileDescriptorMetrics());
-        binders.forEach(binder -> binder.bindTo(machine));
+        binders.forEach(binder -> binder.bindTo(registry));
         bind(Metric.RESIDENT_MEMORY, NodeMetrics::residentBytes);
         for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
             String name = collector.getName();
@@ -79,8 +81,26 @@ public final class NodeMetrics implements HttpPage.Content {
     }
 
     /** Names where values of a metric are read; several sources of one metric must differ in their labels. */
-    public void bindAll(Metric metric, Readings.Source source) {
-        families.computeIfAbsent(metric, MetricFamily::new).add(source);
+    public synchronized void bindAll(Metric metric, Readings.Source source) {
+        sources.computeIfAbsent(metric, this::register).add(source);
+    }
+
+    /** Adds the metric to the registry, and returns the list from which it takes its sources. */
+    private List<Readings.Source> register(Metric metric) {
+        List<Readings.Source> bound = new ArrayList<>();
+        Readings.Source all = into -> bound.forEach(source -> source.read(into));
+        if (metric.kind() == MetricKind.HISTOGRAM) {
+            registry.getPrometheusRegistry().register(new HistogramCollector(metric, all));
+        } else {
+            MeterFamily family = new MeterFamily(metric, registry);
+            refreshes.add(() -> family.refresh(all));
+        }
+        return bound;
+    }
+
+    /** The meters, as of the last scrape. */
+    MeterRegistry registry() {
+        return registry;
     }
 
     /** Has figures gathered before each page. */
@@ -102,10 +122,9 @@ public final class NodeMetrics implements HttpPage.Content {
     }
 
     @Override
-    public HttpAnswer get() {
-        StringBuilder page = new StringBuilder();
-        families.values().forEach(family -> family.write(page));
-        return new HttpAnswer(200, CONTENT_TYPE, page.append(machine.scrape()).toString());
+    public synchronized HttpAnswer get() {
+        refreshes.forEach(Runnable::run);
+        return new HttpAnswer(200, CONTENT_TYPE, registry.scrape());
     }
 
     private static long residentBytes() {

@@ -21,6 +21,7 @@
     <module>raft-metadata</module>
     <module>data-plane</module>
     <module>client</module>
+    <module>broker</module>
     <module>server</module>
     <module>junit</module>
     <module>cli</module>
@@ -220,6 +221,11 @@
       <dependency>
         <groupId>io.lograft</groupId>
         <artifactId>lograft-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.lograft</groupId>
+        <artifactId>lograft-broker</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

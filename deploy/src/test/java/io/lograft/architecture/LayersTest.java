@@ -11,6 +11,11 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import io.lograft.broker.metadata.Barrier;
+import io.lograft.broker.metadata.ControllerAccess;
+import io.lograft.broker.request.Handler;
+import io.lograft.broker.request.RequestChain;
+import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.log.store.StoredFiles;
 import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
@@ -68,6 +73,8 @@ class LayersTest {
                 .definedBy(INSPECTION)
                 .layer("client")
                 .definedBy("io.lograft.client..")
+                .layer("broker")
+                .definedBy("io.lograft.broker..")
                 .layer("server")
                 .definedBy("io.lograft.server..")
                 .layer("cli")
@@ -86,10 +93,37 @@ class LayersTest {
                 .mayOnlyAccessLayers("data-plane", "proto", "base")
                 .whereLayer("client")
                 .mayOnlyAccessLayers("proto", "base")
+                .whereLayer("broker")
+                .mayOnlyAccessLayers("raft-metadata", "metadata for a look", "data-plane", "proto", "base")
                 .whereLayer("server")
-                .mayOnlyAccessLayers("raft-metadata", "metadata for a look", "data-plane", "client", "proto", "base")
+                .mayOnlyAccessLayers(
+                        "broker", "raft-metadata", "metadata for a look", "data-plane", "client", "proto", "base")
                 .whereLayer("cli")
                 .mayOnlyAccessLayers("client", "files for a look", "metadata for a look", "proto", "base")
+                .check(classes);
+    }
+
+    @Test
+    void frontEndsReachTheDataPlaneAndTheControllerOnlyThroughTheBroker() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(
+                        "io.lograft.server.service..",
+                        "io.lograft.server.gateway..",
+                        "io.lograft.server.grpc..",
+                        "io.lograft.server.http..")
+                .should()
+                .dependOnClassesThat(belongToAnyOf(
+                                GroupCoordinator.class,
+                                ControllerAccess.class,
+                                Barrier.class,
+                                RequestChain.class,
+                                Handler.class)
+                        .or(resideInAPackage("io.lograft.dataplane..")
+                                .and(resideOutsideOfPackage("io.lograft.dataplane.api..")))
+                        .or(resideInAPackage("io.lograft.metadata..")
+                                .and(resideOutsideOfPackage("io.lograft.metadata.image.."))))
+                .because("a request that bypasses the chain is neither authorized nor audited")
                 .check(classes);
     }
 

@@ -1,11 +1,11 @@
 package io.lograft.server;
 
+import io.lograft.broker.memory.MemoryPool;
+import io.lograft.broker.memory.NodeMemory;
+import io.lograft.broker.memory.ReceiveMemory;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.server.gateway.Gateway;
 import io.lograft.server.grpc.GrpcServer;
-import io.lograft.server.memory.MemoryPool;
-import io.lograft.server.memory.NodeMemory;
-import io.lograft.server.memory.ReceiveMemory;
 import io.lograft.server.metrics.Metric;
 import io.lograft.server.metrics.NodeMetrics;
 import io.lograft.server.options.GroupOptions;

@@ -5,6 +5,7 @@ import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
 import io.lograft.base.Version;
 import io.lograft.base.real.SystemClock;
+import io.lograft.broker.request.Listener;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.log.CleanerOptions;
@@ -13,6 +14,7 @@ import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.AlterLogLevelsResponse;
 import io.lograft.proto.v1.DescribeConfigResponse;
 import io.lograft.proto.v1.DescribeLogLevelsResponse;
+import io.lograft.server.gateway.Gateway;
 import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.grpc.PortUnavailableException;
 import io.lograft.server.http.HttpAnswer;
@@ -30,10 +32,9 @@ import io.lograft.server.options.MetricsOptions;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.ReplicationOptions;
 import io.lograft.server.rehearsal.Rehearsal;
-import io.lograft.server.service.GroupServices;
 import io.lograft.server.service.LogLevels;
-import io.lograft.server.service.StorageService;
 import io.lograft.server.store.NodeStore;
+import io.lograft.server.store.StorageService;
 import io.lograft.server.store.StoreOptions;
 import java.io.IOException;
 import java.util.List;
@@ -209,26 +210,21 @@ final class Node {
         new ReplicaMetrics(dataPlane, httpLoop(), topicSettings()).bindTo(parts.metrics());
         figures.bind(dataPlane.groups());
         figures.bind(store);
+        watchLag(broker, dataPlane.groups());
         clientServices = new ClientServices(
-                dataPlane,
-                broker.session()::control,
-                broker.view(),
-                groups(broker, dataPlane.groups()),
-                broker::voterIds,
-                parts.gateway().orElseThrow(),
-                parts.metrics().requests());
+                Wiring.requests(parts, broker, dataPlane), parts.gateway().orElseThrow());
         clientPort = parts.ports().clientPort(parts.threads().data());
-        clientServices.serve(clientPort, parts.memory(), parts.threads().planner());
-        clientServices.serveGateways(broker.deferred(), parts.memory());
+        clientServices.serve(clientPort, Listener.DEFAULT);
+        clientServices.serveGateways(broker.deferred());
         broker.deferred()
                 .serve(
                         Rpc.DESCRIBE_STORAGE,
                         new StorageService(
                                 dataPlane, logs, store.disks(), parts.directories()::unusable, broker.view()));
-        figures.bind(parts.gateway().orElseThrow().gateway());
+        figures.bind(parts.gateway().orElseThrow());
         MemoryMetrics pools = new MemoryMetrics(parts.metrics(), live);
         pools.bind(parts.memory(), List.of(clientPort, parts.nodePort()));
-        pools.bind(store, dataPlane.groups(), parts.gateway().orElseThrow().gateway());
+        pools.bind(store, dataPlane.groups(), parts.gateway().orElseThrow());
         parts.voter().ifPresent(voter -> {
             broker.onControllerGone(voter::processGone);
             voter.listenTo(broker.session());
@@ -286,8 +282,7 @@ final class Node {
         return new TopicSettings(options.get(MetricsOptions.TOPICS_MAX), options.get(MetricsOptions.PARTITIONS));
     }
 
-    private GroupServices groups(Broker broker, GroupCoordinator coordinator) {
-        NodeOptions options = parts.options();
+    private void watchLag(Broker broker, GroupCoordinator coordinator) {
         GroupLag lag = new GroupLag(
                 coordinator,
                 broker.view()::image,
@@ -296,20 +291,6 @@ final class Node {
                 () -> new LagSettings(live.get(GroupOptions.LAG_OF_PARTITIONS), live.get(GroupOptions.LAGS_MAX)),
                 parts.metrics().groups()::show);
         lag.start();
-        return new GroupServices(
-                coordinator,
-                broker.session()::control,
-                broker.view(),
-                () -> expectedBrokers(broker),
-                parts.metrics().requests());
-    }
-
-    /**
-     * Ids of nodes that are brokers, also if they have never started: those of the voters, if this node is both. Where roles are
-     * divided nobody but the brokers themselves can tell.
-     */
-    private List<Integer> expectedBrokers(Broker broker) {
-        return parts.options().isController() ? broker.voterIds() : List.of();
     }
 
     private NodeStore recover() throws NodeFailure {
@@ -387,14 +368,13 @@ final class Node {
                 clientServices.setServing(false);
             }
             // What callers gave this node goes on to the leaders while these move away.
-            CompletableFuture<Void> drained = parts.gateway()
-                    .map(gateway -> gateway.gateway().drain())
-                    .orElseGet(() -> CompletableFuture.completedFuture(null));
+            CompletableFuture<Void> drained =
+                    parts.gateway().map(Gateway::drain).orElseGet(() -> CompletableFuture.completedFuture(null));
             parts.broker().ifPresent(broker -> {
                 awaitDrained(drained);
                 broker.leave();
             });
-            parts.gateway().ifPresent(gateway -> gateway.gateway().close());
+            parts.gateway().ifPresent(Gateway::close);
             stopPort(clientPort);
             if (store != null) {
                 store.close();

@@ -1,9 +1,10 @@
 package io.lograft.server;
 
+import io.lograft.broker.memory.NodeMemory;
 import io.lograft.server.dir.DataDirectories;
+import io.lograft.server.gateway.Gateway;
 import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.http.HttpEndpoint;
-import io.lograft.server.memory.NodeMemory;
 import io.lograft.server.metrics.NodeMetrics;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.store.NodeStore;
@@ -34,7 +35,7 @@ record NodeParts(
         NodeMemory memory,
         Optional<Voter> voter,
         Optional<Broker> broker,
-        Optional<GatewayParts> gateway,
+        Optional<Gateway> gateway,
         DataDirectories directories,
         Stores stores,
         Runnable locks,

@@ -1,6 +1,7 @@
 package io.lograft.server;
 
 import io.grpc.ServiceDescriptor;
+import io.lograft.broker.memory.NodeMemory;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.client.grpc.NettyLoops;
 import io.lograft.proto.internal.v1.ControllerServiceGrpc;
@@ -10,7 +11,6 @@ import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.grpc.PortLimits;
 import io.lograft.server.grpc.PortName;
 import io.lograft.server.grpc.PortUnavailableException;
-import io.lograft.server.memory.NodeMemory;
 import io.lograft.server.options.LimitOptions;
 import io.lograft.server.options.NodeOptions;
 import java.io.IOException;

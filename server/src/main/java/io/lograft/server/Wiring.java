@@ -7,7 +7,16 @@ import io.lograft.base.Rng;
 import io.lograft.base.real.RealDisk;
 import io.lograft.base.real.SystemClock;
 import io.lograft.base.real.SystemRng;
+import io.lograft.broker.BrokerApi;
+import io.lograft.broker.ClusterAccess;
+import io.lograft.broker.audit.ChangeLog;
+import io.lograft.broker.memory.NodeMemory;
+import io.lograft.broker.request.Authorizer;
+import io.lograft.broker.request.Quotas;
+import io.lograft.broker.request.RequestChain;
 import io.lograft.client.grpc.GrpcNet;
+import io.lograft.dataplane.DataPlane;
+import io.lograft.metadata.balance.BrokerDisks;
 import io.lograft.metadata.session.SessionSettings;
 import io.lograft.proto.batch.RecordDecompressor;
 import io.lograft.server.dir.DataDirectories;
@@ -16,13 +25,11 @@ import io.lograft.server.dir.DirectoryRefusedException;
 import io.lograft.server.gateway.Gateway;
 import io.lograft.server.gateway.GatewaySettings;
 import io.lograft.server.http.HttpEndpoint;
-import io.lograft.server.memory.NodeMemory;
 import io.lograft.server.metrics.Metric;
 import io.lograft.server.metrics.NodeMetrics;
 import io.lograft.server.options.LimitOptions;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.ReplicationOptions;
-import io.lograft.server.service.InitProducerService;
 import io.lograft.server.store.NodeStore;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -73,24 +80,15 @@ final class Wiring {
                 memory,
                 Optional.ofNullable(voter),
                 Optional.ofNullable(broker),
-                Optional.ofNullable(broker)
-                        .map(made -> gateway(options, threads, net.clients(), rng, made, memory, metrics)),
+                Optional.ofNullable(broker).map(made -> gateway(options, net.clients(), rng, memory, metrics)),
                 directories,
                 (claimed, store) -> NodeStore.open(claimed, store, disk, clock, rng, fatal),
                 () -> giveBack(held),
                 failure);
     }
 
-    private static GatewayParts gateway(
-            NodeOptions options,
-            NodeThreads threads,
-            GrpcNet net,
-            Rng rng,
-            Broker broker,
-            NodeMemory memory,
-            NodeMetrics metrics) {
-        InitProducerService ids =
-                new InitProducerService(broker.session()::control, threads.intake(), metrics.requests());
+    private static Gateway gateway(NodeOptions options, GrpcNet net, Rng rng, NodeMemory memory, NodeMetrics metrics) {
+
         GatewaySettings settings = new GatewaySettings(
                 List.of(options.nodeAddress()),
                 options.get(LimitOptions.GATEWAY_BYTES_MAX),
@@ -98,7 +96,31 @@ final class Wiring {
                 (int) Math.min(
                         RecordDecompressor.DEFAULT_LIMIT_BYTES,
                         options.machine().heapBytes() / 8 / options.dataLoops()));
-        return new GatewayParts(net, new Gateway(settings, net::onBehalfOf, rng, ids, metrics.requests()), ids);
+        return new Gateway(settings, net::onBehalfOf, rng, metrics.requests());
+    }
+
+    /** The request layer, which exists once the logs are recovered. */
+    static BrokerApi requests(NodeParts parts, Broker broker, DataPlane dataPlane) {
+        RequestChain chain = new RequestChain(
+                Authorizer.ALLOW_ALL,
+                Quotas.UNLIMITED,
+                parts.memory(),
+                new ChangeLog(broker.view()),
+                parts.metrics().requests());
+        // If this node has both roles, the other voters are taken for brokers too, even before they have started.
+        ClusterAccess cluster = new ClusterAccess(
+                broker.view(),
+                broker.session()::control,
+                parts.net().clients(),
+                new BrokerDisks(parts.net().clients()),
+                broker::voterIds,
+                parts.options().isController() ? broker::voterIds : List::of);
+        return new BrokerApi(
+                chain,
+                dataPlane,
+                cluster,
+                parts.threads().intake(),
+                parts.threads().planner());
     }
 
     private static SessionSettings sessions(NodeOptions options) {

@@ -2,10 +2,10 @@ package io.lograft.server;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
+import io.lograft.broker.metadata.ControllerAccess;
 import io.lograft.metadata.session.ControlHandler;
 import io.lograft.proto.internal.v1.ControlRequest;
 import io.lograft.proto.internal.v1.ControlResponse;
-import io.lograft.server.bridge.ControllerAccess;
 import java.util.ArrayList;
 import java.util.List;
 

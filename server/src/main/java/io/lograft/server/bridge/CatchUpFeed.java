@@ -1,5 +1,6 @@
 package io.lograft.server.bridge;
 
+import io.lograft.broker.metadata.MetadataWatcher;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.ImageDelta;
 import io.lograft.metadata.op.ClusterSettings;

@@ -1,6 +1,7 @@
 package io.lograft.server.bridge;
 
 import io.lograft.base.EventLoop;
+import io.lograft.broker.metadata.ControllerAccess;
 import io.lograft.dataplane.api.ControllerCalls;
 import java.util.List;
 

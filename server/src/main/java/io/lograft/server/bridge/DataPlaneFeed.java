@@ -3,6 +3,7 @@ package io.lograft.server.bridge;
 import io.lograft.base.BrokerId;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.metadata.MetadataWatcher;
 import io.lograft.dataplane.api.BrokerPeer;
 import io.lograft.dataplane.api.MetadataUpdate;
 import io.lograft.dataplane.api.PartitionState;

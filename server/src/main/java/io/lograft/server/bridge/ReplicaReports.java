@@ -4,6 +4,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.metadata.ControllerAccess;
 import io.lograft.dataplane.api.ControllerCalls;
 import io.lograft.metadata.session.ControlHandler;
 import io.lograft.proto.internal.v1.ControlRequest;

@@ -1,6 +1,7 @@
 package io.lograft.server.bridge;
 
 import io.lograft.base.TopicId;
+import io.lograft.broker.metadata.MetadataWatcher;
 import io.lograft.dataplane.api.group.TopicCatalog;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.ImageDelta;

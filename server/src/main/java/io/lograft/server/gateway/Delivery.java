@@ -2,11 +2,11 @@ package io.lograft.server.gateway;
 
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
+import io.lograft.broker.request.RequestKind;
 import io.lograft.client.core.ConsumerCore;
 import io.lograft.client.core.Fetched;
 import io.lograft.proto.v1.ReceivedRecord;
 import io.lograft.proto.v1.Records;
-import io.lograft.server.service.RequestKind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

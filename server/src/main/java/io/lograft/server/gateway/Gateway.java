@@ -6,12 +6,12 @@ import io.lograft.base.Net;
 import io.lograft.base.NetServer;
 import io.lograft.base.Peer;
 import io.lograft.base.Rng;
+import io.lograft.broker.memory.InFlightBudget;
+import io.lograft.broker.memory.MemoryPool;
+import io.lograft.broker.request.RequestListener;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.InitProducerRequest;
 import io.lograft.proto.v1.InitProducerResponse;
-import io.lograft.server.memory.InFlightBudget;
-import io.lograft.server.memory.MemoryPool;
-import io.lograft.server.service.RequestListener;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +26,7 @@ public final class Gateway {
     private final GatewaySettings settings;
     private final Function<String, Net> netOnBehalfOf;
     private final Rng rng;
-    private final CallAcceptor<InitProducerRequest, InitProducerResponse> producerIds;
+
     private final RequestListener listener;
     private final InFlightBudget published;
     private final InFlightBudget fetched;
@@ -35,25 +35,20 @@ public final class Gateway {
 
     /**
      * @param netOnBehalfOf a network that reaches node ports, on behalf of a principal
-     * @param producerIds hands out producer ids on this node
      */
-    public Gateway(
-            GatewaySettings settings,
-            Function<String, Net> netOnBehalfOf,
-            Rng rng,
-            CallAcceptor<InitProducerRequest, InitProducerResponse> producerIds,
-            RequestListener listener) {
+    public Gateway(GatewaySettings settings, Function<String, Net> netOnBehalfOf, Rng rng, RequestListener listener) {
+
         this.settings = settings;
         this.netOnBehalfOf = netOnBehalfOf;
         this.rng = rng;
-        this.producerIds = producerIds;
+
         this.listener = listener;
         this.published = new InFlightBudget(settings.bytesMax());
         this.fetched = new InFlightBudget(settings.bytesMax());
     }
 
     /** Registers with the client port. */
-    public void serve(NetServer port) {
+    public void serve(NetServer port, CallAcceptor<InitProducerRequest, InitProducerResponse> producerIds) {
         port.serve(Rpc.PUBLISH, new PublishService(this));
         port.serve(Rpc.PUBLISH_STREAM, new PublishStreamService(this));
         port.serve(Rpc.SUBSCRIBE, new SubscribeService(this));

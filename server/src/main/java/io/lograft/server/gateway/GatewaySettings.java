@@ -1,7 +1,7 @@
 package io.lograft.server.gateway;
 
 import io.lograft.base.Address;
-import io.lograft.server.memory.MemoryPool;
+import io.lograft.broker.memory.MemoryPool;
 import java.util.List;
 
 /**

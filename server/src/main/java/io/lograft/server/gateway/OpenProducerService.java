@@ -7,13 +7,13 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
 import io.lograft.base.Peer;
+import io.lograft.broker.request.RequestKind;
 import io.lograft.client.core.TopicView;
 import io.lograft.proto.v1.InitProducerRequest;
 import io.lograft.proto.v1.InitProducerResponse;
 import io.lograft.proto.v1.OpenProducerRequest;
 import io.lograft.proto.v1.OpenProducerResponse;
 import io.lograft.proto.v1.ProducerState;
-import io.lograft.server.service.RequestKind;
 import java.util.function.Consumer;
 
 /** Hands out producers: an id from this node's block, and what the topic looks like now. Thread-safe. */

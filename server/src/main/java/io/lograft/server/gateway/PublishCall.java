@@ -6,11 +6,11 @@ import io.lograft.base.LograftException;
 import io.lograft.base.Timer;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
+import io.lograft.broker.request.RequestKind;
 import io.lograft.client.core.SequencedBatches;
 import io.lograft.client.core.TopicView;
 import io.lograft.proto.v1.PublishRequest;
 import io.lograft.proto.v1.PublishResponse;
-import io.lograft.server.service.RequestKind;
 import java.util.List;
 
 /** One publish, from its arrival to its answer. Owned by its caller's loop. */

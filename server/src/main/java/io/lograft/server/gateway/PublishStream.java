@@ -5,11 +5,11 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.LograftException;
+import io.lograft.broker.request.RequestKind;
 import io.lograft.client.core.ProducerCore;
 import io.lograft.client.core.TopicView;
 import io.lograft.proto.v1.PublishStreamRequest;
 import io.lograft.proto.v1.PublishStreamResponse;
-import io.lograft.server.service.RequestKind;
 import java.util.ArrayDeque;
 
 /**

@@ -2,7 +2,7 @@ package io.lograft.server.gateway;
 
 import io.lograft.base.EventLoop;
 import io.lograft.base.Timer;
-import io.lograft.server.memory.MemoryPool;
+import io.lograft.broker.memory.MemoryPool;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -7,6 +7,7 @@ import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
+import io.lograft.broker.request.RequestKind;
 import io.lograft.client.core.TopicView;
 import io.lograft.proto.v1.PartitionEnded;
 import io.lograft.proto.v1.PartitionStarted;
@@ -18,7 +19,6 @@ import io.lograft.proto.v1.SubscribeRequest;
 import io.lograft.proto.v1.SubscribeResponse;
 import io.lograft.proto.v1.SubscribeStart;
 import io.lograft.proto.v1.SubscribeStarted;
-import io.lograft.server.service.RequestKind;
 import java.util.Collection;
 import java.util.List;
 

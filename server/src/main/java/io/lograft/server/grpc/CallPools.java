@@ -1,10 +1,10 @@
 package io.lograft.server.grpc;
 
+import io.lograft.broker.memory.MemoryPool;
+import io.lograft.broker.memory.NodeMemory;
+import io.lograft.broker.memory.ReceiveMemory;
 import io.lograft.client.grpc.Peers;
 import io.lograft.proto.Rpc;
-import io.lograft.server.memory.MemoryPool;
-import io.lograft.server.memory.NodeMemory;
-import io.lograft.server.memory.ReceiveMemory;
 import org.jspecify.annotations.NullMarked;
 
 /**

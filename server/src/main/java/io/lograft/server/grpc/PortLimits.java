@@ -1,6 +1,6 @@
 package io.lograft.server.grpc;
 
-import io.lograft.server.memory.NodeMemory;
+import io.lograft.broker.memory.NodeMemory;
 
 /**
  * What the peers of one port may take.

@@ -1,9 +1,9 @@
 package io.lograft.server.grpc;
 
+import io.lograft.broker.memory.InFlightBudget;
+import io.lograft.broker.memory.MemoryPool;
+import io.lograft.broker.memory.ReceiveMemory;
 import io.lograft.client.grpc.GrpcLimits;
-import io.lograft.server.memory.InFlightBudget;
-import io.lograft.server.memory.MemoryPool;
-import io.lograft.server.memory.ReceiveMemory;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.NullMarked;
 

@@ -1,7 +1,7 @@
 package io.lograft.server.grpc;
 
+import io.lograft.broker.memory.MemoryPool;
 import io.lograft.client.grpc.GrpcLimits;
-import io.lograft.server.memory.MemoryPool;
 import org.jspecify.annotations.NullMarked;
 
 /** Charges the responses of one stream to a pool until the socket has taken them. Owned by the connection's loop. */

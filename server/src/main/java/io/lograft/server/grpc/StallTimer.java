@@ -1,6 +1,6 @@
 package io.lograft.server.grpc;
 
-import io.lograft.server.memory.MemoryPool;
+import io.lograft.broker.memory.MemoryPool;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -1,8 +1,8 @@
 package io.lograft.server.metrics;
 
 import io.lograft.base.ErrorCode;
-import io.lograft.server.service.RequestKind;
-import io.lograft.server.service.RequestListener;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.RequestListener;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Requests by kind: how many, how long, how they failed, and the bytes of batches. Thread-safe. */

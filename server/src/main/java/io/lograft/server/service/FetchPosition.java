@@ -2,6 +2,10 @@ package io.lograft.server.service;
 
 import com.google.protobuf.ByteString;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.partition.PartitionApi;
+import io.lograft.broker.request.Hints;
+import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.Request;
 import io.lograft.dataplane.api.FetchSubscription;
 import io.lograft.proto.Payloads;
 import io.lograft.proto.v1.FetchData;
@@ -17,7 +21,8 @@ final class FetchPosition {
     private final FetchStream stream;
     private final Subscribe request;
     private final TopicIdPartition id;
-    private final long begunNs;
+    private final PartitionApi partitions;
+    private final Request fetch;
 
     private FetchSubscription source;
     private long nextOffset;
@@ -29,20 +34,21 @@ final class FetchPosition {
     /** What the last read was refused, and the next one therefore waits for. */
     private int neededBytes;
 
-    FetchPosition(FetchStream stream, Subscribe request, TopicIdPartition id) {
+    FetchPosition(FetchStream stream, PartitionApi partitions, Request fetch, Subscribe request, TopicIdPartition id) {
         this.stream = stream;
         this.request = request;
         this.id = id;
         this.nextOffset = request.getOffset();
-        this.begunNs = stream.loop().clock().monotonicNs();
+        this.partitions = partitions;
+        this.fetch = fetch;
     }
 
     int subscriptionId() {
         return request.getSubscriptionId();
     }
 
-    long ageNs() {
-        return stream.loop().clock().monotonicNs() - begunNs;
+    Request fetch() {
+        return fetch;
     }
 
     /** Reserves what the next read is known to need; false if that has to wait for {@code granted}. */
@@ -56,7 +62,7 @@ final class FetchPosition {
         if (source == null) {
             // Nothing was consumed under another epoch since the client asked: only its own word can have diverged.
             int lastEpoch = nextOffset == request.getOffset() ? request.getLastEpoch() : -1;
-            source = stream.open(id, request.getLeaderEpoch(), nextOffset, lastEpoch);
+            source = partitions.subscribe(fetch, id, request.getLeaderEpoch(), nextOffset, lastEpoch);
         }
         // A read that waited must not ask for more than it waited for.
         int bytes = neededBytes == 0 ? bytesMax : Math.min(bytesMax, neededBytes);
@@ -152,7 +158,7 @@ final class FetchPosition {
                 data.setLogStartOffset(end.logStartOffset()).setHighWatermark(end.highWatermark());
             }
             if (end.error().refreshMetadata()) {
-                data.setLeader(Hints.message(stream.hint(id, end.leader())));
+                data.setLeader(Hints.message(partitions.leaderOf(fetch, id, end.leader())));
             }
             stream.loop().run(() -> onData(data, nextOffset));
         }

@@ -6,14 +6,15 @@ import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.TopicIdPartition;
-import io.lograft.dataplane.DataPlane;
-import io.lograft.dataplane.api.FetchSubscription;
-import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.broker.BrokerApi;
+import io.lograft.broker.memory.NodeMemory;
+import io.lograft.broker.partition.PartitionApi;
+import io.lograft.broker.request.Caller;
+import io.lograft.broker.request.Messages;
 import io.lograft.proto.v1.FetchData;
 import io.lograft.proto.v1.FetchRequest;
 import io.lograft.proto.v1.FetchResponse;
 import io.lograft.proto.v1.Subscribe;
-import io.lograft.server.memory.NodeMemory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -37,9 +38,8 @@ final class FetchStream implements LinkHandler<FetchRequest> {
     /** The estimated state of a subscription. */
     private static final int SUBSCRIPTION_BYTES = 512;
 
-    private final DataPlane dataPlane;
-    private final LeaderHints hints;
-    private final RequestListener listener;
+    private final PartitionApi partitions;
+    private final Caller caller;
     private final Link<FetchResponse> link;
     private final EventLoop loop;
     private final NodeMemory memory;
@@ -65,20 +65,12 @@ final class FetchStream implements LinkHandler<FetchRequest> {
     private boolean reading = true;
     private boolean closed;
 
-    FetchStream(
-            DataPlane dataPlane,
-            LeaderHints hints,
-            NodeMemory memory,
-            FetchScheduler scheduler,
-            RequestListener listener,
-            Link<FetchResponse> link,
-            EventLoop loop) {
-        this.dataPlane = dataPlane;
-        this.hints = hints;
-        this.listener = listener;
+    FetchStream(BrokerApi broker, Caller caller, FetchScheduler scheduler, Link<FetchResponse> link, EventLoop loop) {
+        this.partitions = broker.partitions();
+        this.caller = caller;
         this.link = link;
         this.loop = loop;
-        this.memory = memory;
+        this.memory = broker.memory();
         this.window = new FetchWindow(memory.responses());
         this.scheduler = scheduler;
         scheduler.onOpened();
@@ -161,13 +153,10 @@ final class FetchStream implements LinkHandler<FetchRequest> {
             end(ErrorCode.THROTTLED, memory.connectionsFull());
             return;
         }
-        FetchPosition position = new FetchPosition(this, subscribe, id);
+        FetchPosition position =
+                new FetchPosition(this, partitions, partitions.admitFetch(caller, loop), subscribe, id);
         positions.put(subscribe.getSubscriptionId(), position);
         turns.add(position);
-    }
-
-    FetchSubscription open(TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch) {
-        return dataPlane.subscribe(id, leaderEpoch, offset, lastEpoch);
     }
 
     EventLoop loop() {
@@ -189,10 +178,10 @@ final class FetchStream implements LinkHandler<FetchRequest> {
         responseBytes += bytes > 0 ? bytes : Math.max(1, data.getSerializedSize());
         credit -= bytes;
         resizeWindow();
-        listener.onBytes(RequestKind.FETCH, bytes);
+        position.fetch().transferred(bytes);
         if (data.hasError()) {
             unsubscribe(position.subscriptionId());
-            listener.onAnswered(RequestKind.FETCH, position.ageNs(), Messages.code(data.getError()));
+            position.fetch().answered(Messages.code(data.getError()));
         } else {
             turns.add(position);
         }
@@ -293,9 +282,5 @@ final class FetchStream implements LinkHandler<FetchRequest> {
             reading = !reading;
             link.setReading(reading);
         }
-    }
-
-    LeaderHint hint(TopicIdPartition id, LeaderHint told) {
-        return hints.best(id, told);
     }
 }

@@ -6,9 +6,13 @@ import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.LograftException;
-import io.lograft.base.Peer;
+import io.lograft.broker.group.GroupApi;
+import io.lograft.broker.group.GroupMessages;
+import io.lograft.broker.request.Caller;
+import io.lograft.broker.request.Hints;
+import io.lograft.broker.request.Listener;
+import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.api.LeaderHint;
-import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.group.GroupMemberListener;
 import io.lograft.dataplane.api.group.GroupMembership;
 import io.lograft.dataplane.api.group.GroupReply;
@@ -36,10 +40,7 @@ final class JoinStream implements LinkHandler<JoinRequest> {
     private static final int KEEP_ALIVES_PER_SESSION = 4;
 
     private final Caller caller;
-    private final GroupCoordinator coordinator;
-    private final GroupMessages messages;
-    private final CoordinatorHints hints;
-    private final RequestListener listener;
+    private final GroupApi groups;
     private final Link<JoinResponse> link;
     private final EventLoop loop;
 
@@ -50,22 +51,11 @@ final class JoinStream implements LinkHandler<JoinRequest> {
     private boolean left;
     private boolean over;
 
-    /** Who speaks; only a gateway, on the node port, may name another host than its own. */
-    record Caller(Link<JoinResponse> link, Peer peer, EventLoop loop, boolean isGateway) {}
-
-    JoinStream(
-            Caller caller,
-            GroupCoordinator coordinator,
-            GroupMessages messages,
-            CoordinatorHints hints,
-            RequestListener listener) {
+    JoinStream(GroupApi groups, Caller caller, Link<JoinResponse> link, EventLoop loop) {
+        this.groups = groups;
         this.caller = caller;
-        this.coordinator = coordinator;
-        this.messages = messages;
-        this.hints = hints;
-        this.listener = listener;
-        this.link = caller.link();
-        this.loop = caller.loop();
+        this.link = link;
+        this.loop = loop;
     }
 
     // ---- what the member says
@@ -99,15 +89,23 @@ final class JoinStream implements LinkHandler<JoinRequest> {
 
     private void start(MemberStart start) {
         group = start.getGroup();
-        String host = caller.isGateway() && !start.getClientHost().isEmpty()
+        // Only a gateway may name another host than its own.
+        String host = caller.listener().equals(Listener.NODE)
+                        && !start.getClientHost().isEmpty()
                 ? start.getClientHost()
                 : caller.peer().address();
-        membership = coordinator.join(GroupMessages.start(start, host), new Told());
+        membership = groups.join(caller, loop, GroupMessages.start(start, host), new Told());
+        left = membership == null;
     }
 
     private void commit(CommitRequest request) {
-        CommitReply reply = new CommitReply(request.getCorrelationId());
-        if (++commits > COMMITS_MAX) {
+        commits++;
+        groups.commit(
+                caller, loop, group, reply -> commit(request, reply), new CommitReply(request.getCorrelationId()));
+    }
+
+    private void commit(CommitRequest request, GroupReply<List<RefusedOffset>> reply) {
+        if (commits > COMMITS_MAX) {
             membership.onAlive();
             reply.onError(
                     ErrorCode.THROTTLED,
@@ -174,7 +172,7 @@ final class JoinStream implements LinkHandler<JoinRequest> {
         }
         Ended.Builder ended = Ended.newBuilder().setError(Messages.error(error, message));
         if (error == ErrorCode.NOT_COORDINATOR) {
-            ended.setCoordinator(Hints.message(hints.best(group, coordinatorTold)));
+            ended.setCoordinator(Hints.message(groups.coordinatorOf(caller, group, coordinatorTold)));
         }
         send(JoinResponse.newBuilder().setEnded(ended));
         over = true;
@@ -183,12 +181,10 @@ final class JoinStream implements LinkHandler<JoinRequest> {
 
     /** Hears of the membership on the loop of the group's partition. */
     private final class Told implements GroupMemberListener {
-        private final long arrivedNs = loop.clock().monotonicNs();
-        private boolean joined;
 
         @Override
         public void onJoined(int sessionTimeoutMs, String assignor) {
-            answered(ErrorCode.NONE);
+
             Joined.Builder message = Joined.newBuilder()
                     .setKeepAliveIntervalMs(sessionTimeoutMs / KEEP_ALIVES_PER_SESSION)
                     .setSessionTimeoutMs(sessionTimeoutMs)
@@ -198,27 +194,20 @@ final class JoinStream implements LinkHandler<JoinRequest> {
 
         @Override
         public void onAssignment(MemberAssignment assignment) {
-            loop.execute(() -> send(JoinResponse.newBuilder().setAssignment(messages.assignment(assignment))));
+            loop.execute(() -> send(
+                    JoinResponse.newBuilder().setAssignment(groups.messages().assignment(assignment))));
         }
 
         @Override
         public void onEnded(ErrorCode error, String message, LeaderHint coordinatorTold) {
-            if (!joined) {
-                answered(error);
-            }
-            loop.execute(() -> end(error, message, coordinatorTold));
-        }
 
-        private void answered(ErrorCode error) {
-            joined = true;
-            listener.onAnswered(RequestKind.JOIN_GROUP, loop.clock().monotonicNs() - arrivedNs, error);
+            loop.execute(() -> end(error, message, coordinatorTold));
         }
     }
 
     /** Hears what became of one commit on the loop of the group's partition. */
     private final class CommitReply implements GroupReply<List<RefusedOffset>> {
         private final long correlationId;
-        private final long arrivedNs = loop.clock().monotonicNs();
 
         private CommitReply(long correlationId) {
             this.correlationId = correlationId;
@@ -226,22 +215,20 @@ final class JoinStream implements LinkHandler<JoinRequest> {
 
         @Override
         public void onReply(List<RefusedOffset> refused) {
-            answered(
-                    refused.isEmpty() ? ErrorCode.NONE : refused.get(0).error(),
-                    result().addAllRefused(GroupMessages.refused(refused)));
+            answered(result().addAllRefused(GroupMessages.refused(refused)));
         }
 
         @Override
         public void onError(ErrorCode error, String message, LeaderHint coordinatorTold) {
-            answered(error, result().setError(Messages.error(error, message)));
+            answered(result().setError(Messages.error(error, message)));
         }
 
         private CommitResult.Builder result() {
             return CommitResult.newBuilder().setCorrelationId(correlationId);
         }
 
-        private void answered(ErrorCode error, CommitResult.Builder result) {
-            listener.onAnswered(RequestKind.COMMIT_OFFSETS, loop.clock().monotonicNs() - arrivedNs, error);
+        private void answered(CommitResult.Builder result) {
+
             loop.execute(() -> {
                 commits--;
                 send(JoinResponse.newBuilder().setCommitted(result));

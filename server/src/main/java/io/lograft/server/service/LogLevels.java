@@ -1,6 +1,7 @@
 package io.lograft.server.service;
 
 import io.lograft.base.ErrorCode;
+import io.lograft.broker.request.Messages;
 import io.lograft.proto.v1.AlterLogLevelsRequest;
 import io.lograft.proto.v1.AlterLogLevelsResponse;
 import io.lograft.proto.v1.ConfigEntry;

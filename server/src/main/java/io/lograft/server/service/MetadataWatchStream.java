@@ -6,14 +6,20 @@ import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.TopicId;
+import io.lograft.broker.BrokerApi;
+import io.lograft.broker.memory.NodeMemory;
+import io.lograft.broker.metadata.ClusterMessages;
+import io.lograft.broker.metadata.MetadataView;
+import io.lograft.broker.metadata.MetadataWatcher;
+import io.lograft.broker.request.Caller;
+import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.Refusal;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.ImageDelta;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.v1.WatchMetadataRequest;
 import io.lograft.proto.v1.WatchMetadataResponse;
-import io.lograft.server.bridge.MetadataView;
-import io.lograft.server.bridge.MetadataWatcher;
-import io.lograft.server.memory.NodeMemory;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -29,7 +35,8 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
     private static final int NAME_BYTES = 96;
 
     private final MetadataView view;
-    private final BrokerAddresses addresses;
+    private final BrokerApi broker;
+    private final Caller caller;
     private final NodeMemory memory;
     private long namesBytes;
     private final Link<WatchMetadataResponse> link;
@@ -46,15 +53,11 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
     /** What it shall have; newer than {@code sent} while the connection is not ready. */
     private ClusterImage newest = ClusterImage.EMPTY;
 
-    MetadataWatchStream(
-            MetadataView view,
-            BrokerAddresses addresses,
-            NodeMemory memory,
-            Link<WatchMetadataResponse> link,
-            EventLoop loop) {
-        this.view = view;
-        this.memory = memory;
-        this.addresses = addresses;
+    MetadataWatchStream(BrokerApi broker, Caller caller, Link<WatchMetadataResponse> link, EventLoop loop) {
+        this.view = broker.metadata();
+        this.memory = broker.memory();
+        this.broker = broker;
+        this.caller = caller;
         this.link = link;
         this.loop = loop;
     }
@@ -66,6 +69,13 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
                     ErrorCode.INVALID_REQUEST,
                     "the request names " + request.getTopicsCount() + " topics; allowed: " + NAMES_MAX
                             + ", or all_topics");
+            return;
+        }
+        Refusal refusal = broker.admitMetadata(
+                        caller, request.getAllTopics() ? List.of() : request.getTopicsList(), loop)
+                .refusal();
+        if (refusal != null) {
+            close(refusal.code(), refusal.message());
             return;
         }
         releaseNames();
@@ -153,7 +163,7 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
     private WatchMetadataResponse everything() {
         WatchMetadataResponse.Builder response = begin().setComplete(true)
                 .setBrokersChanged(true)
-                .addAllBrokers(ClusterMessages.brokers(newest, addresses));
+                .addAllBrokers(ClusterMessages.brokers(newest, caller.listener()));
         if (allTopics) {
             newest.topics().forEach(topic -> response.addTopics(ClusterMessages.topic(topic)));
             return response.build();
@@ -175,7 +185,7 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
         boolean any = delta.from().controllerId() != newest.controllerId()
                 || delta.from().controllerEpoch() != newest.controllerEpoch();
         if (!delta.changedBrokers().isEmpty()) {
-            response.setBrokersChanged(true).addAllBrokers(ClusterMessages.brokers(newest, addresses));
+            response.setBrokersChanged(true).addAllBrokers(ClusterMessages.brokers(newest, caller.listener()));
             any = true;
         }
         for (TopicId id : delta.changedTopics()) {

@@ -6,8 +6,11 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
-import io.lograft.base.TopicIdPartition;
-import io.lograft.dataplane.DataPlane;
+import io.lograft.broker.partition.PartitionApi;
+import io.lograft.broker.partition.ProduceQueue;
+import io.lograft.broker.request.Caller;
+import io.lograft.broker.request.Hints;
+import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.api.Acks;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.ProduceReply;
@@ -16,32 +19,21 @@ import io.lograft.proto.v1.PartitionBatch;
 import io.lograft.proto.v1.ProduceRequest;
 import io.lograft.proto.v1.ProduceResponse;
 import io.lograft.proto.v1.ProduceResult;
-import io.lograft.server.memory.MemoryPool;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * One producer's stream: hands its batches to the data plane and sends back what became of them, as many results in a
+ * One producer's stream: hands its batches to the broker and sends back what became of them, as many results in a
  * message as one turn of the loop brings. Owned by the connection's loop.
  */
 final class ProduceStream implements LinkHandler<ProduceRequest> {
     private static final int BATCHES_MAX = 10_000;
     private static final long TIMEOUT_MAX_MS = 3_600_000;
 
-    /** What the pending reply of a batch takes, however small the batch is. */
-    private static final int BATCH_BYTES_MIN = 256;
-
-    private final DataPlane dataPlane;
-    private final LeaderHints hints;
-    private final MemoryPool budget;
-    private final RequestListener listener;
+    private final ProduceQueue queue;
+    private final Caller caller;
     private final Link<ProduceResponse> link;
     private final EventLoop loop;
-
-    /** Requests that wait for memory. The stream is not read meanwhile, so there is rarely more than one. */
-    private final ArrayDeque<ProduceRequest> waiting = new ArrayDeque<>(2);
-
-    /** For the first waiting request; null if there is none. */
-    private MemoryPool.Reservation awaited;
 
     private ProduceResponse.Builder response = ProduceResponse.newBuilder();
     private boolean flushScheduled;
@@ -49,17 +41,9 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
     private boolean reading = true;
     private boolean closed;
 
-    ProduceStream(
-            DataPlane dataPlane,
-            LeaderHints hints,
-            MemoryPool budget,
-            RequestListener listener,
-            Link<ProduceResponse> link,
-            EventLoop loop) {
-        this.dataPlane = dataPlane;
-        this.hints = hints;
-        this.budget = budget;
-        this.listener = listener;
+    ProduceStream(PartitionApi partitions, Caller caller, Link<ProduceResponse> link, EventLoop loop) {
+        this.queue = partitions.newProduceQueue(loop, this::onDrained);
+        this.caller = caller;
         this.link = link;
         this.loop = loop;
     }
@@ -72,55 +56,32 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
             link.closeWithError(ErrorCode.INVALID_REQUEST, malformed);
             return;
         }
-        waiting.add(request);
-        appendWaiting();
-    }
-
-    private void appendWaiting() {
-        while (awaited == null && !waiting.isEmpty()) {
-            long bytes = 0;
-            for (PartitionBatch batch : waiting.element().getBatchesList()) {
-                bytes += charge(batch);
-            }
-            awaited = budget.newReservation();
-            if (awaited.reserve(bytes, () -> loop.execute(this::onReserved))) {
-                appendFirst();
-            }
+        Acks acks = acks(request);
+        List<ProduceQueue.Batch> batches = new ArrayList<>(request.getBatchesCount());
+        for (PartitionBatch batch : request.getBatchesList()) {
+            batches.add(new ProduceQueue.Batch(
+                    Messages.partition(batch.getTopicId(), batch.getPartition()),
+                    batch.getLeaderEpoch(),
+                    Payloads.arrayOf(batch.getBatch()),
+                    new Reply(request.getCorrelationId(), batch, acks)));
         }
+        queue.submit(caller, acks, Integer.toUnsignedLong(request.getTimeoutMs()), batches);
         gateReading();
     }
 
-    private void onReserved() {
-        if (closed) {
-            return;
-        }
-        appendFirst();
-        appendWaiting();
-        if (halfClosed && waiting.isEmpty()) {
+    private void onDrained() {
+        gateReading();
+        if (halfClosed) {
             closed = true;
             link.close();
         }
-    }
-
-    private void appendFirst() {
-        ProduceRequest request = waiting.remove();
-        MemoryPool.Reservation reserved = awaited;
-        awaited = null;
-        Acks acks = acks(request);
-        for (PartitionBatch batch : request.getBatchesList()) {
-            append(request, batch, acks, reserved);
-        }
-    }
-
-    private static int charge(PartitionBatch batch) {
-        return Math.max(BATCH_BYTES_MIN, batch.getBatch().size());
     }
 
     /** A producer without acknowledgements closes as soon as it has sent: its last request must still be appended. */
     @Override
     public boolean onHalfClosed() {
         halfClosed = true;
-        return !waiting.isEmpty();
+        return queue.isWaiting();
     }
 
     @Override
@@ -130,7 +91,7 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
 
     /** Reads only while the node has room for batches, and the client takes its results. */
     private void gateReading() {
-        boolean read = waiting.isEmpty() && link.isReady();
+        boolean read = !queue.isWaiting() && link.isReady();
         if (read != reading && !closed) {
             reading = read;
             link.setReading(read);
@@ -140,10 +101,7 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
     @Override
     public void onClosed(Closed cause) {
         closed = true;
-        waiting.clear();
-        if (awaited != null) {
-            awaited.release();
-        }
+        queue.close();
     }
 
     private static String malformed(ProduceRequest request) {
@@ -166,26 +124,6 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
             case ACKS_LEADER -> Acks.LEADER;
             case ACKS_ALL, ACKS_UNSPECIFIED, UNRECOGNIZED -> Acks.ALL;
         };
-    }
-
-    private void append(ProduceRequest request, PartitionBatch batch, Acks acks, MemoryPool.Reservation reserved) {
-        int bytes = batch.getBatch().size();
-        Reply reply = new Reply(request.getCorrelationId(), batch, acks, reserved);
-        TopicIdPartition id = Messages.partition(batch.getTopicId(), batch.getPartition());
-
-        listener.onBytes(RequestKind.PRODUCE, bytes);
-        if (id == null) {
-            reply.onError(
-                    ErrorCode.INVALID_REQUEST, "topic_id is not 16 bytes, or partition too large", LeaderHint.UNKNOWN);
-            return;
-        }
-        dataPlane.produce(
-                id,
-                batch.getLeaderEpoch(),
-                acks,
-                Integer.toUnsignedLong(request.getTimeoutMs()),
-                Payloads.arrayOf(batch.getBatch()),
-                reply);
     }
 
     private void answer(ProduceResult result) {
@@ -214,32 +152,26 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
         private final ByteString topicId;
         private final int partition;
         private final boolean wanted;
-        private final int bytes;
-        private final MemoryPool.Reservation reserved;
-        private final long arrivedNs = loop.clock().monotonicNs();
 
-        private Reply(long correlationId, PartitionBatch batch, Acks acks, MemoryPool.Reservation reserved) {
+        private Reply(long correlationId, PartitionBatch batch, Acks acks) {
             this.correlationId = correlationId;
             this.topicId = batch.getTopicId();
             this.partition = batch.getPartition();
             this.wanted = acks != Acks.NONE;
-            this.bytes = charge(batch);
-            this.reserved = reserved;
         }
 
         @Override
         public void onAppended(long baseOffset) {
-            answered(ErrorCode.NONE, result().setBaseOffset(baseOffset));
+            answered(result().setBaseOffset(baseOffset));
         }
 
         @Override
         public void onError(ErrorCode error, String message, LeaderHint told) {
             ProduceResult.Builder result = result().setBaseOffset(-1).setError(Messages.error(error, message));
             if (error.refreshMetadata()) {
-                TopicIdPartition id = Messages.partition(topicId, partition);
-                result.setLeader(Hints.message(id == null ? told : hints.best(id, told)));
+                result.setLeader(Hints.message(told));
             }
-            answered(error, result);
+            answered(result);
         }
 
         private ProduceResult.Builder result() {
@@ -249,9 +181,8 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
                     .setPartition(partition);
         }
 
-        private void answered(ErrorCode error, ProduceResult.Builder result) {
-            reserved.release(bytes);
-            listener.onAnswered(RequestKind.PRODUCE, loop.clock().monotonicNs() - arrivedNs, error);
+        private void answered(ProduceResult.Builder result) {
+
             if (wanted) {
                 ProduceResult built = result.build();
                 loop.run(() -> answer(built));

@@ -11,6 +11,9 @@ import io.lograft.base.TopicId;
 import io.lograft.base.sim.SimLoop;
 import io.lograft.base.sim.SimNetServer;
 import io.lograft.base.sim.SimNode;
+import io.lograft.broker.memory.MemoryPool;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.RequestListener;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.batch.RecordDecompressor;
 import io.lograft.proto.v1.Error;
@@ -29,9 +32,6 @@ import io.lograft.proto.v1.ProduceResult;
 import io.lograft.proto.v1.Subscribe;
 import io.lograft.proto.v1.WatchMetadataRequest;
 import io.lograft.proto.v1.WatchMetadataResponse;
-import io.lograft.server.memory.MemoryPool;
-import io.lograft.server.service.RequestKind;
-import io.lograft.server.service.RequestListener;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -89,12 +89,13 @@ final class FakeNode implements RequestListener {
                     return bench.network.net(node);
                 },
                 node.rng("gateway"),
-                (request, peer, on, reply) -> reply.reply(InitProducerResponse.newBuilder()
-                        .setProducerId(bench.nextProducerId())
-                        .build()),
                 this);
         SimNetServer outside = bench.network.server(node, clientPort, List.of(loop));
-        gateway.serve(outside);
+        gateway.serve(
+                outside,
+                (request, peer, on, reply) -> reply.reply(InitProducerResponse.newBuilder()
+                        .setProducerId(bench.nextProducerId())
+                        .build()));
         outside.start();
     }
 

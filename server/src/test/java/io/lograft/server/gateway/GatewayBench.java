@@ -17,7 +17,17 @@ import io.lograft.base.sim.SimLoop;
 import io.lograft.base.sim.SimNetwork;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
+import io.lograft.broker.BrokerApi;
+import io.lograft.broker.ClusterAccess;
+import io.lograft.broker.audit.ChangeLog;
+import io.lograft.broker.memory.NodeMemory;
+import io.lograft.broker.metadata.MetadataView;
+import io.lograft.broker.request.Authorizer;
+import io.lograft.broker.request.Listener;
+import io.lograft.broker.request.Quotas;
+import io.lograft.broker.request.RequestChain;
 import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.proto.Rpc;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordCursor;
 import io.lograft.proto.metadata.v1.MetadataRecord;
@@ -29,9 +39,9 @@ import io.lograft.proto.v1.WatchMetadataResponse;
 import io.lograft.server.FakeController;
 import io.lograft.server.FakeCoordinator;
 import io.lograft.server.TestImages;
-import io.lograft.server.bridge.MetadataView;
-import io.lograft.server.service.BrokerAddresses;
-import io.lograft.server.service.GroupServices;
+import io.lograft.server.bridge.DeferredServices;
+import io.lograft.server.service.FakeDataPlane;
+import io.lograft.server.service.GrpcFrontEnd;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -78,8 +88,21 @@ final class GatewayBench {
 
     /** Node 1 coordinates all groups. */
     void serveGroups(NetServer nodePort) {
-        new GroupServices(coordinator, new FakeController(), metadata, List::of, nodes.get(0))
-                .serveMembers(nodePort, BrokerAddresses.OF_NODE_PORTS);
+        FakeNode first = nodes.get(0);
+        RequestChain chain = new RequestChain(
+                Authorizer.ALLOW_ALL,
+                Quotas.UNLIMITED,
+                new NodeMemory(1 << 20, 1 << 20, 1 << 20, 1 << 20),
+                new ChangeLog(metadata),
+                first);
+        ClusterAccess cluster = new ClusterAccess(metadata, new FakeController(), null, null, List::of, List::of);
+        DeferredServices groupsOnly = new DeferredServices();
+        groupsOnly.defer(nodePort, Rpc.FIND_COORDINATOR);
+        groupsOnly.defer(nodePort, Rpc.JOIN_GROUP);
+        new GrpcFrontEnd(
+                        new BrokerApi(chain, new FakeDataPlane(coordinator), cluster, first.loop, first.loop),
+                        Listener.NODE)
+                .serveGateways(groupsOnly);
     }
 
     private void publish(MetadataRecord... records) {

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.Latencies;
+import io.lograft.broker.request.RequestKind;
 import io.lograft.server.lag.GroupFigures;
-import io.lograft.server.service.RequestKind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

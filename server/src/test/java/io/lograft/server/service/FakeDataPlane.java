@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  * A data plane that keeps what it is given and answers when the test says so. Partitions hold numbered batches of one
  * record and a fixed size; reads get those below the high watermark.
  */
-final class FakeDataPlane implements DataPlane {
+public final class FakeDataPlane implements DataPlane {
     record Produced(TopicIdPartition id, Acks acks, long timeoutMs, ByteBuffer batch, ProduceReply reply) {}
 
     record Asked(TopicIdPartition id, OffsetQuery query, OffsetReply reply) {}
@@ -35,6 +35,12 @@ final class FakeDataPlane implements DataPlane {
     final List<Asked> asked = new ArrayList<>();
     final List<Reads> opened = new ArrayList<>();
     private final Map<TopicIdPartition, TreeMap<Long, ByteBuffer>> partitions = new HashMap<>();
+
+    private final GroupCoordinator groups;
+
+    public FakeDataPlane(GroupCoordinator groups) {
+        this.groups = groups;
+    }
 
     /** Appends batches of this size, committed at once. */
     void commit(TopicIdPartition id, int count, int bytes) {
@@ -95,7 +101,7 @@ final class FakeDataPlane implements DataPlane {
 
     @Override
     public GroupCoordinator groups() {
-        throw new AssertionError("services of groups are given the coordinator itself");
+        return groups;
     }
 
     @Override

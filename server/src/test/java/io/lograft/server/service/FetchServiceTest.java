@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.ErrorCode;
+import io.lograft.broker.memory.MemoryPool;
+import io.lograft.broker.memory.NodeMemory;
+import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.api.FetchSubscription;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.proto.Rpc;
@@ -12,8 +15,6 @@ import io.lograft.proto.v1.FetchData;
 import io.lograft.proto.v1.FetchRequest;
 import io.lograft.proto.v1.FetchResponse;
 import io.lograft.proto.v1.Subscribe;
-import io.lograft.server.memory.MemoryPool;
-import io.lograft.server.memory.NodeMemory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -230,8 +231,7 @@ class FetchServiceTest {
     }
 
     private ServiceBench.Conversation<FetchRequest, FetchResponse> open() {
-        bench.serve(server ->
-                server.serve(Rpc.FETCH, new FetchService(bench.dataPlane, (id, told) -> told, memory, bench)));
+        bench.serve(memory);
         return bench.open(Rpc.FETCH);
     }
 

@@ -16,6 +16,8 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.sim.SimLoop;
+import io.lograft.broker.metadata.MetadataView;
+import io.lograft.broker.request.RequestKind;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.group.GroupDescription;
@@ -50,7 +52,6 @@ import io.lograft.proto.v1.TopicPartitions;
 import io.lograft.server.FakeController;
 import io.lograft.server.FakeCoordinator;
 import io.lograft.server.TestImages;
-import io.lograft.server.bridge.MetadataView;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,16 +68,15 @@ class GroupServicesTest {
     };
 
     private final ServiceBench bench = new ServiceBench();
-    private final SimLoop intake = bench.node.newLoop("intake");
-    private final FakeController controller = new FakeController();
-    private final MetadataView view = new MetadataView(intake);
+    private final SimLoop intake = bench.intake;
+    private final FakeController controller = bench.controller;
+    private final MetadataView view = bench.view;
     private final TestImages history = new TestImages();
-    private final FakeCoordinator coordinator = new FakeCoordinator();
+    private final FakeCoordinator coordinator = bench.coordinator;
 
     @BeforeEach
     void start() {
-        GroupServices services = new GroupServices(coordinator, controller, view, () -> List.of(1, 2, 3), bench);
-        bench.serve(services::serveClients);
+        bench.serve();
         publish(cluster(), broker(1, "a"), broker(2, "b"), topic(FLIGHTS, "flights"), partitions(FLIGHTS, 4, 1, 2));
     }
 

@@ -15,6 +15,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicId;
 import io.lograft.base.sim.SimLoop;
+import io.lograft.broker.admin.PlanCalls;
+import io.lograft.broker.memory.NodeMemory;
+import io.lograft.broker.metadata.MetadataView;
+import io.lograft.broker.request.RequestKind;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.internal.v1.AllocateProducerIdsResponse;
 import io.lograft.proto.internal.v1.BarrierResponse;
@@ -37,11 +41,8 @@ import io.lograft.proto.v1.WatchMetadataRequest;
 import io.lograft.proto.v1.WatchMetadataResponse;
 import io.lograft.server.FakeController;
 import io.lograft.server.TestImages;
-import io.lograft.server.bridge.MetadataView;
-import io.lograft.server.memory.NodeMemory;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class MetadataServicesTest {
@@ -50,10 +51,10 @@ class MetadataServicesTest {
     private static final TopicId OTHER = new TopicId(2, 2);
 
     private final ServiceBench bench = new ServiceBench();
-    private final SimLoop intake = bench.node.newLoop("intake");
-    private final FakeController controller = new FakeController();
-    private final MetadataView view = new MetadataView(intake);
-    private final Barrier barrier = new Barrier(controller, view);
+    private final SimLoop intake = bench.intake;
+    private final FakeController controller = bench.controller;
+    private final MetadataView view = bench.view;
+
     private final TestImages history = new TestImages();
 
     // ---- the watch
@@ -142,8 +143,7 @@ class MetadataServicesTest {
 
     @Test
     void aDescriptionWaitsForWhatWasCommittedBefore() {
-        bench.serve(server -> server.serve(
-                Rpc.DESCRIBE_CLUSTER, new DescribeClusterService(barrier, view, () -> List.of(1, 2, 3), bench)));
+        bench.serve(memory);
         publish(cluster(), broker(1, "a"));
         bench.scheduler.schedule(
                 100,
@@ -170,7 +170,7 @@ class MetadataServicesTest {
 
     @Test
     void withoutAControllerADescriptionAnswersFromWhatThereIs() {
-        bench.serve(server -> server.serve(Rpc.DESCRIBE_TOPICS, new DescribeTopicsService(barrier, view, bench)));
+        bench.serve(memory);
         publish(cluster(), broker(1, "a"), broker(2, "b"), topic(FLIGHTS, "flights"), partitions(FLIGHTS, 3, 1, 2));
         bench.scheduler.schedule(
                 2_000, "the time is over", () -> controller.last().fail(ErrorCode.NO_CONTROLLER, "nobody"));
@@ -190,7 +190,7 @@ class MetadataServicesTest {
 
     @Test
     void aPlanSaysWhatItWouldChangeAndWhy() {
-        bench.serve(new PlanCalls(barrier, view, (image, loop, then) -> then.accept(Map.of()), intake, bench)::serve);
+        bench.serve(memory);
         publish(
                 cluster(),
                 broker(1, "a"),
@@ -214,7 +214,7 @@ class MetadataServicesTest {
 
     @Test
     void aNodeWorksOutAFewPlansAtATime() {
-        bench.serve(new PlanCalls(barrier, view, (image, loop, then) -> then.accept(Map.of()), intake, bench)::serve);
+        bench.serve(memory);
         publish(cluster());
         List<List<PlanBalanceResponse>> first = new ArrayList<>();
         for (int i = 0; i < PlanCalls.WAITING_MAX; i++) {
@@ -238,7 +238,7 @@ class MetadataServicesTest {
 
     @Test
     void aChangeIsAnsweredOnceThisNodeHasIt() {
-        bench.serve(new AdminCalls(controller, barrier, bench)::serve);
+        bench.serve(memory);
         publish(cluster(), broker(1, "a"));
         bench.scheduler.schedule(
                 100,
@@ -262,7 +262,7 @@ class MetadataServicesTest {
 
     @Test
     void aRefusalAndASilenceAreToldApart() {
-        bench.serve(new AdminCalls(controller, barrier, bench)::serve);
+        bench.serve(memory);
         bench.scheduler.schedule(
                 100,
                 "the controller's answer",
@@ -290,7 +290,7 @@ class MetadataServicesTest {
 
     @Test
     void producerIdsComeFromBlocksAndAreNeverGivenTwice() {
-        bench.serve(server -> server.serve(Rpc.INIT_PRODUCER, new InitProducerService(controller, intake, bench)));
+        bench.serve(memory);
         bench.scheduler.schedule(100, "the first block", () -> block(5_000, 2));
         assertEquals(5_000, initProducer());
         assertEquals(5_001, initProducer());
@@ -306,7 +306,7 @@ class MetadataServicesTest {
 
     @Test
     void anOldBlockOfProducerIdsIsOnlyUsedWithoutAController() {
-        bench.serve(server -> server.serve(Rpc.INIT_PRODUCER, new InitProducerService(controller, intake, bench)));
+        bench.serve(memory);
         bench.scheduler.schedule(100, "the first block", () -> block(5_000, 1_000));
         assertEquals(5_000, initProducer());
         bench.scheduler.runFor(11_000);
@@ -333,8 +333,7 @@ class MetadataServicesTest {
     }
 
     private void start() {
-        bench.serve(server -> server.serve(
-                Rpc.WATCH_METADATA, new WatchMetadataService(view, BrokerAddresses.OF_CLIENT_PORTS, memory)));
+        bench.serve(memory);
         publish(
                 cluster(),
                 controller(1),

@@ -8,8 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.lograft.base.Address;
 import io.lograft.base.ErrorCode;
+import io.lograft.broker.memory.MemoryPool;
+import io.lograft.broker.memory.NodeMemory;
+import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.RequestKind;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.Acks;
@@ -17,13 +20,14 @@ import io.lograft.proto.v1.PartitionBatch;
 import io.lograft.proto.v1.ProduceRequest;
 import io.lograft.proto.v1.ProduceResponse;
 import io.lograft.proto.v1.ProduceResult;
-import io.lograft.server.memory.MemoryPool;
+import io.lograft.server.TestImages;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ProduceServiceTest {
     private final ServiceBench bench = new ServiceBench();
-    private final MemoryPool budget = new MemoryPool(1_000);
+    private final NodeMemory memory = new NodeMemory(1 << 20, 1 << 20, 1_000, 1 << 20);
+    private final MemoryPool budget = memory.produce();
 
     @Test
     void handsTheVeryArrayOfTheBatchOverAndAnswersInOneMessagePerTurn() {
@@ -66,7 +70,7 @@ class ProduceServiceTest {
         assertEquals("not here", result.getError().getMessage());
         assertEquals(-1, result.getBaseOffset());
         assertEquals(2, result.getLeader().getLeader());
-        assertEquals("other", result.getLeader().getAddress().getHost());
+        assertEquals("host-2", result.getLeader().getAddress().getHost());
     }
 
     @Test
@@ -152,8 +156,13 @@ class ProduceServiceTest {
     }
 
     private ServiceBench.Conversation<ProduceRequest, ProduceResponse> open() {
-        LeaderHints hints = (id, told) -> new LeaderHint(2, 5, new Address("other", 9092));
-        bench.serve(server -> server.serve(Rpc.PRODUCE, new ProduceService(bench.dataPlane, hints, budget, bench)));
+        bench.intake.execute(() -> bench.view.publish(new TestImages()
+                .step(
+                        TestImages.cluster(),
+                        TestImages.broker(2, "b"),
+                        TestImages.topic(ServiceBench.TOPIC, "t"),
+                        TestImages.partitions(ServiceBench.TOPIC, 4, 2))));
+        bench.serve(memory);
         return bench.open(Rpc.PRODUCE);
     }
 

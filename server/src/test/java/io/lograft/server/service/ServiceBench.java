@@ -8,7 +8,6 @@ import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
-import io.lograft.base.NetServer;
 import io.lograft.base.StreamType;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
@@ -17,13 +16,25 @@ import io.lograft.base.sim.SimNetServer;
 import io.lograft.base.sim.SimNetwork;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
+import io.lograft.broker.BrokerApi;
+import io.lograft.broker.ClusterAccess;
+import io.lograft.broker.audit.ChangeLog;
+import io.lograft.broker.memory.NodeMemory;
+import io.lograft.broker.metadata.MetadataView;
+import io.lograft.broker.request.Authorizer;
+import io.lograft.broker.request.Listener;
+import io.lograft.broker.request.Quotas;
+import io.lograft.broker.request.RequestChain;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.RequestListener;
+import io.lograft.server.FakeController;
+import io.lograft.server.FakeCoordinator;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
-/** A node that serves one thing and a client that talks to it, over the simulated network. */
+/** A node with fake partitions and controller, and a client that talks to it, over the simulated network. */
 final class ServiceBench implements RequestListener {
     static final TopicId TOPIC = new TopicId(7, 11);
 
@@ -31,15 +42,34 @@ final class ServiceBench implements RequestListener {
     final SimNetwork network = new SimNetwork(scheduler, message -> ((MessageLite) message).getSerializedSize());
     final SimNode node = new SimNode(scheduler, "node");
     final SimLoop nodeLoop = node.newLoop("data-0");
-    final FakeDataPlane dataPlane = new FakeDataPlane();
+    final SimLoop intake = node.newLoop("intake");
+    final FakeCoordinator coordinator = new FakeCoordinator();
+    final FakeDataPlane dataPlane = new FakeDataPlane(coordinator);
+    final FakeController controller = new FakeController();
+    final MetadataView view = new MetadataView(intake);
+    Authorizer authorizer = Authorizer.ALLOW_ALL;
+    Quotas quotas = Quotas.UNLIMITED;
     final Map<RequestKind, List<ErrorCode>> answered = new EnumMap<>(RequestKind.class);
     private final SimNode client = new SimNode(scheduler, "client");
     private final SimLoop clientLoop = client.newLoop("client");
     private final Address address = new Address("node", 9092);
 
-    void serve(Consumer<NetServer> registration) {
+    void serve() {
+        serve(new NodeMemory(1 << 20, 1 << 20, 1 << 20, 1 << 20));
+    }
+
+    void serve(NodeMemory memory) {
+        RequestChain chain = new RequestChain(authorizer, quotas, memory, new ChangeLog(view), this);
+        ClusterAccess cluster = new ClusterAccess(
+                view,
+                controller,
+                network.net(node),
+                (image, loop, then) -> then.accept(Map.of()),
+                () -> List.of(1, 2, 3),
+                () -> List.of(1, 2, 3));
         SimNetServer server = network.server(node, address, List.of(nodeLoop));
-        registration.accept(server);
+        new GrpcFrontEnd(new BrokerApi(chain, dataPlane, cluster, intake, intake), Listener.DEFAULT)
+                .serveClients(server);
         server.start();
     }
 
@@ -76,6 +106,25 @@ final class ServiceBench implements RequestListener {
                     }
                 }));
         return replies;
+    }
+
+    /** The status of a call that ends without a response; NONE if there is a response. */
+    <Q, P> ErrorCode status(CallType<Q, P> type, Q request) {
+        List<ErrorCode> status = new ArrayList<>();
+        clientLoop.execute(() -> network.net(client)
+                .call(address, type, request, 60_000, clientLoop, new CallHandler<>() {
+                    @Override
+                    public void onReply(P reply) {
+                        status.add(ErrorCode.NONE);
+                    }
+
+                    @Override
+                    public void onFailure(Closed cause) {
+                        status.add(cause.code());
+                    }
+                }));
+        scheduler.runUntil(() -> !status.isEmpty(), 70_000);
+        return status.get(0);
     }
 
     /** Runs on the node's loop, and lets everything come to rest. */

@@ -9,6 +9,17 @@ import io.lograft.base.sim.SimNetServer;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.UnsyncedFate;
+import io.lograft.broker.BrokerApi;
+import io.lograft.broker.ClusterAccess;
+import io.lograft.broker.audit.ChangeLog;
+import io.lograft.broker.memory.NodeMemory;
+import io.lograft.broker.metadata.MetadataView;
+import io.lograft.broker.request.Authorizer;
+import io.lograft.broker.request.Listener;
+import io.lograft.broker.request.Quotas;
+import io.lograft.broker.request.RequestChain;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.RequestListener;
 import io.lograft.dataplane.NodeDataPlane;
 import io.lograft.dataplane.ReplicaPeek;
 import io.lograft.dataplane.log.LogStore;
@@ -29,24 +40,9 @@ import io.lograft.server.bridge.CatchUpFeed;
 import io.lograft.server.bridge.ControllerMailbox;
 import io.lograft.server.bridge.DataPlaneFeed;
 import io.lograft.server.bridge.DeferredServices;
-import io.lograft.server.bridge.MetadataView;
 import io.lograft.server.bridge.RecoveredReplicas;
 import io.lograft.server.bridge.TopicCatalogFeed;
-import io.lograft.server.memory.NodeMemory;
-import io.lograft.server.service.AdminCalls;
-import io.lograft.server.service.Barrier;
-import io.lograft.server.service.BrokerAddresses;
-import io.lograft.server.service.DeleteRecordsService;
-import io.lograft.server.service.FetchService;
-import io.lograft.server.service.GroupServices;
-import io.lograft.server.service.ImageHints;
-import io.lograft.server.service.InitProducerService;
-import io.lograft.server.service.LeaderHints;
-import io.lograft.server.service.ListOffsetsService;
-import io.lograft.server.service.ProduceService;
-import io.lograft.server.service.RequestKind;
-import io.lograft.server.service.RequestListener;
-import io.lograft.server.service.WatchMetadataService;
+import io.lograft.server.service.GrpcFrontEnd;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -261,25 +257,26 @@ final class SimulatedNode {
         view.watch(catchUp, catchUp::begin);
         dataPlane = made;
         SimNetServer clientPort = cluster.network().server(node, clientAddress(), data);
-        serveClients(clientPort, made, session, intake);
+        serveClients(clientPort, made, session, intake, net);
         clientPort.start();
         session.startSession();
         serving = true;
     }
 
-    private void serveClients(SimNetServer port, NodeDataPlane plane, BrokerSession session, SimLoop intake) {
-        RequestListener listener = new Uncounted();
-        LeaderHints hints = new ImageHints(view::image, BrokerAddresses.OF_CLIENT_PORTS);
+    private void serveClients(SimNetServer port, NodeDataPlane plane, BrokerSession session, SimLoop intake, Net net) {
+
         // The response pool is small enough that fetches wait for each other.
         NodeMemory memory = new NodeMemory(IN_FLIGHT_BYTES, 256 << 10, IN_FLIGHT_BYTES, IN_FLIGHT_BYTES);
-        port.serve(Rpc.PRODUCE, new ProduceService(plane, hints, memory.produce(), listener));
-        port.serve(Rpc.FETCH, new FetchService(plane, hints, memory, listener));
-        port.serve(Rpc.LIST_OFFSETS, new ListOffsetsService(plane, hints, listener));
-        port.serve(Rpc.DELETE_RECORDS, new DeleteRecordsService(plane, hints, listener));
-        port.serve(Rpc.INIT_PRODUCER, new InitProducerService(session::control, intake, listener));
-        port.serve(Rpc.WATCH_METADATA, new WatchMetadataService(view, BrokerAddresses.OF_CLIENT_PORTS, memory));
-        new AdminCalls(session::control, new Barrier(session::control, view), listener).serve(port);
-        new GroupServices(plane.groups(), session::control, view, cluster::nodeIds, listener).serveClients(port);
+        RequestChain chain =
+                new RequestChain(Authorizer.ALLOW_ALL, Quotas.UNLIMITED, memory, new ChangeLog(view), new Uncounted());
+        ClusterAccess access = new ClusterAccess(
+                view,
+                session::control,
+                net,
+                (image, asking, then) -> then.accept(Map.of()),
+                cluster::nodeIds,
+                cluster::nodeIds);
+        new GrpcFrontEnd(new BrokerApi(chain, plane, access, intake, intake), Listener.DEFAULT).serveClients(port);
     }
 
     private void gone() {

@@ -1,0 +1,104 @@
+package io.lograft.broker;
+
+import com.google.protobuf.Message;
+import io.lograft.base.CallReply;
+import io.lograft.base.CallType;
+import io.lograft.base.EventLoop;
+import io.lograft.broker.admin.AdminCalls;
+import io.lograft.broker.admin.BrokerCalls;
+import io.lograft.broker.admin.PlanCalls;
+import io.lograft.broker.group.GroupApi;
+import io.lograft.broker.memory.NodeMemory;
+import io.lograft.broker.metadata.Barrier;
+import io.lograft.broker.metadata.ImageHints;
+import io.lograft.broker.metadata.MetadataView;
+import io.lograft.broker.partition.InitProducerService;
+import io.lograft.broker.partition.PartitionApi;
+import io.lograft.broker.request.Call;
+import io.lograft.broker.request.Caller;
+import io.lograft.broker.request.Request;
+import io.lograft.broker.request.RequestChain;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.Resource;
+import io.lograft.dataplane.DataPlane;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Everything that a front end can ask of a broker. Each request passes the {@link RequestChain}. Thread-safe. */
+public final class BrokerApi {
+    private final RequestChain chain;
+    private final MetadataView view;
+    private final PartitionApi partitions;
+    private final GroupApi groups;
+    private final Map<CallType<?, ?>, Call<?, ?>> calls = new LinkedHashMap<>();
+
+    /**
+     * Builds the table of calls.
+     *
+     * @param intake owns the block of producer IDs
+     * @param planner computes reassignment plans, which can take seconds
+     */
+    public BrokerApi(
+            RequestChain chain, DataPlane dataPlane, ClusterAccess cluster, EventLoop intake, EventLoop planner) {
+        this.chain = chain;
+        this.view = cluster.view();
+        this.partitions = new PartitionApi(chain, dataPlane, new ImageHints(view::image));
+        this.groups = new GroupApi(chain, dataPlane.groups(), view);
+        Barrier barrier = new Barrier(cluster.controller(), view);
+        AdminCalls admin = new AdminCalls(
+                cluster.controller(),
+                view,
+                barrier,
+                new BrokerCalls(cluster.net(), view),
+                new PlanCalls(barrier, view, cluster.disks(), planner),
+                cluster.voters());
+        Stream.of(
+                        admin.calls(),
+                        partitions.calls(new InitProducerService(cluster.controller(), intake)),
+                        groups.calls(cluster.controller(), barrier, cluster.expectedBrokers()))
+                .flatMap(List::stream)
+                .forEach(call -> calls.put(call.type(), call));
+    }
+
+    /** The calls that {@link #call} serves. */
+    public List<CallType<? extends Message, ? extends Message>> callTypes() {
+        return calls.values().stream()
+                .<CallType<? extends Message, ? extends Message>>map(Call::type)
+                .toList();
+    }
+
+    /** Runs a call with one response. On {@code loop}; the reply comes on any thread. */
+    public <Q extends Message, P extends Message> void call(
+            Caller caller, CallType<Q, P> type, Q message, EventLoop loop, CallReply<P> reply) {
+        @SuppressWarnings("unchecked") // A row is stored under its own type.
+        Call<Q, P> call = (Call<Q, P>) Objects.requireNonNull(calls.get(type), type.name());
+        chain.run(call, caller, message, loop, reply);
+    }
+
+    public PartitionApi partitions() {
+        return partitions;
+    }
+
+    public GroupApi groups() {
+        return groups;
+    }
+
+    /** Admits a request for the routing metadata of these topics, or of all if none is named. */
+    public Request admitMetadata(Caller caller, Collection<String> topics, EventLoop loop) {
+        return chain.admit(caller, RequestKind.WATCH_METADATA, Resource.topics(topics), 0, loop);
+    }
+
+    /** The metadata, for translating names and IDs and for requests that {@link #admitMetadata} has admitted. */
+    public MetadataView metadata() {
+        return view;
+    }
+
+    /** The pools to which a front end charges its own state and buffers. */
+    public NodeMemory memory() {
+        return chain.memory();
+    }
+}

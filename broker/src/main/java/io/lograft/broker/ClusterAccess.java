@@ -1,0 +1,24 @@
+package io.lograft.broker;
+
+import io.lograft.base.Net;
+import io.lograft.broker.metadata.ControllerAccess;
+import io.lograft.broker.metadata.MetadataView;
+import io.lograft.metadata.balance.DiskSurvey;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * How a broker reaches the rest of the cluster.
+ *
+ * @param net dials other brokers' node ports
+ * @param disks asks brokers for their disk use
+ * @param voters the node IDs of the quorum's voters
+ * @param expectedBrokers the IDs of brokers that belong to the cluster, even if they have never registered
+ */
+public record ClusterAccess(
+        MetadataView view,
+        ControllerAccess controller,
+        Net net,
+        DiskSurvey disks,
+        Supplier<List<Integer>> voters,
+        Supplier<List<Integer>> expectedBrokers) {}

@@ -1,0 +1,293 @@
+package io.lograft.broker.admin;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.broker.metadata.Barrier;
+import io.lograft.broker.metadata.ControllerAccess;
+import io.lograft.broker.metadata.MetadataView;
+import io.lograft.broker.request.Call;
+import io.lograft.broker.request.Handler;
+import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.Resource;
+import io.lograft.metadata.op.ListPartitionReassignments;
+import io.lograft.proto.Rpc;
+import io.lograft.proto.internal.v1.ControlRequest;
+import io.lograft.proto.internal.v1.ControlResponse;
+import io.lograft.proto.v1.AddPartitionsResponse;
+import io.lograft.proto.v1.AlterConfigResponse;
+import io.lograft.proto.v1.AlterLogLevelsRequest;
+import io.lograft.proto.v1.AlterLogLevelsResponse;
+import io.lograft.proto.v1.AlterPartitionReassignmentsResponse;
+import io.lograft.proto.v1.AlterQuorumResponse;
+import io.lograft.proto.v1.ConfigResource;
+import io.lograft.proto.v1.CreateTopicResponse;
+import io.lograft.proto.v1.DeleteTopicResponse;
+import io.lograft.proto.v1.DescribeClusterResponse;
+import io.lograft.proto.v1.DescribeConfigResponse;
+import io.lograft.proto.v1.DescribeFeaturesResponse;
+import io.lograft.proto.v1.DescribeLogLevelsRequest;
+import io.lograft.proto.v1.DescribeLogLevelsResponse;
+import io.lograft.proto.v1.DescribeStorageRequest;
+import io.lograft.proto.v1.DescribeStorageResponse;
+import io.lograft.proto.v1.DescribeTopicsResponse;
+import io.lograft.proto.v1.ElectLeadersResponse;
+import io.lograft.proto.v1.Error;
+import io.lograft.proto.v1.ListPartitionReassignmentsResponse;
+import io.lograft.proto.v1.PlanBalanceResponse;
+import io.lograft.proto.v1.PlanReassignmentResponse;
+import io.lograft.proto.v1.UnregisterBrokerResponse;
+import io.lograft.proto.v1.UpgradeFeaturesResponse;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The table of calls about topics, configs and the cluster. */
+public final class AdminCalls {
+    private final ControllerAccess controller;
+    private final MetadataView view;
+    private final Barrier barrier;
+    private final BrokerCalls brokers;
+    private final PlanCalls plans;
+    private final Supplier<List<Integer>> voters;
+
+    public AdminCalls(
+            ControllerAccess controller,
+            MetadataView view,
+            Barrier barrier,
+            BrokerCalls brokers,
+            PlanCalls plans,
+            Supplier<List<Integer>> voters) {
+        this.controller = controller;
+        this.view = view;
+        this.barrier = barrier;
+        this.brokers = brokers;
+        this.plans = plans;
+        this.voters = voters;
+    }
+
+    public List<Call<?, ?>> calls() {
+        return Stream.of(topics(), configs(), replicas(), cluster())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private List<Call<?, ?>> topics() {
+        return List.of(
+                new Call<>(
+                        Rpc.CREATE_TOPIC,
+                        RequestKind.CREATE_TOPIC,
+                        request -> Resource.topic(request.getName()),
+                        CreateTopicResponse::getError,
+                        forward(
+                                ControlRequest.Builder::setCreateTopic,
+                                ControlResponse::getCreateTopic,
+                                error -> CreateTopicResponse.newBuilder()
+                                        .setError(error)
+                                        .build())),
+                new Call<>(
+                        Rpc.DELETE_TOPIC,
+                        RequestKind.DELETE_TOPIC,
+                        request -> Resource.topic(request.getName()),
+                        DeleteTopicResponse::getError,
+                        forward(
+                                ControlRequest.Builder::setDeleteTopic,
+                                ControlResponse::getDeleteTopic,
+                                error -> DeleteTopicResponse.newBuilder()
+                                        .setError(error)
+                                        .build())),
+                new Call<>(
+                        Rpc.ADD_PARTITIONS,
+                        RequestKind.ADD_PARTITIONS,
+                        request -> Resource.topic(request.getName()),
+                        AddPartitionsResponse::getError,
+                        forward(
+                                ControlRequest.Builder::setAddPartitions,
+                                ControlResponse::getAddPartitions,
+                                error -> AddPartitionsResponse.newBuilder()
+                                        .setError(error)
+                                        .build())),
+                new Call<>(
+                        Rpc.DESCRIBE_TOPICS,
+                        RequestKind.DESCRIBE_TOPICS,
+                        request -> Resource.topics(request.getNamesList()),
+                        DescribeTopicsResponse::getError,
+                        new DescribeTopicsService(barrier, view)));
+    }
+
+    private List<Call<?, ?>> configs() {
+        return List.of(
+                new Call<>(
+                        Rpc.ALTER_CONFIG,
+                        RequestKind.ALTER_CONFIG,
+                        request -> resource(request.getResource()),
+                        AlterConfigResponse::getError,
+                        forward(
+                                ControlRequest.Builder::setAlterConfig,
+                                ControlResponse::getAlterConfig,
+                                error -> AlterConfigResponse.newBuilder()
+                                        .setError(error)
+                                        .build())),
+                new Call<>(
+                        Rpc.DESCRIBE_CONFIG,
+                        RequestKind.DESCRIBE_CONFIG,
+                        request -> resource(request.getResource()),
+                        DescribeConfigResponse::getError,
+                        new DescribeConfigService(barrier, view, brokers)),
+                new Call<>(
+                        Rpc.DESCRIBE_LOG_LEVELS,
+                        RequestKind.DESCRIBE_LOG_LEVELS,
+                        request -> Resource.cluster(),
+                        DescribeLogLevelsResponse::getError,
+                        brokers.passedOn(
+                                Rpc.DESCRIBE_LOG_LEVELS,
+                                DescribeLogLevelsRequest::getBroker,
+                                error -> DescribeLogLevelsResponse.newBuilder()
+                                        .setError(error)
+                                        .build())),
+                new Call<>(
+                        Rpc.ALTER_LOG_LEVELS,
+                        RequestKind.ALTER_LOG_LEVELS,
+                        request -> Resource.cluster(),
+                        AlterLogLevelsResponse::getError,
+                        brokers.passedOn(
+                                Rpc.ALTER_LOG_LEVELS,
+                                AlterLogLevelsRequest::getBroker,
+                                error -> AlterLogLevelsResponse.newBuilder()
+                                        .setError(error)
+                                        .build())));
+    }
+
+    private List<Call<?, ?>> replicas() {
+        return List.of(
+                new Call<>(
+                        Rpc.ELECT_LEADERS,
+                        RequestKind.ELECT_LEADERS,
+                        request -> Resource.cluster(),
+                        ElectLeadersResponse::getError,
+                        forward(
+                                ControlRequest.Builder::setElectLeaders,
+                                ControlResponse::getElectLeaders,
+                                error -> ElectLeadersResponse.newBuilder()
+                                        .setError(error)
+                                        .build())),
+                new Call<>(
+                        Rpc.ALTER_PARTITION_REASSIGNMENTS,
+                        RequestKind.ALTER_PARTITION_REASSIGNMENTS,
+                        request -> Resource.cluster(),
+                        AlterPartitionReassignmentsResponse::getError,
+                        forward(
+                                ControlRequest.Builder::setAlterPartitionReassignments,
+                                ControlResponse::getAlterPartitionReassignments,
+                                error -> AlterPartitionReassignmentsResponse.newBuilder()
+                                        .setError(error)
+                                        .build())),
+                new Call<>(
+                        Rpc.LIST_PARTITION_REASSIGNMENTS,
+                        RequestKind.LIST_PARTITION_REASSIGNMENTS,
+                        request -> Resource.cluster(),
+                        ListPartitionReassignmentsResponse::getError,
+                        (message, request, reply) -> barrier.pass(
+                                request.loop(),
+                                () -> reply.reply(ListPartitionReassignments.list(view.image(), message)))),
+                new Call<>(
+                        Rpc.PLAN_BALANCE,
+                        RequestKind.PLAN_BALANCE,
+                        request -> Resource.cluster(),
+                        PlanBalanceResponse::getError,
+                        plans::planBalance),
+                new Call<>(
+                        Rpc.PLAN_REASSIGNMENT,
+                        RequestKind.PLAN_REASSIGNMENT,
+                        request -> Resource.cluster(),
+                        PlanReassignmentResponse::getError,
+                        plans::planReassignment),
+                new Call<>(
+                        Rpc.DESCRIBE_STORAGE,
+                        RequestKind.DESCRIBE_STORAGE,
+                        request -> Resource.cluster(),
+                        DescribeStorageResponse::getError,
+                        brokers.passedOn(
+                                Rpc.DESCRIBE_STORAGE,
+                                DescribeStorageRequest::getBroker,
+                                error -> DescribeStorageResponse.newBuilder()
+                                        .setError(error)
+                                        .build())));
+    }
+
+    private List<Call<?, ?>> cluster() {
+        return List.of(
+                new Call<>(
+                        Rpc.DESCRIBE_CLUSTER,
+                        RequestKind.DESCRIBE_CLUSTER,
+                        request -> Resource.cluster(),
+                        DescribeClusterResponse::getError,
+                        new DescribeClusterService(barrier, view, voters)),
+                new Call<>(
+                        Rpc.DESCRIBE_FEATURES,
+                        RequestKind.DESCRIBE_FEATURES,
+                        request -> Resource.cluster(),
+                        DescribeFeaturesResponse::getError,
+                        forward(
+                                ControlRequest.Builder::setDescribeFeatures,
+                                ControlResponse::getDescribeFeatures,
+                                error -> DescribeFeaturesResponse.newBuilder()
+                                        .setError(ofOlderController(error))
+                                        .build())),
+                new Call<>(
+                        Rpc.UPGRADE_FEATURES,
+                        RequestKind.UPGRADE_FEATURES,
+                        request -> Resource.cluster(),
+                        UpgradeFeaturesResponse::getError,
+                        forward(
+                                ControlRequest.Builder::setUpgradeFeatures,
+                                ControlResponse::getUpgradeFeatures,
+                                error -> UpgradeFeaturesResponse.newBuilder()
+                                        .setError(ofOlderController(error))
+                                        .build())),
+                new Call<>(
+                        Rpc.ALTER_QUORUM,
+                        RequestKind.ALTER_QUORUM,
+                        request -> Resource.cluster(),
+                        AlterQuorumResponse::getError,
+                        forward(
+                                ControlRequest.Builder::setAlterQuorum,
+                                ControlResponse::getAlterQuorum,
+                                error -> AlterQuorumResponse.newBuilder()
+                                        .setError(error)
+                                        .build())),
+                new Call<>(
+                        Rpc.UNREGISTER_BROKER,
+                        RequestKind.UNREGISTER_BROKER,
+                        request -> Resource.cluster(),
+                        UnregisterBrokerResponse::getError,
+                        forward(
+                                ControlRequest.Builder::setUnregisterBroker,
+                                ControlResponse::getUnregisterBroker,
+                                error -> UnregisterBrokerResponse.newBuilder()
+                                        .setError(error)
+                                        .build())));
+    }
+
+    private static List<Resource> resource(ConfigResource resource) {
+        return resource.hasTopic() ? Resource.topic(resource.getTopic()) : Resource.cluster();
+    }
+
+    /** A controller without feature levels calls the question invalid, since it does not know it. */
+    private static Error ofOlderController(Error error) {
+        return Messages.code(error) != ErrorCode.INVALID_REQUEST
+                ? error
+                : Messages.error(
+                        ErrorCode.UNSUPPORTED_VERSION,
+                        "the feature level is 1, because the active controller runs an older release, which knows no"
+                                + " other; upgrade its node too (`lograft cluster describe` names it)");
+    }
+
+    private <Q, P> Handler<Q, P> forward(
+            BiFunction<ControlRequest.Builder, Q, ControlRequest.Builder> wrap,
+            Function<ControlResponse, P> unwrap,
+            Function<Error, P> refusal) {
+        return new AdminCall<>(controller, barrier, wrap, unwrap, refusal);
+    }
+}

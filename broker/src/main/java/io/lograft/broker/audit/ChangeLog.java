@@ -1,0 +1,55 @@
+package io.lograft.broker.audit;
+
+import com.google.protobuf.Message;
+import io.lograft.base.ErrorCode;
+import io.lograft.base.Peer;
+import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.group.GroupMessages;
+import io.lograft.broker.metadata.MetadataView;
+import io.lograft.broker.request.Audit;
+import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.Request;
+import io.lograft.proto.v1.DeleteRecordsResponse;
+import io.lograft.proto.v1.DeleteRecordsResult;
+
+/** The audit step: one line in the node's log for each administrative change. Thread-safe. */
+public final class ChangeLog implements Audit {
+    private final GroupChangeLog groups;
+
+    public ChangeLog(MetadataView view) {
+        this.groups = new GroupChangeLog(new GroupMessages(view::image));
+    }
+
+    @Override
+    public void onAnswered(Request request, Message message, Message response, ErrorCode outcome) {
+        Peer peer = request.caller().peer();
+        switch (request.kind()) {
+            case CREATE_TOPIC,
+                    DELETE_TOPIC,
+                    ADD_PARTITIONS,
+                    ALTER_CONFIG,
+                    ALTER_LOG_LEVELS,
+                    ELECT_LEADERS,
+                    ALTER_PARTITION_REASSIGNMENTS,
+                    UPGRADE_FEATURES,
+                    ALTER_QUORUM,
+                    UNREGISTER_BROKER -> AdminLog.onAnswered(peer, message, outcome);
+            case DELETE_RECORDS ->
+                ((DeleteRecordsResponse) response).getResultsList().forEach(result -> onDeleted(peer, result));
+            case DELETE_GROUP, DELETE_OFFSETS, COMMIT_OFFSETS -> {
+                if (outcome == ErrorCode.NONE) {
+                    groups.onDone(
+                            message, response, peer, request.loop().clock().monotonicMs());
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private static void onDeleted(Peer peer, DeleteRecordsResult result) {
+        TopicIdPartition id = Messages.partition(result.getTopicId(), result.getPartition());
+        if (id != null && !result.hasError()) {
+            AdminLog.onRecordsDeleted(peer, id, result.getLogStartOffset());
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.lograft.broker.group;
+
+import io.lograft.base.CallReply;
+import io.lograft.base.ErrorCode;
+import io.lograft.base.EventLoop;
+import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.metadata.Barrier;
+import io.lograft.broker.metadata.ControllerAccess;
+import io.lograft.broker.request.Handler;
+import io.lograft.broker.request.Hints;
+import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.Request;
+import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.dataplane.api.group.GroupNames;
+import io.lograft.metadata.session.ControlHandler;
+import io.lograft.proto.internal.v1.ControlRequest;
+import io.lograft.proto.internal.v1.ControlResponse;
+import io.lograft.proto.internal.v1.CreateInternalTopicRequest;
+import io.lograft.proto.v1.FindCoordinatorRequest;
+import io.lograft.proto.v1.FindCoordinatorResponse;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Says who coordinates a group, from this node's metadata. Where no group ever was, it first has the controller create the
+ * topic on which groups live; several nodes may do so at once. Thread-safe.
+ */
+final class FindCoordinatorService implements Handler<FindCoordinatorRequest, FindCoordinatorResponse> {
+    private static final long CREATION_MS = 5_000;
+
+    private final ControllerAccess controller;
+    private final Barrier barrier;
+    private final CoordinatorHints hints;
+    private final Supplier<List<Integer>> expectedBrokers;
+
+    /** @param expectedBrokers ids of brokers that belong to the cluster, also if they have never registered */
+    FindCoordinatorService(
+            ControllerAccess controller,
+            Barrier barrier,
+            CoordinatorHints hints,
+            Supplier<List<Integer>> expectedBrokers) {
+        this.controller = controller;
+        this.barrier = barrier;
+        this.hints = hints;
+        this.expectedBrokers = expectedBrokers;
+    }
+
+    private ControlRequest creation() {
+        return ControlRequest.newBuilder()
+                .setCreateInternalTopic(CreateInternalTopicRequest.newBuilder()
+                        .setName(GroupCoordinator.TOPIC)
+                        .addAllExpectedBrokers(expectedBrokers.get()))
+                .build();
+    }
+
+    @Override
+    public void handle(FindCoordinatorRequest request, Request context, CallReply<FindCoordinatorResponse> reply) {
+        EventLoop loop = context.loop();
+        Answer answer = new Answer(request.getGroup(), context, reply);
+        String invalid = GroupNames.refusal(request.getGroup());
+        if (invalid != null) {
+            answer.refuse(ErrorCode.INVALID_GROUP, invalid);
+        } else if (hints.home(request.getGroup()) == null) {
+            controller.ask(creation(), CREATION_MS, loop, answer);
+        } else {
+            answer.send();
+        }
+    }
+
+    /** One call on its way, perhaps by way of the controller. */
+    private final class Answer implements ControlHandler {
+        private final String group;
+        private final Request context;
+        private final CallReply<FindCoordinatorResponse> reply;
+
+        private Answer(String group, Request context, CallReply<FindCoordinatorResponse> reply) {
+            this.group = group;
+            this.context = context;
+            this.reply = reply;
+        }
+
+        @Override
+        public void onReply(ControlResponse created) {
+            if (created.hasError()) {
+                refuse(Messages.code(created.getError()), created.getError().getMessage());
+                return;
+            }
+            barrier.await(created.getMetadataVersion(), context.loop(), this::send);
+        }
+
+        @Override
+        public void onFailure(ErrorCode code, String message) {
+            refuse(code, message);
+        }
+
+        private void send() {
+            TopicIdPartition home = hints.home(group);
+            if (home == null) {
+                refuse(
+                        ErrorCode.NOT_READY,
+                        "this node has not heard yet that " + GroupCoordinator.TOPIC + " was created; retry");
+                return;
+            }
+            LeaderHint coordinator =
+                    hints.best(group, LeaderHint.UNKNOWN, context.caller().listener());
+            if (coordinator.clientAddress() == null) {
+                refuse(
+                        ErrorCode.NO_LEADER,
+                        "partition " + home.partition() + " of " + GroupCoordinator.TOPIC + ", on which group '" + group
+                                + "' lives, has no leader at the moment; retry, and if that does not help start the"
+                                + " brokers that have its replicas");
+                return;
+            }
+            answer(FindCoordinatorResponse.newBuilder().setCoordinator(Hints.message(coordinator)));
+        }
+
+        private void refuse(ErrorCode code, String message) {
+            answer(FindCoordinatorResponse.newBuilder().setError(Messages.error(code, message)));
+        }
+
+        private void answer(FindCoordinatorResponse.Builder response) {
+            reply.reply(response.build());
+        }
+    }
+}

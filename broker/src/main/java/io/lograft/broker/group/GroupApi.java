@@ -1,0 +1,140 @@
+package io.lograft.broker.group;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.EventLoop;
+import io.lograft.broker.metadata.Barrier;
+import io.lograft.broker.metadata.ControllerAccess;
+import io.lograft.broker.metadata.MetadataView;
+import io.lograft.broker.request.Call;
+import io.lograft.broker.request.Caller;
+import io.lograft.broker.request.Refusal;
+import io.lograft.broker.request.Request;
+import io.lograft.broker.request.RequestChain;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.Resource;
+import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.dataplane.api.group.GroupMemberListener;
+import io.lograft.dataplane.api.group.GroupMembership;
+import io.lograft.dataplane.api.group.GroupReply;
+import io.lograft.dataplane.api.group.MemberAssignment;
+import io.lograft.dataplane.api.group.MemberStart;
+import io.lograft.dataplane.api.group.RefusedOffset;
+import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.FindCoordinatorResponse;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Requests for the groups that this node coordinates. Thread-safe. */
+public final class GroupApi {
+    private final RequestChain chain;
+    private final GroupCoordinator coordinator;
+    private final GroupMessages messages;
+    private final CoordinatorHints hints;
+
+    public GroupApi(RequestChain chain, GroupCoordinator coordinator, MetadataView view) {
+        this.chain = chain;
+        this.coordinator = coordinator;
+        this.messages = new GroupMessages(view::image);
+        this.hints = new CoordinatorHints(view::image);
+    }
+
+    /** The rows of the table of calls. */
+    public List<Call<?, ?>> calls(
+            ControllerAccess controller, Barrier barrier, Supplier<List<Integer>> expectedBrokers) {
+        List<Call<?, ?>> calls = new GroupCalls(coordinator, messages, hints).calls();
+        calls.add(new Call<>(
+                Rpc.FIND_COORDINATOR,
+                RequestKind.FIND_COORDINATOR,
+                request -> Resource.group(request.getGroup()),
+                FindCoordinatorResponse::getError,
+                new FindCoordinatorService(controller, barrier, hints, expectedBrokers)));
+        return calls;
+    }
+
+    public GroupMessages messages() {
+        return messages;
+    }
+
+    /** The group's coordinator, with its address on the caller's listener. */
+    public LeaderHint coordinatorOf(Caller caller, String group, LeaderHint told) {
+        return hints.best(group, told, caller.listener());
+    }
+
+    /** As {@link GroupCoordinator#join}. Returns null if the chain refuses, after telling the listener. */
+    public @Nullable GroupMembership join(
+            Caller caller, EventLoop loop, MemberStart start, GroupMemberListener listener) {
+        Request request = chain.admit(caller, RequestKind.JOIN_GROUP, Resource.group(start.group()), 0, loop);
+        GroupMemberListener counted = new CountedJoin(request, listener);
+        Refusal refusal = request.refusal();
+        if (refusal != null) {
+            counted.onEnded(refusal.code(), refusal.message(), LeaderHint.UNKNOWN);
+            return null;
+        }
+        return coordinator.join(start, counted);
+    }
+
+    /** Runs a member's commit through the chain; {@code commit} passes it to the membership. */
+    public void commit(
+            Caller caller,
+            EventLoop loop,
+            String group,
+            Consumer<GroupReply<List<RefusedOffset>>> commit,
+            GroupReply<List<RefusedOffset>> reply) {
+        Request request = chain.admit(caller, RequestKind.COMMIT_OFFSETS, Resource.group(group), 0, loop);
+        GroupReply<List<RefusedOffset>> counted = new GroupReply<>() {
+            @Override
+            public void onReply(List<RefusedOffset> refused) {
+                request.answered(
+                        refused.isEmpty() ? ErrorCode.NONE : refused.get(0).error());
+                reply.onReply(refused);
+            }
+
+            @Override
+            public void onError(ErrorCode error, String message, LeaderHint told) {
+                request.answered(error);
+                reply.onError(error, message, told);
+            }
+        };
+        Refusal refusal = request.refusal();
+        if (refusal != null) {
+            counted.onError(refusal.code(), refusal.message(), LeaderHint.UNKNOWN);
+            return;
+        }
+        commit.accept(counted);
+    }
+
+    /** Counts a join once the member is in its group or refused. */
+    private static final class CountedJoin implements GroupMemberListener {
+        private final Request request;
+        private final GroupMemberListener listener;
+        private boolean joined;
+
+        CountedJoin(Request request, GroupMemberListener listener) {
+            this.request = request;
+            this.listener = listener;
+        }
+
+        @Override
+        public void onJoined(int sessionTimeoutMs, String assignor) {
+            joined = true;
+            request.answered(ErrorCode.NONE);
+            listener.onJoined(sessionTimeoutMs, assignor);
+        }
+
+        @Override
+        public void onAssignment(MemberAssignment assignment) {
+            listener.onAssignment(assignment);
+        }
+
+        @Override
+        public void onEnded(ErrorCode error, String message, LeaderHint told) {
+            if (!joined) {
+                request.answered(error);
+            }
+            listener.onEnded(error, message, told);
+        }
+    }
+}

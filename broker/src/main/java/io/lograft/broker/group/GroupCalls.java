@@ -1,0 +1,196 @@
+package io.lograft.broker.group;
+
+import com.google.protobuf.Message;
+import io.lograft.base.CallType;
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
+import io.lograft.broker.request.Call;
+import io.lograft.broker.request.Hints;
+import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.Resource;
+import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.dataplane.api.group.GroupDescription;
+import io.lograft.dataplane.api.group.GroupOffset;
+import io.lograft.dataplane.api.group.GroupReply;
+import io.lograft.dataplane.api.group.GroupSummary;
+import io.lograft.dataplane.api.group.RefusedOffset;
+import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.CommitOffsetsRequest;
+import io.lograft.proto.v1.CommitOffsetsResponse;
+import io.lograft.proto.v1.DeleteGroupRequest;
+import io.lograft.proto.v1.DeleteGroupResponse;
+import io.lograft.proto.v1.DeleteOffsetsRequest;
+import io.lograft.proto.v1.DeleteOffsetsResponse;
+import io.lograft.proto.v1.DescribeGroupRequest;
+import io.lograft.proto.v1.DescribeGroupResponse;
+import io.lograft.proto.v1.Error;
+import io.lograft.proto.v1.FetchOffsetsRequest;
+import io.lograft.proto.v1.FetchOffsetsResponse;
+import io.lograft.proto.v1.ListGroupsRequest;
+import io.lograft.proto.v1.ListGroupsResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** The table of what is asked of groups from outside, passed on to their coordinator. Thread-safe. */
+final class GroupCalls {
+    private final GroupCoordinator coordinator;
+    private final GroupMessages messages;
+    private final CoordinatorHints hints;
+
+    GroupCalls(GroupCoordinator coordinator, GroupMessages messages, CoordinatorHints hints) {
+        this.coordinator = coordinator;
+        this.messages = messages;
+        this.hints = hints;
+    }
+
+    /** How to ask the coordinator. */
+    private interface Question<Q, T> {
+        /** @throws LograftException the request is malformed */
+        void ask(Q request, GroupReply<T> reply);
+    }
+
+    /** How to tell an error. */
+    private interface Refusal<P> {
+        P of(Error error, io.lograft.proto.v1.LeaderHint coordinator);
+    }
+
+    List<Call<?, ?>> calls() {
+        List<Call<?, ?>> calls = new ArrayList<>();
+        calls.add(call(
+                Rpc.LIST_GROUPS,
+                RequestKind.LIST_GROUPS,
+                ListGroupsResponse::getError,
+                request -> "",
+                this::list,
+                groups -> ListGroupsResponse.newBuilder()
+                        .addAllGroups(
+                                groups.stream().map(GroupMessages::summary).toList())
+                        .build(),
+                (error, hint) -> ListGroupsResponse.newBuilder().setError(error).build()));
+        calls.add(call(
+                Rpc.DESCRIBE_GROUP,
+                RequestKind.DESCRIBE_GROUP,
+                DescribeGroupResponse::getError,
+                DescribeGroupRequest::getGroup,
+                this::describe,
+                messages::description,
+                (error, hint) -> DescribeGroupResponse.newBuilder()
+                        .setError(error)
+                        .setCoordinator(hint)
+                        .build()));
+        calls.add(call(
+                Rpc.DELETE_GROUP,
+                RequestKind.DELETE_GROUP,
+                DeleteGroupResponse::getError,
+                DeleteGroupRequest::getGroup,
+                this::delete,
+                nothing -> DeleteGroupResponse.getDefaultInstance(),
+                (error, hint) -> DeleteGroupResponse.newBuilder()
+                        .setError(error)
+                        .setCoordinator(hint)
+                        .build()));
+        addOffsets(calls);
+        return calls;
+    }
+
+    private void addOffsets(List<Call<?, ?>> calls) {
+        calls.add(call(
+                Rpc.FETCH_OFFSETS,
+                RequestKind.FETCH_OFFSETS,
+                FetchOffsetsResponse::getError,
+                FetchOffsetsRequest::getGroup,
+                this::fetchOffsets,
+                offsets -> FetchOffsetsResponse.newBuilder()
+                        .addAllOffsets(messages.offsetMessages(offsets))
+                        .build(),
+                (error, hint) -> FetchOffsetsResponse.newBuilder()
+                        .setError(error)
+                        .setCoordinator(hint)
+                        .build()));
+        calls.add(call(
+                Rpc.COMMIT_OFFSETS,
+                RequestKind.COMMIT_OFFSETS,
+                CommitOffsetsResponse::getError,
+                CommitOffsetsRequest::getGroup,
+                this::commitOffsets,
+                refused -> CommitOffsetsResponse.newBuilder()
+                        .addAllRefused(GroupMessages.refused(refused))
+                        .build(),
+                (error, hint) -> CommitOffsetsResponse.newBuilder()
+                        .setError(error)
+                        .setCoordinator(hint)
+                        .build()));
+        calls.add(call(
+                Rpc.DELETE_OFFSETS,
+                RequestKind.DELETE_OFFSETS,
+                DeleteOffsetsResponse::getError,
+                DeleteOffsetsRequest::getGroup,
+                this::deleteOffsets,
+                nothing -> DeleteOffsetsResponse.getDefaultInstance(),
+                (error, hint) -> DeleteOffsetsResponse.newBuilder()
+                        .setError(error)
+                        .setCoordinator(hint)
+                        .build()));
+    }
+
+    private void list(ListGroupsRequest request, GroupReply<List<GroupSummary>> reply) {
+        coordinator.list(reply);
+    }
+
+    private void describe(DescribeGroupRequest request, GroupReply<GroupDescription> reply) {
+        coordinator.describe(request.getGroup(), reply);
+    }
+
+    private void delete(DeleteGroupRequest request, GroupReply<Void> reply) {
+        coordinator.delete(request.getGroup(), reply);
+    }
+
+    private void fetchOffsets(FetchOffsetsRequest request, GroupReply<List<GroupOffset>> reply) {
+        coordinator.fetchOffsets(request.getGroup(), GroupMessages.partitions(request.getPartitionsList()), reply);
+    }
+
+    private void commitOffsets(CommitOffsetsRequest request, GroupReply<List<RefusedOffset>> reply) {
+        coordinator.commitOffsets(request.getGroup(), GroupMessages.offsets(request.getOffsetsList()), reply);
+    }
+
+    private void deleteOffsets(DeleteOffsetsRequest request, GroupReply<Void> reply) {
+        coordinator.deleteOffsets(request.getGroup(), GroupMessages.partitions(request.getPartitionsList()), reply);
+    }
+
+    private <Q extends Message, P extends Message, T> Call<Q, P> call(
+            CallType<Q, P> type,
+            RequestKind kind,
+            Function<P, Error> errorOf,
+            Function<Q, String> group,
+            Question<Q, T> question,
+            Function<T, P> response,
+            Refusal<P> refusal) {
+        Function<Q, List<Resource>> resources =
+                request -> kind == RequestKind.LIST_GROUPS ? Resource.cluster() : Resource.group(group.apply(request));
+        return new Call<>(type, kind, resources, errorOf, (request, context, reply) -> {
+            GroupReply<T> answer = new GroupReply<>() {
+                @Override
+                public void onReply(T answered) {
+                    reply.reply(response.apply(answered));
+                }
+
+                @Override
+                public void onError(ErrorCode error, String message, LeaderHint told) {
+                    LeaderHint hint = error == ErrorCode.NOT_COORDINATOR
+                            ? hints.best(
+                                    group.apply(request), told, context.caller().listener())
+                            : LeaderHint.UNKNOWN;
+                    reply.reply(refusal.of(Messages.error(error, message), Hints.message(hint)));
+                }
+            };
+            try {
+                question.ask(request, answer);
+            } catch (LograftException malformed) {
+                answer.onError(malformed.code(), malformed.getMessage(), LeaderHint.UNKNOWN);
+            }
+        });
+    }
+}

@@ -1,0 +1,70 @@
+package io.lograft.broker.memory;
+
+/** The pools of one node's request paths. Produce and fetch requests cannot use the two cluster pools. Thread-safe. */
+public final class NodeMemory {
+    private final ReceiveMemory clientRequests;
+    private final ReceiveMemory forwardedRequests;
+    private final ReceiveMemory clusterRequests;
+    private final MemoryPool responses;
+    private final MemoryPool subscriberResponses;
+    private final MemoryPool clusterResponses;
+    private final MemoryPool produce;
+    private final InFlightBudget connections;
+
+    public NodeMemory(long requestBytes, long responseBytes, long produceBytes, long connectionBytes) {
+        this.clientRequests = ReceiveMemory.of(requestBytes);
+        this.forwardedRequests = ReceiveMemory.of(requestBytes);
+        this.clusterRequests = ReceiveMemory.of(requestBytes / 2);
+        this.responses = new MemoryPool(responseBytes);
+        this.subscriberResponses = new MemoryPool(responseBytes / 2);
+        this.clusterResponses = new MemoryPool(responseBytes);
+        this.produce = new MemoryPool(produceBytes);
+        this.connections = new InFlightBudget(connectionBytes);
+    }
+
+    /** Requests on the client port. */
+    public ReceiveMemory clientRequests() {
+        return clientRequests;
+    }
+
+    /** Requests of gateways on the node port. Client requests wait for these, so the two cannot share a pool. */
+    public ReceiveMemory forwardedRequests() {
+        return forwardedRequests;
+    }
+
+    /** Requests of replication, heartbeats and metadata. */
+    public ReceiveMemory clusterRequests() {
+        return clusterRequests;
+    }
+
+    /** Fetch reads, and responses until they are written to the socket. */
+    public MemoryPool responses() {
+        return responses;
+    }
+
+    /** Responses to gateway subscribers. These wait for fetches, so the two cannot share a pool. */
+    public MemoryPool subscriberResponses() {
+        return subscriberResponses;
+    }
+
+    /** Responses of replication, heartbeats and metadata. Their own windows bound them; they are never refused. */
+    public MemoryPool clusterResponses() {
+        return clusterResponses;
+    }
+
+    /** Produced batches until they are acknowledged. */
+    public MemoryPool produce() {
+        return produce;
+    }
+
+    /** The estimated state of clients' connections, calls and fetch subscriptions. */
+    public InFlightBudget connections() {
+        return connections;
+    }
+
+    /** The error text for something that does not fit into {@link #connections}. */
+    public String connectionsFull() {
+        return "open connections, calls and fetch subscriptions have reached connection.state.bytes.max="
+                + connections.bytesMax() + "; retry later, close unused clients, or give the node a larger heap";
+    }
+}

@@ -1,0 +1,90 @@
+package io.lograft.broker.partition;
+
+import io.lograft.base.EventLoop;
+import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.metadata.ImageHints;
+import io.lograft.broker.request.Call;
+import io.lograft.broker.request.Caller;
+import io.lograft.broker.request.Refusal;
+import io.lograft.broker.request.Request;
+import io.lograft.broker.request.RequestChain;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.Resource;
+import io.lograft.dataplane.DataPlane;
+import io.lograft.dataplane.api.FetchSubscription;
+import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.Error;
+import io.lograft.proto.v1.InitProducerResponse;
+import java.util.List;
+
+/** Produce, fetch and offset requests for the partitions that this node leads. Thread-safe. */
+public final class PartitionApi {
+    private final RequestChain chain;
+    private final DataPlane dataPlane;
+    private final ImageHints hints;
+
+    public PartitionApi(RequestChain chain, DataPlane dataPlane, ImageHints hints) {
+        this.chain = chain;
+        this.dataPlane = dataPlane;
+        this.hints = hints;
+    }
+
+    /** The rows of the table of calls. Partitions are authorized, and fail, one by one. */
+    public List<Call<?, ?>> calls(InitProducerService producerIds) {
+        return List.of(
+                new Call<>(
+                        Rpc.LIST_OFFSETS,
+                        RequestKind.LIST_OFFSETS,
+                        request -> List.of(),
+                        response -> Error.getDefaultInstance(),
+                        new ListOffsetsService(dataPlane, hints)),
+                new Call<>(
+                        Rpc.DELETE_RECORDS,
+                        RequestKind.DELETE_RECORDS,
+                        request -> List.of(),
+                        response -> Error.getDefaultInstance(),
+                        new DeleteRecordsService(dataPlane, hints)),
+                new Call<>(
+                        Rpc.INIT_PRODUCER,
+                        RequestKind.INIT_PRODUCER,
+                        request -> Resource.cluster(),
+                        InitProducerResponse::getError,
+                        producerIds));
+    }
+
+    /** A queue for one stream or connection; {@code onDrained} runs on the loop when it stops waiting for memory. */
+    public ProduceQueue newProduceQueue(EventLoop loop, Runnable onDrained) {
+        return new ProduceQueue(chain, dataPlane, hints, loop, onDrained);
+    }
+
+    /** Starts a fetch. The front end reports to it the bytes that it sends, and the outcome. */
+    public Request admitFetch(Caller caller, EventLoop loop) {
+        return chain.admit(caller, RequestKind.FETCH, List.of(), 0, loop);
+    }
+
+    /** As {@link DataPlane#subscribe}. A refusal is reported to the first read. */
+    public FetchSubscription subscribe(
+            Request fetch, TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch) {
+        Refusal refusal = fetch.refusal(id);
+        return refusal == null
+                ? dataPlane.subscribe(id, leaderEpoch, offset, lastEpoch)
+                : new Refused(refusal, fetch.loop());
+    }
+
+    /** The partition's leader, with its address on the caller's listener. */
+    public LeaderHint leaderOf(Request request, TopicIdPartition id, LeaderHint told) {
+        return hints.best(id, told, request.caller().listener());
+    }
+
+    private record Refused(Refusal refusal, EventLoop loop) implements FetchSubscription {
+        @Override
+        public void read(int maxBytes, FetchSubscription.Reader reader) {
+            loop.execute(() ->
+                    reader.onEnd(new FetchSubscription.End(refusal.code(), refusal.message(), LeaderHint.UNKNOWN, -1)));
+        }
+
+        @Override
+        public void close() {}
+    }
+}

@@ -1,0 +1,170 @@
+package io.lograft.broker.partition;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.EventLoop;
+import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.memory.MemoryPool;
+import io.lograft.broker.metadata.ImageHints;
+import io.lograft.broker.request.Caller;
+import io.lograft.broker.request.Refusal;
+import io.lograft.broker.request.Request;
+import io.lograft.broker.request.RequestChain;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.dataplane.DataPlane;
+import io.lograft.dataplane.api.Acks;
+import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.api.ProduceReply;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The produce requests of one stream or connection, executed in order. A request holds memory until its batches are acknowledged,
+ * and waits here while the node has none. Owned by the connection's loop.
+ */
+public final class ProduceQueue {
+    /** What the pending reply of a batch takes, however small the batch is. */
+    private static final int BATCH_BYTES_MIN = 256;
+
+    /**
+     * One batch of a request.
+     *
+     * @param id null if the request's topic ID or partition is malformed
+     * @param bytes array-backed; belongs to the data plane once it is submitted
+     * @param reply called once, on any loop
+     */
+    public record Batch(@Nullable TopicIdPartition id, int leaderEpoch, ByteBuffer bytes, ProduceReply reply) {
+        int charge() {
+            return Math.max(BATCH_BYTES_MIN, bytes.remaining());
+        }
+    }
+
+    private record Pending(
+            Request request,
+            Acks acks,
+            long timeoutMs,
+            List<Batch> batches,
+            long bytes,
+            MemoryPool.Reservation memory) {}
+
+    private final RequestChain chain;
+    private final DataPlane dataPlane;
+    private final ImageHints hints;
+    private final EventLoop loop;
+    private final Runnable onDrained;
+
+    /** The first one waits for memory. The front end stops reading meanwhile, so there is rarely more than one. */
+    private final ArrayDeque<Pending> waiting = new ArrayDeque<>(2);
+
+    ProduceQueue(RequestChain chain, DataPlane dataPlane, ImageHints hints, EventLoop loop, Runnable onDrained) {
+        this.chain = chain;
+        this.dataPlane = dataPlane;
+        this.hints = hints;
+        this.loop = loop;
+        this.onDrained = onDrained;
+    }
+
+    public void submit(Caller caller, Acks acks, long timeoutMs, List<Batch> batches) {
+        long received = 0;
+        for (Batch batch : batches) {
+            received += batch.bytes().remaining();
+        }
+        Request request = chain.admit(caller, RequestKind.PRODUCE, List.of(), received, loop);
+        request.transferred(received);
+        List<Batch> admitted = new ArrayList<>(batches.size());
+        long bytes = 0;
+        for (Batch batch : batches) {
+            Refusal refusal = batch.id() == null
+                    ? new Refusal(ErrorCode.INVALID_REQUEST, PartitionResults.MALFORMED)
+                    : request.refusal(batch.id());
+            if (refusal == null) {
+                admitted.add(batch);
+                bytes += batch.charge();
+            } else {
+                request.answered(refusal.code());
+                batch.reply().onError(refusal.code(), refusal.message(), LeaderHint.UNKNOWN);
+            }
+        }
+        waiting.add(new Pending(
+                request,
+                acks,
+                timeoutMs,
+                admitted,
+                bytes,
+                chain.memory().produce().newReservation()));
+        if (waiting.size() == 1) {
+            appendWhileMemoryLasts();
+        }
+    }
+
+    /** Whether a request waits for memory. The front end must stop reading until it is told that the queue has drained. */
+    public boolean isWaiting() {
+        return !waiting.isEmpty();
+    }
+
+    /** Drops the waiting requests without a reply. */
+    public void close() {
+        waiting.forEach(pending -> pending.memory().release());
+        waiting.clear();
+    }
+
+    private void appendWhileMemoryLasts() {
+        while (!waiting.isEmpty()
+                && waiting.element()
+                        .memory()
+                        .reserve(waiting.element().bytes(), () -> loop.execute(this::onReserved))) {
+            append(waiting.remove());
+        }
+    }
+
+    private void onReserved() {
+        if (waiting.isEmpty()) {
+            return;
+        }
+        append(waiting.remove());
+        appendWhileMemoryLasts();
+        if (waiting.isEmpty()) {
+            onDrained.run();
+        }
+    }
+
+    private void append(Pending pending) {
+        for (Batch batch : pending.batches()) {
+            TopicIdPartition id = Objects.requireNonNull(batch.id());
+            dataPlane.produce(
+                    id,
+                    batch.leaderEpoch(),
+                    pending.acks(),
+                    pending.timeoutMs(),
+                    batch.bytes(),
+                    new Outcome(pending.request(), id, hints, pending.memory(), batch.charge(), batch.reply()));
+        }
+    }
+
+    /** Called on the partition's loop. Does not hold the batch. */
+    private record Outcome(
+            Request request,
+            TopicIdPartition id,
+            ImageHints hints,
+            MemoryPool.Reservation memory,
+            int bytes,
+            ProduceReply reply)
+            implements ProduceReply {
+        @Override
+        public void onAppended(long baseOffset) {
+            memory.release(bytes);
+            request.answered(ErrorCode.NONE);
+            reply.onAppended(baseOffset);
+        }
+
+        @Override
+        public void onError(ErrorCode error, String message, LeaderHint told) {
+            memory.release(bytes);
+            request.answered(error);
+            reply.onError(error, message, hints.best(id, told, request.caller().listener()));
+        }
+    }
+}

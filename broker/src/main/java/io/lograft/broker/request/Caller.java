@@ -1,0 +1,11 @@
+package io.lograft.broker.request;
+
+import io.lograft.base.Peer;
+
+/**
+ * Who sent a request.
+ *
+ * @param peer the remote address and the authenticated principal
+ * @param clientId chosen by the client, and not authenticated; empty if the protocol has none
+ */
+public record Caller(Peer peer, Listener listener, String clientId) {}

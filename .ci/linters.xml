@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The compiler plugins of .ci/lint. -->
+<!-- The tools of .ci/lint and .ci/api. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.lograft</groupId>
@@ -7,19 +7,34 @@
   <version>0</version>
   <packaging>pom</packaging>
 
-  <dependencies>
-    <dependency>
-      <groupId>com.google.errorprone</groupId>
-      <artifactId>error_prone_core</artifactId>
-      <!-- The last release that runs on JDK 17. -->
-      <version>2.42.0</version>
-    </dependency>
-    <dependency>
-      <groupId>com.uber.nullaway</groupId>
-      <artifactId>nullaway</artifactId>
-      <version>0.12.10</version>
-    </dependency>
-  </dependencies>
+  <profiles>
+    <profile>
+      <id>lint</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_core</artifactId>
+          <!-- The last release that runs on JDK 17. -->
+          <version>2.42.0</version>
+        </dependency>
+        <dependency>
+          <groupId>com.uber.nullaway</groupId>
+          <artifactId>nullaway</artifactId>
+          <version>0.12.10</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>api</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.github.siom79.japicmp</groupId>
+          <artifactId>japicmp</artifactId>
+          <version>0.23.1</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 
   <build>
     <plugins>

@@ -37,8 +37,15 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
 
+    <!-- The quick tests; the profile "integration" selects the others. -->
+    <test.tags>!integration</test.tags>
+    <skipITs>true</skipITs>
+    <!-- Test JVMs are short-lived: C2 and a concurrent collector would cost more CPU time than they save. -->
+    <test.jvm.tuning>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.tuning>
+
     <archunit.version>1.5.0</archunit.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <commonmark.version>0.27.0</commonmark.version>
     <grpc.version>1.85.1</grpc.version>
     <!-- The newest generator on Central for every platform; generated stubs run on their own or any newer runtime. -->
     <grpc-generator.version>1.83.0</grpc-generator.version>
@@ -272,6 +279,11 @@
         </exclusions>
       </dependency>
       <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark</artifactId>
+        <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.yaml</groupId>
         <artifactId>snakeyaml</artifactId>
         <version>${snakeyaml.version}</version>
@@ -389,7 +401,8 @@
             <trimStackTrace>false</trimStackTrace>
             <!-- Many tests wait more than they work. -->
             <forkCount>2</forkCount>
-            <argLine>${test.jvm.options}</argLine>
+            <groups>${test.tags}</groups>
+            <argLine>${test.jvm.tuning} ${test.jvm.options}</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -399,7 +412,7 @@
           <version>${maven-surefire-plugin.version}</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>${test.jvm.options}</argLine>
+            <argLine>${test.jvm.tuning} ${test.jvm.options}</argLine>
             <systemPropertyVariables>
               <lograft.root>${maven.multiModuleProjectDirectory}</lograft.root>
               <lograft.distribution>${maven.multiModuleProjectDirectory}/deploy/target/lograft-${project.version}</lograft.distribution>
@@ -513,6 +526,7 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- "./mvnw spotless:apply" formats; .ci/lint checks. -->
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <version>${spotless-maven-plugin.version}</version>
@@ -526,20 +540,70 @@
             </palantirJavaFormat>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>check-format</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- Runs the tests that the default build omits: those tagged "integration", and those named *IT. -->
+      <id>integration</id>
+      <properties>
+        <test.tags>integration</test.tags>
+        <skipITs>false</skipITs>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Tests the output of the previous build, without generating, compiling or assembling it again. -->
+      <id>prebuilt</id>
+      <properties>
+        <assembly.skipAssembly>true</assembly.skipAssembly>
+        <enforcer.skip>true</enforcer.skip>
+        <exec.skip>true</exec.skip>
+        <maven.clean.skip>true</maven.clean.skip>
+        <maven.main.skip>true</maven.main.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <mdep.skip>true</mdep.skip>
+        <protobuf.skip>true</protobuf.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <!-- The property for this, maven.test.skip, would also skip running the tests. -->
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- A test named with -Dtest runs regardless of its tags. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.tags>any() | none()</test.tags>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <skipITs>false</skipITs>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
     <profile>
       <id>jdk-up-to-23</id>
       <activation>

@@ -56,6 +56,16 @@
       <artifactId>snakeyaml</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -64,6 +74,28 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>integration-tests</id>
+            <configuration>
+              <!-- Each JVM reserves its own ports (FreePorts). -->
+              <forkCount>2</forkCount>
+              <excludedGroups>exclusive</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Tests that share files with others, or that the load of a second cluster could disturb. -->
+            <id>exclusive-tests</id>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+            <configuration>
+              <groups>exclusive</groups>
+              <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary-exclusive.xml</summaryFile>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -159,6 +191,7 @@
             <configuration>
               <executable>${java.home}/bin/java</executable>
               <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/src/build/Inventory.java</argument>
                 <argument>${project.build.directory}/libraries.txt</argument>
                 <argument>${project.basedir}/src/build/licenses</argument>

@@ -14,12 +14,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Whatever a connection took is given back when it ends, however often that happens. Real gRPC over loopback; {@code
  * -Dtest.jvm.options="-Dclient.reconnects=10000"} runs as many as are promised, the build fewer.
  */
+@Tag("integration")
 class ReconnectTest {
     private static final int RECONNECTS = Integer.getInteger("client.reconnects", 250);
     private static final int WARM_UP = 100;

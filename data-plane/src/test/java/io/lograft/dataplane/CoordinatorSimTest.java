@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lograft.base.sim.SimNode;
 import io.lograft.dataplane.log.LogConfig;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
  * invariants are in {@link ShardCluster}; a failure names its seed. More seeds: {@code -Dlograft.sim.seeds=5000
  * -Dlograft.sim.first=1000}.
  */
+@Tag("integration")
 class CoordinatorSimTest {
     private static final int SEEDS = Integer.getInteger("lograft.sim.seeds", 100);
     private static final long FIRST_SEED = Long.getLong("lograft.sim.first", 1);

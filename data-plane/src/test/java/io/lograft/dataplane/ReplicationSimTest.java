@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.sim.SimNode;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * invariants are in {@link Ledger}; a failure names its seed. More seeds: {@code -Dlograft.sim.seeds=5000
  * -Dlograft.sim.first=1000}.
  */
+@Tag("integration")
 class ReplicationSimTest {
     private static final int SEEDS = Integer.getInteger("lograft.sim.seeds", 150);
     private static final int DISK_SEEDS = Math.max(1, SEEDS / 10);

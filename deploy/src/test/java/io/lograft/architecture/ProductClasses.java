@@ -20,11 +20,17 @@ final class ProductClasses {
         "io.lograft.base.real..", "io.lograft.metadata.ratis..", "io.lograft.client.grpc..", "io.lograft.server..",
     };
 
+    private static JavaClasses imported;
+
     private ProductClasses() {}
 
-    static JavaClasses load() {
-        return new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests())
-                .importPackages("io.lograft");
+    /** Imports once per JVM, because that takes seconds. */
+    static synchronized JavaClasses load() {
+        if (imported == null) {
+            imported = new ClassFileImporter()
+                    .withImportOption(new ImportOption.DoNotIncludeTests())
+                    .importPackages("io.lograft");
+        }
+        return imported;
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * on one local cluster, which the README's first command brings up.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("exclusive")
 final class DocumentsIT {
     private static final Path ROOT = Path.of("..");
     private static final Path README = ROOT.resolve("README.md");

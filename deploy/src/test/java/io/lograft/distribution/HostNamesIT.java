@@ -66,7 +66,7 @@ final class HostNamesIT {
     private String whileRunning(String script) throws IOException, InterruptedException {
         Shell shell = new Shell(directory);
         String environment =
-                "cd " + directory + "; export lograft_size=small LOGRAFT_JVM_OPTS=-Djdk.net.hosts.file=hosts\n";
+                "cd " + directory + "; export lograft_size=small LOGRAFT_JVM_OPTS+=' -Djdk.net.hosts.file=hosts'\n";
         List<Running> nodes = new ArrayList<>();
         try {
             for (int i = 0; i < 3; i++) {

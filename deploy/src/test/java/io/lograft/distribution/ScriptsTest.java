@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -110,6 +111,7 @@ final class ScriptsTest {
     }
 
     @Test
+    @Tag("integration")
     void shellcheckHasNothingToSay() throws IOException, InterruptedException {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/shellcheck")), "shellcheck is not on this machine");
         List<String> command = new ArrayList<>(List.of("/usr/bin/shellcheck", "-x"));

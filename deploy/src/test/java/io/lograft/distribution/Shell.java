@@ -16,6 +16,12 @@ import java.util.stream.Stream;
 final class Shell {
     private static final Duration LIMIT = Duration.ofSeconds(120);
 
+    /**
+     * These nodes run for seconds, beside other tests: C1 at normal priority warms them up soonest. The torture tests run nodes
+     * with the launcher's compiler options.
+     */
+    private static final String JVM_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:ThreadPriorityPolicy=0";
+
     private static final Path NOTHING = Path.of("/dev/null");
 
     private final Path root;
@@ -90,6 +96,7 @@ final class Shell {
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("LOGRAFT_"));
+        builder.environment().put("LOGRAFT_JVM_OPTS", JVM_OPTIONS);
         builder.environment().put("HOME", home.toString());
         builder.environment().put("LOGRAFT", launcher().toString());
         long now = System.nanoTime();

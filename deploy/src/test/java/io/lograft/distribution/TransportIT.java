@@ -25,7 +25,7 @@ final class TransportIT {
         Path cluster = directory.resolve("cluster");
         try {
             Result result = shell.bash("""
-                            export LOGRAFT_JVM_OPTS="%s"
+                            export LOGRAFT_JVM_OPTS="$LOGRAFT_JVM_OPTS %s"
                             "$LOGRAFT" up --nodes 3 --base-port %d --data %s --output json >%s
                             "$LOGRAFT" topic create plain --partitions 6 --replication-factor 3
                             seq 1 2000 | "$LOGRAFT" produce plain

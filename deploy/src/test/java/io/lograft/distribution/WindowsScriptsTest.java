@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The scripts of familiar names under Wine's {@code cmd}, with a stand-in for {@code lograft.bat}, which itself needs a {@code
  * findstr} that this Wine does not have.
  */
+@Tag("integration")
 final class WindowsScriptsTest {
     private static final Path WINE = Path.of("/usr/lib/wine/wine64");
     private static final Path BIN = Path.of("src/main/dist/bin");

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,6 +96,7 @@ final class ScriptsTest {
 
     @ParameterizedTest
     @EnumSource(Shell.class)
+    @Tag("integration")
     void theShellTakesItsScript(Shell shell) throws IOException, InterruptedException {
         assumeTrue(isThere(shell.name()), shell + " is not on this machine");
         Path script = Files.writeString(directory.resolve("script"), script(shell));
@@ -139,6 +141,7 @@ final class ScriptsTest {
     }
 
     @Test
+    @Tag("integration")
     void fishOffersWordsAndFilesEachInItsPlace() throws IOException, InterruptedException {
         assumeTrue(isThere("fish"), "fish is not on this machine");
         assertEquals(Set.of("run", "group", "help"), fish("lograft "));

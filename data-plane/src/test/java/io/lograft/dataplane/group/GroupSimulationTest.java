@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * {@link GroupInvariants} after every event, and peace at the end. A failure names its seed. More seeds: {@code
  * -Dlograft.sim.seeds=5000 -Dlograft.sim.first=1000}.
  */
+@Tag("integration")
 class GroupSimulationTest {
     private static final int SEEDS = Integer.getInteger("lograft.sim.seeds", 100);
     private static final long FIRST_SEED = Long.getLong("lograft.sim.first", 1);

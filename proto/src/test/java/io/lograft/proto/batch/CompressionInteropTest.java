@@ -24,6 +24,7 @@ import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.utils.BufferSupplier;
 import org.apache.kafka.common.utils.ByteBufferOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What we compress, Kafka's own decoder reads, and the other way round: each codec, batches of every size. */
+@Tag("integration")
 class CompressionInteropTest {
     private static final int ROUNDS = 60;
     private static final byte MAGIC = BatchLayout.MAGIC_V2;

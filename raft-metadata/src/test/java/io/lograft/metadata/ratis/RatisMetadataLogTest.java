@@ -3,9 +3,11 @@ package io.lograft.metadata.ratis;
 import io.lograft.metadata.log.MetadataLogContract;
 import io.lograft.metadata.log.TestQuorum;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract, on real Raft servers. */
+@Tag("integration")
 class RatisMetadataLogTest extends MetadataLogContract {
     @TempDir
     Path directory;

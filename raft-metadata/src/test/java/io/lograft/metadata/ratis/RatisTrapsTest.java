@@ -30,10 +30,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.ratis.util.MD5FileUtil;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The places where Ratis, left to itself, does something else than one would think. */
+@Tag("integration")
 class RatisTrapsTest {
     private static final RaftOptions SMALL = new RaftOptions("127.0.0.1", 1, 500, 1_000, 10, 1, 600_000, 5_000);
 

@@ -24,10 +24,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real nodes: a second broker comes whose disk has no room, gets nothing, and is forgotten. */
+@Tag("integration")
 class FullBrokerTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final TopicPartition MOVED = new TopicPartition("t", 0);

@@ -32,10 +32,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members share six partitions of three real nodes, whatever of it dies. */
+@Tag("integration")
 class GroupsTest {
     private static final Duration TAKEOVER = Duration.ofSeconds(10);
     private static final int PARTITIONS = 6;

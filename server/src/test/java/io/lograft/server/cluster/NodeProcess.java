@@ -49,15 +49,9 @@ final class NodeProcess implements AutoCloseable {
     }
 
     void start(String voters, String... overrides) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx192m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Dlog4j2.configurationFile=../deploy/src/main/dist/conf/log4j2-server.xml",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "io.lograft.server.Main"));
+        List<String> command = new ArrayList<>(NodeJvm.COMMAND);
+        command.add("-Dlog4j2.configurationFile=../deploy/src/main/dist/conf/log4j2-server.xml");
+        command.add("io.lograft.server.Main");
         List<String> options = new ArrayList<>(List.of(
                 "node.id=" + id,
                 "data.dir=" + directory,

@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real nodes: voters come, go and come back without their metadata, while every node keeps the options of the first day. */
+@Tag("integration")
 class QuorumChangeTest {
     private static final long SILENT_MS = 1_000;
 

@@ -33,9 +33,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever a peer sends, a port takes little memory for it, and others are served as before. */
+@Tag("integration")
 class HostilePeersTest {
     private static final String PRODUCE = "lograft.v1.BatchLogService/Produce";
     private static final int UNFINISHED_MAX = 1 << 20;

@@ -22,9 +22,11 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nobody listens on the hosts: a refusal shows that packets go there and come back. */
+@Tag("integration")
 class NetworkTest {
     private static final int PORT = 9_094;
     private static final int OTHER_PORT = 9_092;

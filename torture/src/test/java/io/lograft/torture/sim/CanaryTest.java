@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Faults that are planted must be found. All of them with {@code torture/sim --canary}; here those that show at once. */
+@Tag("integration")
 class CanaryTest {
     private static final Path ROOT = Path.of("..");
 

@@ -19,10 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The logs on a real file system, small and in trouble. Needs root and loop devices; says so where there are none. */
+@Tag("integration")
 class RealDiskTroubleTest {
     private static final LogConfig CONFIG = new LogConfig(1 << 20, 1L << 40, -1, -1, 1 << 20, false, false, true);
     private static final long BYTES = 24 << 20;

@@ -3,113 +3,70 @@ package io.lograft.distribution;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.commonmark.node.Code;
+import org.commonmark.node.FencedCodeBlock;
+import org.commonmark.node.Heading;
+import org.commonmark.node.Image;
+import org.commonmark.node.Link;
+import org.commonmark.node.Node;
+import org.commonmark.parser.Parser;
+import org.commonmark.renderer.text.TextContentRenderer;
 
-/** What the tests of the documents look at in one of them. */
-final class MarkdownPage {
-    private static final String FENCE = "```";
-    private static final Pattern LINK = Pattern.compile("\\]\\(([^()\\s]+)\\)");
-    private static final Pattern CODE = Pattern.compile("`([^`]+)`");
-
-    private final Path file;
-    /** Lines outside of fenced blocks. */
-    private final List<String> prose = new ArrayList<>();
-    /** Fenced blocks by what follows their fence. */
-    private final Map<String, List<String>> blocks = new HashMap<>();
-
-    private MarkdownPage(Path file) {
-        this.file = file;
-    }
-
+/** The parts of a Markdown file that the documentation tests check. */
+record MarkdownPage(Path file, Node document) {
     static MarkdownPage read(Path file) throws IOException {
-        MarkdownPage page = new MarkdownPage(file);
-        String language = null;
-        StringBuilder block = new StringBuilder();
-        for (String line : Files.readAllLines(file)) {
-            boolean fence = line.strip().startsWith(FENCE);
-            if (fence && language == null) {
-                language = line.strip().substring(FENCE.length());
-            } else if (fence) {
-                page.blocks
-                        .computeIfAbsent(language, first -> new ArrayList<>())
-                        .add(block.toString().strip());
-                block.setLength(0);
-                language = null;
-            } else if (language != null) {
-                block.append(line).append('\n');
-            } else {
-                page.prose.add(line);
-            }
-        }
-        return page;
-    }
-
-    Path file() {
-        return file;
+        return new MarkdownPage(file, Parser.builder().build().parse(Files.readString(file)));
     }
 
     /** The fenced blocks of this language, in order. */
     List<String> blocks(String language) {
-        return blocks.getOrDefault(language, List.of());
-    }
-
-    /** Where its links lead, as they are written. */
-    List<String> links() {
-        List<String> links = new ArrayList<>();
-        for (String paragraph : paragraphs()) {
-            // Brackets within code are no links.
-            links.addAll(all(LINK, CODE.matcher(paragraph).replaceAll("")));
-        }
-        return links;
-    }
-
-    /** What stands between backticks in its text. */
-    List<String> code() {
-        List<String> code = new ArrayList<>();
-        paragraphs().forEach(paragraph -> code.addAll(all(CODE, paragraph)));
-        return code;
-    }
-
-    /** On one line each: links and code may go on over the end of a line, and never over that of a paragraph. */
-    private List<String> paragraphs() {
-        return List.of(String.join("\n", prose).split("\n\\s*\n")).stream()
-                .map(paragraph -> paragraph.replace('\n', ' '))
+        return all(FencedCodeBlock.class)
+                .filter(block -> block.getInfo().equals(language))
+                .map(block -> block.getLiteral().strip())
                 .toList();
     }
 
-    /** What GitHub calls its headings in links. */
+    /** The destinations of links and images. */
+    List<String> links() {
+        return Stream.concat(
+                        all(Link.class).map(Link::getDestination),
+                        all(Image.class).map(Image::getDestination))
+                .toList();
+    }
+
+    /** The code spans. */
+    List<String> code() {
+        return all(Code.class).map(Code::getLiteral).toList();
+    }
+
+    /** The anchors that GitHub generates for the headings. */
     Set<String> anchors() {
         Set<String> anchors = new HashSet<>();
-        for (String line : prose) {
-            if (line.matches("#{1,6} .*")) {
-                String name = line.replaceFirst("^#+ ", "")
-                        .toLowerCase(Locale.ROOT)
-                        .replaceAll("[^\\p{L}\\p{N} _-]", "")
-                        .replace(' ', '-');
-                String unique = name;
-                for (int i = 1; !anchors.add(unique); i++) {
-                    unique = name + "-" + i;
-                }
+        all(Heading.class).map(TextContentRenderer.builder().build()::render).forEach(title -> {
+            String name = title.toLowerCase(Locale.ROOT)
+                    .replaceAll("[^\\p{L}\\p{N} _-]", "")
+                    .replace(' ', '-');
+            String unique = name;
+            for (int i = 1; !anchors.add(unique); i++) {
+                unique = name + "-" + i;
             }
-        }
+        });
         return anchors;
     }
 
-    private static List<String> all(Pattern pattern, String text) {
-        List<String> found = new ArrayList<>();
-        Matcher matcher = pattern.matcher(text);
-        while (matcher.find()) {
-            found.add(matcher.group(1));
-        }
-        return found;
+    private <T extends Node> Stream<T> all(Class<T> type) {
+        return descendants(document).filter(type::isInstance).map(type::cast);
+    }
+
+    private static Stream<Node> descendants(Node parent) {
+        return Stream.iterate(parent.getFirstChild(), Objects::nonNull, Node::getNext)
+                .flatMap(child -> Stream.concat(Stream.of(child), descendants(child)));
     }
 
     @Override

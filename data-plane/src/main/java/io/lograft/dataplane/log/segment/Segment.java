@@ -1,5 +1,7 @@
 package io.lograft.dataplane.log.segment;
 
+import org.jspecify.annotations.NullMarked;
+
 /**
  * A sealed segment.
  *
@@ -9,8 +11,9 @@ package io.lograft.dataplane.log.segment;
  * @param largestTimestampMs largest time stamp in it; the time of its last append if it has none
  * @param writtenMs time of its last append by the broker's clock; an estimate after a restart
  */
+@NullMarked
 public record Segment(long baseOffset, long endOffset, int sizeBytes, long largestTimestampMs, long writtenMs) {
-    /** The time from which its age counts. */
+    /** Returns the time from which its age counts. */
     public long agedFromMs(long nowMs) {
         return agedFromMs(largestTimestampMs, writtenMs, nowMs);
     }

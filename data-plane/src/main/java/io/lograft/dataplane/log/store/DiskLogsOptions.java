@@ -4,6 +4,7 @@ import io.lograft.dataplane.log.CleanerOptions;
 import io.lograft.dataplane.log.producer.ProducerBudget;
 import java.nio.file.Path;
 import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * What one disk's logs need to know.
@@ -18,6 +19,7 @@ import java.util.UUID;
  * @param producers the bound on producer state, shared by all disks of the node
  * @param upkeepIntervalMs how often retention, compaction and producer expiry are checked
  */
+@NullMarked
 public record DiskLogsOptions(
         Path directory,
         UUID directoryId,

@@ -38,8 +38,8 @@ import picocli.CommandLine.Spec;
         name = "torture/run",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Runs scenarios against a cluster of three real nodes, and judges what clients saw.",
-        footer = {"", "Exit codes: 0 all held, 1 a violation or a missed limit, 2 wrong usage."})
+        description = "Run fault scenarios against three real nodes and check the client history.",
+        footer = {"", "Exit codes: 0 passed, 1 violation or missed limit, 2 usage error."})
 public final class TortureMain implements Callable<Integer> {
     private enum Output {
         table,
@@ -57,13 +57,16 @@ public final class TortureMain implements Callable<Integer> {
     @Parameters(
             paramLabel = "SCENARIO",
             arity = "0..*",
-            description = "What to run, by its name or its row of the fault matrix; see --list.")
+            description = "Scenario names or fault matrix rows; see --list.")
     private List<String> names = new ArrayList<>();
 
-    @Option(names = "--list", description = "Lists the scenarios; * marks those that can be done to other brokers.")
+    @Option(names = "--list", description = "List the scenarios; * marks those that support other brokers.")
     private boolean list;
 
-    @Option(names = "--check", paramLabel = "FILE", description = "Judges a recorded history again, and runs nothing.")
+    @Option(
+            names = "--check",
+            paramLabel = "FILE",
+            description = "Check a recorded history without running a scenario.")
     private Path history;
 
     @Option(
@@ -76,30 +79,34 @@ public final class TortureMain implements Callable<Integer> {
             names = "--minutes",
             paramLabel = "N",
             defaultValue = "60",
-            description = "How long client-soak goes on: ${DEFAULT-VALUE}.")
+            description = "Duration of client-soak. Default: ${DEFAULT-VALUE}.")
     private int minutes;
 
     @Option(
             names = "--rate",
             paramLabel = "N",
             defaultValue = "2000",
-            description = "Records a second: ${DEFAULT-VALUE}.")
+            description = "Records per second. Default: ${DEFAULT-VALUE}.")
     private int rate;
 
-    @Option(names = "--partitions", paramLabel = "N", defaultValue = "6", description = "Partitions: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--partitions",
+            paramLabel = "N",
+            defaultValue = "6",
+            description = "Number of partitions. Default: ${DEFAULT-VALUE}.")
     private int partitions;
 
     @Option(
             names = "--record-bytes",
             paramLabel = "N",
             defaultValue = "100",
-            description = "Size of a record: ${DEFAULT-VALUE}.")
+            description = "Record size. Default: ${DEFAULT-VALUE}.")
     private int recordBytes;
 
     @Option(
             names = "--warm-up",
             paramLabel = "SECONDS",
-            description = "Load before the first fault; default: 10, or what the scenario needs.")
+            description = "Seconds of load before the first fault. Default: 10, unless the scenario sets its own.")
     private Integer warmUpSeconds;
 
     @Option(
@@ -112,41 +119,40 @@ public final class TortureMain implements Callable<Integer> {
             names = "--distribution",
             paramLabel = "DIR",
             defaultValue = "${sys:lograft.distribution}",
-            description = "The unpacked distribution whose nodes are tortured.")
+            description = "The unpacked distribution to test.")
     private Path distribution;
 
     @Option(
             names = "--broker",
             paramLabel = "lograft|kafka",
             defaultValue = "lograft",
-            description = "Whose nodes are broken: ${DEFAULT-VALUE}. The script fetches Apache Kafka.")
+            description = "The broker to test. Default: ${DEFAULT-VALUE}. The script downloads Apache Kafka if needed.")
     private Product product;
 
     @Option(
             names = "--node-option",
             paramLabel = "NAME=VALUE",
-            description = "An option of every node, in place of its default; may be repeated.")
+            description = "Override an option on every node. May be repeated.")
     private Map<String, String> nodeOptions = Map.of();
 
     @Option(
             names = "--old",
             paramLabel = "DIR|COMMIT",
             description =
-                    "The older release that rolling-upgrade begins with: an unpacked distribution, or a git commit that"
-                            + " the script builds.")
+                    "The release that rolling-upgrade starts from: an unpacked distribution, or a git commit to build.")
     private Path older;
 
     @Option(
             names = "--directory",
             paramLabel = "DIR",
             defaultValue = "${sys:java.io.tmpdir}/lograft-torture",
-            description = "Where the runs keep their files: ${DEFAULT-VALUE}.")
+            description = "Working directory. Default: ${DEFAULT-VALUE}.")
     private Path directory;
 
-    @Option(names = "--keep", description = "Keeps the files also of a run without violations.")
+    @Option(names = "--keep", description = "Keep the files of successful runs too.")
     private boolean keep;
 
-    @Option(names = "--output", paramLabel = "table|json", defaultValue = "table", description = "Form of the report.")
+    @Option(names = "--output", paramLabel = "table|json", defaultValue = "table", description = "Report format.")
     private Output output;
 
     public static void main(String[] args) {

@@ -13,28 +13,28 @@ record CompareOptions(List<Cell> cells, List<Competitor> competitors, Comparison
     private static final Comparison.Pace QUICK = new Comparison.Pace(3, 12_000, 5_000);
     private static final long MS = 1_000;
 
-    private static final OptionSpec CELLS = list("--cell", "CELL", Cell.words(), "What to compare");
+    private static final OptionSpec CELLS = list("--cell", "CELL", Cell.words(), "Workloads to compare");
     private static final OptionSpec COMPETITORS = list(
             "--competitors",
             "NAME",
             Stream.of(Competitor.LOGRAFT, Competitor.LOGRAFT_ASYNC, Competitor.KAFKA, Competitor.KAFKA_FSYNC)
                     .map(Competitor::toString)
                     .toList(),
-            "lograft (synced before it is acknowledged), lograft-async (flush=async), kafka (as shipped), kafka-fsync"
-                    + " (flush.messages=1), kafka-serial (as shipped, with the collector of Lograft's nodes). Ratios are"
-                    + " those of each one's figures to the ones of all after it");
-    private static final OptionSpec ROUNDS = number("--rounds", 5, "For each competitor");
-    private static final OptionSpec WARM_UP = number("--warm-up", 20, "Seconds of load before anything counts");
-    private static final OptionSpec SECONDS = number("--seconds", 10, "Of a round");
+            "lograft (fsync before acknowledgement), lograft-async (flush=async), kafka (defaults), "
+                    + "kafka-fsync (flush.messages=1), kafka-serial (defaults, with Lograft's garbage collector). "
+                    + "Each is compared with all that follow it");
+    private static final OptionSpec ROUNDS = number("--rounds", 5, "Rounds per competitor");
+    private static final OptionSpec WARM_UP = number("--warm-up", 20, "Seconds of load before measuring");
+    private static final OptionSpec SECONDS = number("--seconds", 10, "Seconds per round");
     private static final OptionSpec QUICK_LOOK = OptionSpec.builder("--quick")
             .type(boolean.class)
-            .description("A look in a minute for each competitor and cell: 3 rounds of 5 s after 12 s.")
+            .description("Short run, about a minute per competitor and cell: 3 rounds of 5 s after 12 s of warm-up.")
             .build();
     private static final OptionSpec DIRECTORY = OptionSpec.builder("--directory")
             .type(Path.class)
             .paramLabel("DIR")
             .defaultValue("/var/tmp/lograft-compare")
-            .description("On the disk that counts; made, and deleted at the end: ${DEFAULT-VALUE}.")
+            .description("Temporary directory on the disk to measure; default: ${DEFAULT-VALUE}.")
             .build();
 
     private static OptionSpec list(String name, String label, List<String> usual, String description) {
@@ -61,7 +61,7 @@ record CompareOptions(List<Cell> cells, List<Competitor> competitors, Comparison
         command.usageMessage()
                 .sortOptions(false)
                 .description(
-                        "Puts Lograft and a real Kafka under the same load, in turn, and prints medians and their ratios.",
+                        "Run Lograft and Kafka under the same load, alternately, and print medians and ratios.",
                         "Three nodes each, replication factor 3, two in sync, acks=all, idempotent, batches of 64 KiB,"
                                 + " random values.");
         List.of(CELLS, COMPETITORS, ROUNDS, WARM_UP, SECONDS, QUICK_LOOK, DIRECTORY)

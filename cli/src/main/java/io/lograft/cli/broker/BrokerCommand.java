@@ -8,8 +8,7 @@ import picocli.CommandLine.Spec;
 /** {@code lograft broker ...}. */
 @Command(
         name = "broker",
-        description =
-                "Lists brokers and their disks, drains them for maintenance, and empties those that leave for good.",
+        description = "List, drain, decommission and unregister brokers.",
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {

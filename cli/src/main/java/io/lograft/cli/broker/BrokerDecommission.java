@@ -20,8 +20,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "decommission",
         description = {
-            "Moves all replicas off a broker that leaves for good, or is dead, a few at a time.",
-            "Refused where the other brokers cannot hold them. `lograft broker resume` takes it back at any point."
+            "Move all replicas off a live or dead broker, a few at a time, so that it can be removed.",
+            "Fails if the other brokers cannot hold them. Cancel at any time with `lograft broker resume`."
         },
         footerHeading = "%nExamples:%n",
         footer = {

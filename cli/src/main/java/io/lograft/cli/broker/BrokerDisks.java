@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 /** {@code lograft broker disks}. */
 @Command(
         name = "disks",
-        description = "Shows the data directories of brokers: what their replicas take, and what is free.",
+        description = "Show the used and free space of the brokers' data directories.",
         footerHeading = "%nExamples:%n",
         footer = {"  lograft broker disks", "  lograft broker disks 3 --output json"})
 public final class BrokerDisks implements Callable<Integer> {
@@ -38,7 +38,7 @@ public final class BrokerDisks implements Callable<Integer> {
     @Mixin
     private OutputOption output;
 
-    @Parameters(paramLabel = "ID", arity = "0..*", description = "Ids of brokers. Default: all that are in service.")
+    @Parameters(paramLabel = "ID", arity = "0..*", description = "Broker IDs. Default: all brokers in service.")
     private List<Integer> ids = List.of();
 
     @Override

@@ -13,8 +13,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "drain",
         description = {
-            "Takes the leaderships off a broker, for maintenance, and keeps leaderships and new partitions away from it.",
-            "Its replicas go on following. Stays so, over restarts too, until `lograft broker resume`."
+            "Move leadership off a broker for maintenance, and place no new leaders or partitions on it.",
+            "Its replicas keep replicating. It stays drained, across restarts, until `lograft broker resume`."
         },
         footerHeading = "%nExamples:%n",
         footer = {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 /** {@code lograft broker list}. */
 @Command(
         name = "list",
-        description = "Shows all brokers, how they stand, and how many replicas and leaderships each has.",
+        description = "List brokers with their state, replica count and leader count.",
         footerHeading = "%nExamples:%n",
         footer = {"  lograft broker list", "  lograft broker list --watch", "  lograft broker list --output json"})
 public final class BrokerList implements Callable<Integer> {

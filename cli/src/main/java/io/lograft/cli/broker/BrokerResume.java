@@ -20,8 +20,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "resume",
         description = {
-            "Puts a broker back into full service that was drained, or was being decommissioned.",
-            "Replicas that are on their way off it stay; those that have left come back with `lograft cluster balance`."
+            "Return a drained or decommissioning broker to service.",
+            "Reassignments off the broker are cancelled. Run `lograft cluster balance` to move replicas back."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft broker resume 3"})

@@ -26,7 +26,7 @@ final class BrokerTarget {
     @Mixin
     private DryRunOption dryRun;
 
-    @Parameters(paramLabel = "ID", description = "The broker's id, the option node.id of its node.")
+    @Parameters(paramLabel = "ID", description = "The broker ID (node.id).")
     private int id;
 
     int id() {

@@ -15,8 +15,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "unregister",
         description = {
-            "Forgets a broker that was decommissioned and stopped for good, with its settings.",
-            "Refused while it is in service, votes or has replicas. If its node starts again, it is a new broker."
+            "Remove a decommissioned, stopped broker and its settings from the cluster.",
+            "Fails while it is in service, is a voter or has replicas. If restarted, it registers as a " + "new broker."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft broker unregister 3"})
@@ -27,7 +27,7 @@ public final class BrokerUnregister implements Callable<Integer> {
     @Mixin
     private DryRunOption dryRun;
 
-    @Parameters(paramLabel = "ID", description = "The broker's id, the option node.id of its node.")
+    @Parameters(paramLabel = "ID", description = "The broker ID (node.id).")
     private int id;
 
     @Override

@@ -30,10 +30,10 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "balance",
         description = {
-            "Spreads replicas and leaderships evenly over the brokers: of each topic, and of all together.",
-            "Prints what becomes of each partition and why, and does exactly that; with --dry-run it only prints.",
-            "Where brokers have about equally many, it evens out how full their disks are. Nothing goes to a disk that has no"
-                    + " room for it, nor to drained and cordoned brokers."
+            "Balance replicas and leaders across brokers, per topic and overall.",
+            "Prints each change with its reason, then applies the plan unless --dry-run is given.",
+            "Also balances disk usage between brokers with similar replica counts. Never moves a replica "
+                    + "to a disk without enough space, or to a drained or cordoned broker."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft cluster balance --dry-run", "  lograft cluster balance --timeout 3600"})

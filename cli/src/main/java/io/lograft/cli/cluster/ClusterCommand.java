@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** {@code lograft cluster ...}. */
 @Command(
         name = "cluster",
-        description = "Shows the cluster, says how it is, and spreads its load.",
+        description = "Describe, check and balance the cluster.",
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {"  lograft cluster describe", "  lograft cluster health", "  lograft cluster balance --dry-run"})

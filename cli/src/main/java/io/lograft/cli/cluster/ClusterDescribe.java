@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 /** {@code lograft cluster describe}. */
 @Command(
         name = "describe",
-        description = "Shows the cluster's identity, its controller and its brokers.",
+        description = "Show the cluster ID, controller and brokers.",
         footerHeading = "%nExamples:%n",
         footer = {"  lograft cluster describe", "  lograft cluster describe --output json"})
 public final class ClusterDescribe implements Callable<Integer> {

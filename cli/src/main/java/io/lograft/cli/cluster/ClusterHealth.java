@@ -22,8 +22,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "health",
         description = {
-            "Says whether the cluster is healthy, degraded or critical, why, and what to run next.",
-            "Exits 0 if it is healthy, 1 if not, 3 if no node answers. Hints change neither verdict nor exit code."
+            "Report whether the cluster is healthy, degraded or critical, with causes and next steps.",
+            "Exits with 0 if healthy, 1 if not, 3 if no node responds. Hints do not affect the result."
         },
         footerHeading = "%nExamples:%n",
         footer = {

@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** {@code lograft feature ...}. */
 @Command(
         name = "feature",
-        description = "Shows and raises the cluster's feature level, the last step of an upgrade.",
+        description = "Show or raise the cluster's feature level.",
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {"  lograft feature describe", "  lograft feature upgrade --dry-run"})

@@ -19,8 +19,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "describe",
         description = {
-            "Shows the cluster's feature level, and the levels that each node's release knows.",
-            "Below the newest level, nodes of the older release can join, and can take over again."
+            "Show the cluster's feature level and the levels each node supports.",
+            "Until the level is raised, nodes of the older release can join and a rollback is possible."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft feature describe", "  lograft feature describe --output json"})

@@ -18,9 +18,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "upgrade",
         description = {
-            "Raises the cluster's feature level to the newest, once all nodes run the new release.",
-            "There is no way back: from then on, older releases cannot read the cluster's metadata. Until then every node can"
-                    + " be replaced by the old release again."
+            "Raise the feature level to the latest once all nodes run the new release.",
+            "This cannot be undone: older releases can no longer read the cluster's metadata. Before this"
+                    + " step, any node can be rolled back."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft feature upgrade --dry-run", "  lograft feature upgrade"})
@@ -36,7 +36,7 @@ public final class FeatureUpgrade implements Callable<Integer> {
             paramLabel = "ID,...",
             split = ",",
             hideParamSyntax = true,
-            description = "Nodes that are lost and will not come back with the old release: do not wait for them.")
+            description = "Do not wait for these lost nodes. They must not return with the old release.")
     private List<Integer> gone = List.of();
 
     @Override

@@ -31,7 +31,7 @@ final class QuorumAction {
             paramLabel = "SECONDS",
             converter = QuantityConverters.Seconds.class,
             defaultValue = "60",
-            description = "How long to wait for the change; it goes on after that. Default: ${DEFAULT-VALUE}.")
+            description = "How long to wait. The change continues after a timeout. Default: ${DEFAULT-VALUE}.")
     private long timeoutSeconds;
 
     /**

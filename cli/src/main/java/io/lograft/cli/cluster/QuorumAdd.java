@@ -13,8 +13,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "add",
         description = {
-            "Lets a node vote in the metadata quorum.",
-            "The node runs and has the role controller; it is brought up to date first. One change at a time."
+            "Add a voter to the metadata quorum.",
+            "The node must be running with the controller role. It catches up first. Only one change can "
+                    + "run at a time."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft quorum add 4", "  lograft quorum add 4 --node-address controller-4:9093"})
@@ -22,14 +23,14 @@ public final class QuorumAdd implements Callable<Integer> {
     @Mixin
     private QuorumAction action;
 
-    @Parameters(paramLabel = "ID", description = "The node's id.")
+    @Parameters(paramLabel = "ID", description = "The node ID.")
     private int id;
 
     @Option(
             names = "--node-address",
             paramLabel = "HOST:PORT",
             converter = AddressConverter.class,
-            description = "Its node port; needed for a node that is no broker, as the cluster does not know it yet.")
+            description = "The node's host and node port. Required for a node that is not a broker.")
     private Address nodeAddress;
 
     @Override

@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** {@code lograft quorum ...}. */
 @Command(
         name = "quorum",
-        description = "Shows and changes who votes in the metadata quorum.",
+        description = "Show or change the voters of the metadata quorum.",
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {"  lograft quorum describe", "  lograft quorum add 4", "  lograft quorum remove 3"})

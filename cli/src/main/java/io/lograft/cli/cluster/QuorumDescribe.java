@@ -24,8 +24,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "describe",
         description = {
-            "Shows who votes in the metadata quorum, who of them is the controller, and how far each is.",
-            "LAG is in entries of the metadata log, SILENT how long the controller has heard nothing of the voter."
+            "Show the voters of the metadata quorum, their lag and the active controller.",
+            "LAG counts metadata log entries. SILENT is the time since the voter last responded to the " + "controller."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft quorum describe", "  lograft quorum describe --output json"})

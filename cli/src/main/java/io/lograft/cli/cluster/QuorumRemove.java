@@ -10,9 +10,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "remove",
         description = {
-            "Takes a node's vote in the metadata quorum, whether it runs or not.",
-            "Refused if no majority would be left. If the node is the controller, another one takes over first. Partitions on"
-                    + " the node stay where they are."
+            "Remove a running or stopped voter from the metadata quorum.",
+            "Fails if no majority would remain. If the node is the active controller, another voter takes"
+                    + " over first. Its partitions are not moved."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft quorum remove 3"})
@@ -20,7 +20,7 @@ public final class QuorumRemove implements Callable<Integer> {
     @Mixin
     private QuorumAction action;
 
-    @Parameters(paramLabel = "ID", description = "The node's id.")
+    @Parameters(paramLabel = "ID", description = "The node ID.")
     private int id;
 
     @Override

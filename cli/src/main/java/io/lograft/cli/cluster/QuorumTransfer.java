@@ -10,8 +10,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "transfer",
         description = {
-            "Makes another voter the controller, for example before its node is stopped for long.",
-            "Clients notice nothing; changes of metadata wait for a fraction of a second."
+            "Make another voter the active controller, for example before maintenance.",
+            "Clients are not affected. Metadata changes pause for a fraction of a second."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft quorum transfer", "  lograft quorum transfer 2"})
@@ -19,10 +19,7 @@ public final class QuorumTransfer implements Callable<Integer> {
     @Mixin
     private QuorumAction action;
 
-    @Parameters(
-            paramLabel = "ID",
-            arity = "0..1",
-            description = "The node's id; without it the voter that is best prepared.")
+    @Parameters(paramLabel = "ID", arity = "0..1", description = "The node ID. Default: the most up-to-date voter.")
     private Integer id;
 
     @Override

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "completion",
         description = {
-            "Prints the script by which a shell completes commands, options and their values, and names of topics.",
+            "Print a shell completion script for commands, options, values and topic names.",
             "The distribution has the same scripts in share/."
         },
         footerHeading = "%nExamples:%n",

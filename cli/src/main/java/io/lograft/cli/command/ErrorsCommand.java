@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** {@code lograft errors ...}. */
 @Command(
         name = "errors",
-        description = "Says what an error code or an exit code means, whether a retry helps, and what to do.",
+        description = "Explain error codes and exit codes.",
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {"  lograft errors lookup NOT_ENOUGH_REPLICAS", "  lograft errors list"})

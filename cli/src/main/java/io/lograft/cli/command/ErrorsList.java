@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 /** {@code lograft errors list}. */
 @Command(
         name = "list",
-        description = "Lists all error codes and exit codes.",
+        description = "List all error codes and exit codes.",
         footerHeading = "%nExamples:%n",
         footer = {"  lograft errors list", "  lograft errors list --output json"})
 final class ErrorsList implements Callable<Integer> {

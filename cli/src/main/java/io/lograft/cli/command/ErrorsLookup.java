@@ -16,9 +16,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "lookup",
         description = {
-            "Explains error codes: what each means, whether a retry helps, and what to do.",
-            "A code is the word in capitals at the end of a message, its number (the trailer lograft-error-code of gRPC),"
-                    + " or what a command or a node exited with."
+            "Show the meaning of a code, whether it is retriable, and what to do.",
+            "Accepts the upper-case name at the end of an error message, its number (the gRPC trailer "
+                    + "lograft-error-code), or the exit code of a command or node."
         },
         footerHeading = "%nExamples:%n",
         footer = {

@@ -62,10 +62,8 @@ final class ErrorsReport {
         if (ofGrpc) {
             return new CommandFailure(
                     ExitCode.NOT_FOUND,
-                    "'" + word
-                            + "' is a status of gRPC that stands for several codes; the trailer lograft-error-code has"
-                            + " the number of the code: look that up. `lograft errors list` shows which code has which"
-                            + " status");
+                    "'" + word + "' is a gRPC status shared by several error codes; look up the number in the trailer "
+                            + "lograft-error-code. `lograft errors list` shows the status of each code");
         }
         List<String> alike = Alike.to(name, names());
         return new CommandFailure(
@@ -118,9 +116,9 @@ final class ErrorsReport {
     /** Whether the same request can succeed later. */
     static String retry(ErrorCode code) {
         if (!code.retriable()) {
-            return "no use: the same request fails again";
+            return "does not help: the same request fails again";
         }
-        return code.refreshMetadata() ? "helps, after asking any node who leads now" : "helps";
+        return code.refreshMetadata() ? "helps, after a metadata refresh" : "helps";
     }
 
     void printJson(PrintStream out) throws IOException {

@@ -12,14 +12,14 @@ import picocli.CommandLine.Spec;
 /** {@code lograft help topic create}: the same as {@code lograft topic create --help}. */
 @Command(
         name = "help",
-        description = "Shows the help of a command.",
+        description = "Show help for a command.",
         footerHeading = "%nExample:%n",
         footer = "  lograft help topic create")
 final class Help implements Runnable {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "Which command; none for all.")
+    @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "The command. Omit it to list all commands.")
     private List<String> path = new ArrayList<>();
 
     @Override

@@ -9,8 +9,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "profile",
         description = {
-            "Shows and changes profiles: named sets of connection options, in the file ~/.lograft/profiles.",
-            "Commands connect as a profile says with --profile NAME, or with LOGRAFT_PROFILE=NAME in the environment."
+            "Manage profiles: named sets of connection options in ~/.lograft/profiles.",
+            "Select a profile with --profile NAME or the environment variable LOGRAFT_PROFILE."
         },
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
             "  lograft topic list --profile prod",
             "  export LOGRAFT_PROFILE=prod",
             "",
-            "The file can be edited by hand as well:",
+            "You can also edit the file directly:",
             "  [prod]",
             "  bootstrap-server = a.example.org:9092,b.example.org:9092"
         })

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 /** {@code lograft profile delete}. */
 @Command(
         name = "delete",
-        description = "Deletes a profile.",
+        description = "Delete a profile.",
         footerHeading = "%nExample:%n",
         footer = "  lograft profile delete prod")
 final class ProfileDelete implements Callable<Integer> {

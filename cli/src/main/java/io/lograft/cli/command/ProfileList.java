@@ -17,14 +17,14 @@ import picocli.CommandLine.Option;
 /** {@code lograft profile list}. */
 @Command(
         name = "list",
-        description = "Lists the profiles.",
+        description = "List profiles.",
         footerHeading = "%nExamples:%n",
         footer = {"  lograft profile list", "  lograft profile list --output json"})
 final class ProfileList implements Callable<Integer> {
     @Mixin
     private OutputOption output;
 
-    @Option(names = "--names", description = "Print the names only, one a line.")
+    @Option(names = "--names", description = "Print only the names, one per line.")
     private boolean names;
 
     @Override
@@ -37,7 +37,7 @@ final class ProfileList implements Callable<Integer> {
         } else if (profiles.all().isEmpty()) {
             Terminal.standard()
                     .say("no profiles in " + profiles.file()
-                            + "; make one: lograft profile set NAME --bootstrap-server HOST:PORT,...");
+                            + "; create one: lograft profile set NAME --bootstrap-server HOST:PORT,...");
         } else {
             Table table = new Table("PROFILE", "BOOTSTRAP-SERVER");
             profiles.all().forEach(profile -> table.row(profile.name(), profile.bootstrapServer()));

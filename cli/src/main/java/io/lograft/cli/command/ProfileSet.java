@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 /** {@code lograft profile set}. */
 @Command(
         name = "set",
-        description = "Makes a profile, or changes it.",
+        description = "Create or update a profile.",
         footerHeading = "%nExample:%n",
         footer = "  lograft profile set prod --bootstrap-server a.example.org:9092,b.example.org:9092")
 final class ProfileSet implements Callable<Integer> {
@@ -33,14 +33,14 @@ final class ProfileSet implements Callable<Integer> {
     @Parameters(
             paramLabel = "NAME",
             completionCandidates = ProfileNames.class,
-            description = "1 to 64 of a-z A-Z 0-9 . _ -")
+            description = "1 to 64 characters from a-z A-Z 0-9 . _ -")
     private String name;
 
     @Option(
             names = {"-b", "--bootstrap-server"},
             paramLabel = "HOST:PORT,...",
             required = true,
-            description = "Nodes to ask first.")
+            description = "Bootstrap servers.")
     private String servers;
 
     @Override

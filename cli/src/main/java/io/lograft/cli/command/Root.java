@@ -17,13 +17,13 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  lograft demo                          three nodes, records, and a leader killed before your eyes",
-            "  lograft up                            three nodes on this machine, for you to try things",
+            "  lograft demo                          start three nodes and kill a leader under load",
+            "  lograft up                            start a local three-node cluster",
             "  lograft topic create t --partitions 6",
             "  lograft produce t --file lines.txt",
             "  lograft consume t --from-beginning",
             "",
-            "Exit codes: 0 done, 1 failed, 2 usage, 3 cannot connect, 4 not allowed, 5 not found,",
+            "Exit codes: 0 success, 1 failure, 2 usage, 3 cannot connect, 4 not allowed, 5 not found,",
             "130 and 143 after SIGINT and SIGTERM."
         })
 public final class Root implements Runnable {

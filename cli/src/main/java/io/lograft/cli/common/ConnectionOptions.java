@@ -26,16 +26,15 @@ public final class ConnectionOptions {
     @Option(
             names = {"-b", "--bootstrap-server"},
             paramLabel = "HOST:PORT,...",
-            description =
-                    "Nodes to ask first. Default: those of --profile, else $LOGRAFT_BOOTSTRAP_SERVER, else the profile"
-                            + " $LOGRAFT_PROFILE, else the cluster that `lograft up` recorded, else localhost:9092.")
+            description = "Bootstrap servers. Default, in order: --profile, $LOGRAFT_BOOTSTRAP_SERVER, the profile "
+                    + "$LOGRAFT_PROFILE, the cluster started by `lograft up`, localhost:9092.")
     private String servers;
 
     @Option(
             names = "--profile",
             paramLabel = "NAME",
             completionCandidates = ProfileNames.class,
-            description = "Connect as this profile says; `lograft profile --help` tells more.")
+            description = "Connection profile to use; see `lograft profile --help`.")
     private String profile;
 
     @Spec(Spec.Target.MIXEE)

@@ -4,7 +4,7 @@ import picocli.CommandLine.Option;
 
 /** {@code --dry-run} of a command that changes something. */
 public final class DryRunOption {
-    @Option(names = "--dry-run", description = "Check everything and say what would be done, and change nothing.")
+    @Option(names = "--dry-run", description = "Validate and print the changes without applying them.")
     private boolean dryRun;
 
     public boolean isSet() {

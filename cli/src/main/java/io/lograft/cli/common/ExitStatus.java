@@ -5,38 +5,39 @@ package io.lograft.cli.common;
  * are made from this table.
  */
 public enum ExitStatus {
-    DONE(ExitCode.DONE, "done", "nothing to do"),
+    DONE(ExitCode.DONE, "done", "no action is needed"),
     FAILED(
             ExitCode.FAILED,
-            "it failed; of commands that check something: something was found",
-            "the message says what, why and what to do; look up the code that it ends with"),
+            "the command failed, or a check found a problem",
+            "read the message, and look up the error code at its end"),
     USAGE(
             ExitCode.USAGE,
-            "an argument, or an option of the node, is wrong",
-            "correct what the message names; `--help` describes the command, docs/options.md the options of a node"),
+            "an argument or node option is invalid",
+            "correct the value named in the message; see `--help` for commands and docs/options.md for "
+                    + "node options"),
     CANNOT_CONNECT(
             ExitCode.CANNOT_CONNECT,
             "no node could be reached",
-            "check the addresses, and that the cluster runs (`lograft status` for a local one)"),
+            "check the addresses and that the cluster is running (`lograft status` for a local cluster)"),
     OUT_OF_MEMORY(
             3,
-            "of a node, or of a command that had connected: Java had no memory left",
-            "give it more, for example LOGRAFT_HEAP_OPTS=-Xmx1g"),
-    NOT_ALLOWED(ExitCode.NOT_ALLOWED, "the caller may not do this", "do it as somebody who may"),
+            "the JVM ran out of memory (a node, or a command that had already connected)",
+            "increase the heap, for example LOGRAFT_HEAP_OPTS=-Xmx1g"),
+    NOT_ALLOWED(ExitCode.NOT_ALLOWED, "the operation is not permitted", "use a principal with the required permission"),
     NOT_FOUND(
             ExitCode.NOT_FOUND,
-            "the topic, partition, group, broker or other thing that was named does not exist",
-            "check the spelling; the message names the command that lists what there is"),
+            "the topic, partition, group, broker or other resource does not exist",
+            "check the spelling; the message names a command that lists the existing resources"),
     HALTED(
             70,
-            "the node halted itself: its last disk failed, a disk hung, or an invariant was violated",
-            "find the cause in its log before it is started again; other replicas have taken over"),
-    INTERRUPTED(130, "ended by Ctrl-C (SIGINT)", "nothing to do: what was sent before is flushed"),
+            "the node halted: its last disk failed, a disk hung, or an invariant was violated",
+            "find the cause in its log before restarting it; other replicas have taken over"),
+    INTERRUPTED(130, "interrupted by Ctrl-C (SIGINT)", "no action is needed: pending records are flushed"),
     KILLED(
             137,
-            "killed (SIGKILL), by somebody or by the system for want of memory",
-            "the system's log (`dmesg`) tells if it was for memory"),
-    TERMINATED(143, "ended by SIGTERM, in good order", "nothing to do");
+            "killed (SIGKILL) by a user or by the out-of-memory killer",
+            "check the system log (`dmesg`) for an out-of-memory kill"),
+    TERMINATED(143, "stopped gracefully by SIGTERM", "no action is needed");
 
     private final int code;
     private final String meaning;

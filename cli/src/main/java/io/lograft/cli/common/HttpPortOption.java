@@ -11,7 +11,7 @@ public final class HttpPortOption {
     @Option(
             names = "--http-port",
             paramLabel = "PORT",
-            description = "The http.port of all nodes. Default: three above each one's client.port.")
+            description = "The http.port of all nodes. Default: each node's client.port + 3.")
     private Integer port;
 
     public Address of(BrokerDescription broker) {

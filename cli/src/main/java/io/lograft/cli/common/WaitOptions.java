@@ -12,7 +12,7 @@ public final class WaitOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
-    @Option(names = "--no-wait", description = "Return when it has begun; the cluster goes on by itself.")
+    @Option(names = "--no-wait", description = "Start the operation and return without waiting for it.")
     private boolean noWait;
 
     @Option(
@@ -20,7 +20,7 @@ public final class WaitOptions {
             paramLabel = "SECONDS",
             converter = QuantityConverters.Seconds.class,
             defaultValue = "600",
-            description = "How long to wait; the cluster goes on after that. Default: ${DEFAULT-VALUE}.")
+            description = "How long to wait. The operation continues after a timeout. Default: ${DEFAULT-VALUE}.")
     private long timeoutSeconds;
 
     public boolean waits() {

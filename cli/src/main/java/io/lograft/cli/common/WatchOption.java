@@ -14,7 +14,7 @@ public final class WatchOption {
     /** Moves to the upper left corner and erases what is below. */
     private static final String AFRESH = "\033[H\033[J";
 
-    @Option(names = "--watch", description = "Show it again every 2 seconds, until interrupted.")
+    @Option(names = "--watch", description = "Refresh every 2 seconds until interrupted.")
     private boolean watch;
 
     /** Prints to standard output what it is given to print to. */

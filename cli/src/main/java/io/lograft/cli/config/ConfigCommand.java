@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** {@code lograft config ...}. */
 @Command(
         name = "config",
-        description = "Shows and changes the settings of a topic, a broker or the cluster.",
+        description = "Show or change topic, broker and cluster settings.",
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {

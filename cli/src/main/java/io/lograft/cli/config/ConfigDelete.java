@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** {@code lograft config delete}. */
 @Command(
         name = "delete",
-        description = "Returns settings to their defaults, all of them or none.",
+        description = "Reset settings to their defaults atomically.",
         footerHeading = "%nExamples:%n",
         footer = {"  lograft config delete --cluster num.partitions", "  lograft config delete --broker 2 cordoned"})
 public final class ConfigDelete implements Callable<Integer> {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 /** {@code lograft config get}. */
 @Command(
         name = "get",
-        description = "Shows settings: the value in force, where it comes from, and the default.",
+        description = "Show settings with their effective value, source and default.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  lograft config get --cluster",
@@ -34,7 +34,7 @@ public final class ConfigGet implements Callable<Integer> {
     @Mixin
     private ConfigOwnerOptions owner;
 
-    @Parameters(arity = "0..*", paramLabel = "KEY", description = "Which settings; none for all.")
+    @Parameters(arity = "0..*", paramLabel = "KEY", description = "Setting names. Default: all.")
     private List<String> names = new ArrayList<>();
 
     @Override

@@ -29,7 +29,8 @@ final class ConfigOwnerOptions {
         @Option(
                 names = "--broker-loggers",
                 paramLabel = "ID",
-                description = "The log levels of this broker's process, by logger; they change at once, until it ends.")
+                description =
+                        "This broker's log levels, by logger. Changes apply immediately and last until it restarts.")
         private Integer loggers;
 
         @Option(names = "--cluster", description = "The settings of the cluster.")

@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 /** {@code lograft config set}. */
 @Command(
         name = "set",
-        description = "Changes settings, all of them or none.",
+        description = "Change settings atomically.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  lograft config set --cluster num.partitions=6",

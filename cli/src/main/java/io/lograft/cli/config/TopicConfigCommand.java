@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** {@code lograft topic config ...}. */
 @Command(
         name = "config",
-        description = "Shows and changes the settings of a topic.",
+        description = "Show or change the settings of a topic.",
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** {@code lograft topic config delete}. */
 @Command(
         name = "delete",
-        description = "Returns settings to their defaults, all of them or none.",
+        description = "Reset settings to their defaults atomically.",
         footerHeading = "%nExample:%n",
         footer = "  lograft topic config delete flights retention.ms")
 public final class TopicConfigDelete implements Callable<Integer> {

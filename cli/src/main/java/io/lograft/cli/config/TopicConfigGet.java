@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 /** {@code lograft topic config get}. */
 @Command(
         name = "get",
-        description = "Shows settings: the value in force, where it comes from, and the default.",
+        description = "Show settings with their effective value, source and default.",
         footerHeading = "%nExamples:%n",
         footer = {"  lograft topic config get flights", "  lograft topic config get flights retention.ms --output json"
         })
@@ -31,7 +31,7 @@ public final class TopicConfigGet implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "TOPIC", completionCandidates = TopicNames.class, description = "The topic.")
     private String topic;
 
-    @Parameters(index = "1..*", arity = "0..*", paramLabel = "KEY", description = "Which settings; none for all.")
+    @Parameters(index = "1..*", arity = "0..*", paramLabel = "KEY", description = "Setting names. Default: all.")
     private List<String> names = new ArrayList<>();
 
     @Override

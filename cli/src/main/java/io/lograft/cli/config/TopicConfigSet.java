@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 /** {@code lograft topic config set}. */
 @Command(
         name = "set",
-        description = "Changes settings, all of them or none.",
+        description = "Change settings atomically.",
         footerHeading = "%nExample:%n",
         footer = "  lograft topic config set flights retention.ms=604800000 min.insync.replicas=2")
 public final class TopicConfigSet implements Callable<Integer> {

@@ -35,11 +35,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "consume",
         description = {
-            "Writes the value of each record to standard output, byte for byte, and a newline after it.",
-            "Begins with records that are written from now on, and goes on until it is interrupted, unless options say"
-                    + " otherwise. A partition without a leader is waited for.",
-            "With --group, all who give the same name share the topics, each partition being read by one of them, and the"
-                    + " group remembers what was written: the next one goes on after that."
+            "Write the exact value of each record to standard output, followed by a newline.",
+            "By default, starts at the end of the log and runs until interrupted. Waits for partitions "
+                    + "that have no leader.",
+            "With --group, each partition is assigned to one member of the group. Offsets of printed "
+                    + "records are committed, so the next run resumes after them."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -74,23 +74,23 @@ public final class Consume implements Callable<Integer> {
             names = {"-g", "--group"},
             paramLabel = "GROUP",
             completionCandidates = GroupNames.class,
-            description = "Share the topics with the other members of this group, and commit what was written.")
+            description = "Join this consumer group and commit the offsets of printed records.")
     private String group;
 
     @Option(
             names = "--from-beginning",
-            description = "Begin with the first record that the log holds; with --group only in partitions where the"
-                    + " group has committed nothing.")
+            description =
+                    "Start at the earliest record. With --group, applies only to partitions without a committed offset.")
     private boolean fromBeginning;
 
     @Option(
             names = "--offset",
             paramLabel = "WHERE",
             description = {
-                "Where to begin in each partition: N (that offset; needs --partition), -N (the last N records), beginning,"
-                        + " end, or @TIME (the first record not older): @1700000000000 (ms since 1970 UTC), @2026-11-22,"
-                        + " @2026-11-22T18:30, @2026-11-22T18:30:00+01:00 (UTC unless an offset is given), @-15m (ago: s,"
-                        + " m, h or d)."
+                "Start position in each partition: N (an offset; requires --partition), -N (the last N "
+                        + "records), beginning, end, or @TIME (the first record at or after it): @1700000000000 (ms "
+                        + "since 1970 UTC), @2026-11-22, @2026-11-22T18:30, @2026-11-22T18:30:00+01:00 (UTC unless an "
+                        + "offset is given), @-15m (ago: s, m, h or d)."
             })
     private String offset;
 
@@ -102,15 +102,15 @@ public final class Consume implements Callable<Integer> {
 
     @Option(
             names = "--exit-at-end",
-            description = "Stop where the log ended when this command began; with --group when the group has read up to"
-                    + " there, whoever of its members did.")
+            description =
+                    "Stop at the end offsets found at startup. With --group, stop when the group as a whole reaches them.")
     private boolean exitAtEnd;
 
     @Option(
             names = "--timeout-ms",
             paramLabel = "MS",
             converter = QuantityConverters.Millis.class,
-            description = "Stop when no record came for this long.")
+            description = "Stop if no record arrives for this long.")
     private Long timeoutMs;
 
     private volatile GroupReading groupReading;

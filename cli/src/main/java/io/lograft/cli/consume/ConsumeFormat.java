@@ -27,11 +27,11 @@ final class ConsumeFormat {
             paramLabel = "FORMAT",
             defaultValue = RAW,
             description = {
-                "raw (the default): the value's exact bytes and a newline. json-each-row: an object a line, which produce"
-                        + " reads back without loss. Or a format such as '%%p %%o %%k=%%v\\n': %%v or %%s value, %%V or"
-                        + " %%S its length, %%k key, %%K its length (-1: null), %%t topic, %%p partition, %%o offset,"
-                        + " %%T time stamp in ms, %%d time stamp as a date, %%h headers (a=1,b=2), %%e leader epoch, %%%%"
-                        + " a percent sign; \\n \\t \\r \\0 \\\\ \\xHH."
+                "raw (default): the value's exact bytes and a newline. json-each-row: one object per line, "
+                        + "which produce reads back without loss. Or a format such as '%%p %%o %%k=%%v\\n': %%v or %%s "
+                        + "value, %%V or %%S its length, %%k key, %%K its length (-1: null), %%t topic, %%p partition, "
+                        + "%%o offset, %%T timestamp in ms, %%d timestamp as a date, %%h headers (a=1,b=2), %%e leader "
+                        + "epoch, %%%% a percent sign; \\n \\t \\r \\0 \\\\ \\xHH."
             })
     private String format;
 
@@ -44,7 +44,7 @@ final class ConsumeFormat {
     @Option(names = "--print-partition", description = "Print the partition before the value.")
     private boolean printPartition;
 
-    @Option(names = "--print-timestamp", description = "Print the time stamp, ms since 1970 UTC, before the value.")
+    @Option(names = "--print-timestamp", description = "Print the timestamp (ms since 1970 UTC) before the value.")
     private boolean printTimestamp;
 
     @Option(names = "--print-headers", description = "Print the headers before the value, as a=1,b=2.")
@@ -53,16 +53,16 @@ final class ConsumeFormat {
     @Option(
             names = "--key-separator",
             paramLabel = "TEXT",
-            description = "What follows each thing that is printed before the value; default: a tab.")
+            description = "Separator after each field printed before the value. Default: tab.")
     private String separator;
 
     @Option(
             names = "--filter",
             paramLabel = "FILTER",
             description = {
-                "Only records that this holds for: key=TEXT equals, value:TEXT contains, value~REGEX matches part of it"
-                        + " (RE2 syntax, time linear in the record's size), header.NAME=TEXT; with ! before the operator"
-                        + " (value!:TEXT) the opposite. May be repeated: all must hold."
+                "Print only matching records: key=TEXT (equals), value:TEXT (contains), value~REGEX (partial "
+                        + "match, RE2 syntax, linear time), header.NAME=TEXT. Put ! before the operator to negate it "
+                        + "(value!:TEXT). If repeated, all filters must match."
             })
     private List<String> filters = new ArrayList<>();
 

@@ -40,9 +40,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "bundle",
         description = {
-            "Writes a zip file with what the cluster says of itself, and of each node that can be reached its metrics, its"
-                    + " threads and versions; of a local cluster also its options, without secrets, and the ends of its logs.",
-            "It has no records, but names of topics, groups and hosts. What could not be had stands in its missing.txt."
+            "Write a zip file with cluster metadata and each reachable node's metrics, thread dump and "
+                    + "versions. For a local cluster, also include options (without secrets) and recent logs.",
+            "The bundle contains topic, group and host names, but no records. Its missing.txt lists "
+                    + "anything that could not be collected."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -64,13 +65,16 @@ public final class DebugBundle implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE",
-            description = "Where to write it. Default: lograft-debug-TIME.zip in this directory.")
+            description = "Output file. Default: lograft-debug-TIME.zip in the current directory.")
     private Path file;
 
-    @Option(names = "--config", paramLabel = "FILE", description = "A node's options. May be repeated.")
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Include this node configuration file. May be repeated.")
     private List<Path> configs = new ArrayList<>();
 
-    @Option(names = "--log", paramLabel = "FILE", description = "A log, of which the end is taken. May be repeated.")
+    @Option(names = "--log", paramLabel = "FILE", description = "Include the end of this log file. May be repeated.")
     private List<Path> logs = new ArrayList<>();
 
     @Mixin

@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** {@code lograft debug ...}. */
 @Command(
         name = "debug",
-        description = "Collects what somebody needs who looks into a failure from afar.",
+        description = "Collect diagnostics.",
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExample:%n",
         footer = "  lograft debug bundle")

@@ -28,11 +28,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "doctor",
         description = {
-            "Looks for what keeps nodes and clients from working together, and says how to mend it: addresses as clients"
-                    + " see them, names, clocks, versions, limits, disks.",
-            "With --config it looks at this machine and the file instead, before the node starts: mistakes, ports, names,"
-                    + " disks and how long they take to make a write durable.",
-            "Ends with 1 if something does not work."
+            "Check advertised addresses, host names, clocks, versions, limits and disks, and suggest fixes.",
+            "With --config, checks this machine and the file before the node starts: options, ports, host"
+                    + " names, disks and fsync latency.",
+            "Exits with 1 if a check fails."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -49,7 +48,7 @@ public final class Doctor implements Callable<Integer> {
     @Mixin
     private OutputOption output;
 
-    @Option(names = "--config", paramLabel = "FILE", description = "A node's options, for a look before its start.")
+    @Option(names = "--config", paramLabel = "FILE", description = "The node configuration file to check.")
     private Path config;
 
     @Mixin

@@ -8,11 +8,11 @@ import picocli.CommandLine.Spec;
 /** {@code lograft group ...}. */
 @Command(
         name = "group",
-        description = "Shows consumer groups, how far behind they are, and changes where they read on.",
+        description = "Manage consumer groups and their offsets.",
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  lograft consume flights --group radar            reads as a member of the group",
+            "  lograft consume flights --group radar            consume as a member of the group",
             "  lograft group describe radar",
             "  lograft group lag radar --watch",
             "  lograft group reset radar --to-earliest --dry-run"

@@ -23,10 +23,7 @@ import picocli.CommandLine.Parameters;
 /** {@code lograft group delete}. */
 @Command(
         name = "delete",
-        description = {
-            "Forgets groups without members, and how far they have come.",
-            "If one of them cannot be deleted, none is."
-        },
+        description = {"Delete empty groups and their offsets.", "If one of them cannot be deleted, none is."},
         footerHeading = "%nExamples:%n",
         footer = {"  lograft group delete radar", "  lograft group delete radar tower --dry-run"})
 public final class GroupDelete implements Callable<Integer> {

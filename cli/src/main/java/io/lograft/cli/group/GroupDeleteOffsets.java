@@ -25,8 +25,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "delete-offsets",
         description = {
-            "Forgets how far a group has come in topics or partitions that none of its members reads.",
-            "If it reads them again, it begins as one that never did."
+            "Delete a group's offsets for topics or partitions that it is not consuming.",
+            "If the group consumes them again, it starts as a new group would."
         },
         footerHeading = "%nExamples:%n",
         footer = {

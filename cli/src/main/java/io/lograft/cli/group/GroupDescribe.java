@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /** {@code lograft group describe}. */
 @Command(
         name = "describe",
-        description = "Shows how far a group is in each partition, and which of its members reads it.",
+        description = "Show a group's committed offset, lag and assigned member for each partition.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  lograft group describe radar",
@@ -42,7 +42,7 @@ public final class GroupDescribe implements Callable<Integer> {
     @Parameters(paramLabel = "GROUP", completionCandidates = GroupNames.class, description = "The group.")
     private String name;
 
-    @Option(names = "--members", description = "Show a line for each member, with all that it reads.")
+    @Option(names = "--members", description = "Show one line per member with its assignment.")
     private boolean members;
 
     @Override

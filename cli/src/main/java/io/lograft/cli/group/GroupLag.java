@@ -25,8 +25,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "lag",
         description = {
-            "Shows how far a group is behind, in records and in time.",
-            "Time is that since the first unread record was written, which is read for this, as no member."
+            "Show a group's lag in records and in time.",
+            "Time lag is the age of the first unread record, which is fetched without joining the group."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft group lag radar", "  lograft group lag radar --watch", "  lograft group lag radar -o json"

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 /** {@code lograft group list}. */
 @Command(
         name = "list",
-        description = "Lists all consumer groups by name.",
+        description = "List consumer groups by name.",
         footerHeading = "%nExamples:%n",
         footer = {"  lograft group list", "  lograft group list --output json", "  lograft group list --names"})
 public final class GroupList implements Callable<Integer> {
@@ -29,7 +29,7 @@ public final class GroupList implements Callable<Integer> {
     @Mixin
     private OutputOption output;
 
-    @Option(names = "--names", description = "Print the names only, one a line.")
+    @Option(names = "--names", description = "Print only the names, one per line.")
     private boolean names;
 
     @Override

@@ -41,8 +41,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "reset",
         description = {
-            "Says where a group without members reads on, and prints from where to where it moves.",
-            "A place that a log does not hold becomes the nearest that it holds."
+            "Reset the offsets of an inactive group.",
+            "Prints the old and new offsets. An out-of-range offset is set to the nearest valid one."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -75,31 +75,33 @@ public final class GroupReset implements Callable<Integer> {
             paramLabel = "TOPIC[:PARTITION]",
             completionCandidates = TopicNames.class,
             converter = PartitionNameConverter.class,
-            description =
-                    "Only this topic or partition, also if the group has not read it yet; may be repeated. Default:"
-                            + " all partitions in which the group has committed something.")
+            description = "Reset only this topic or partition, even if it has no committed offset. May be repeated. "
+                    + "Default: all partitions with a committed offset.")
     private List<PartitionName> topics = new ArrayList<>();
 
     /** Where it shall read on; exactly one. */
     private static final class Place {
-        @Option(names = "--to-earliest", description = "At the first record that each log holds.")
+        @Option(names = "--to-earliest", description = "Reset to the earliest offset.")
         private boolean earliest;
 
-        @Option(names = "--to-latest", description = "At the end: with records that are written from now on.")
+        @Option(names = "--to-latest", description = "Reset to the latest offset.")
         private boolean latest;
 
-        @Option(names = "--to-offset", paramLabel = "N", description = "At this offset of each partition.")
+        @Option(names = "--to-offset", paramLabel = "N", description = "Reset each partition to this offset.")
         private Long offset;
 
         @Option(
                 names = "--to-datetime",
                 paramLabel = "TIME",
-                description = "At the first record that is not older: 2026-11-22, 2026-11-22T18:30,"
-                        + " 2026-11-22T18:30:00+01:00 (UTC unless an offset is given), 1700000000000 (ms since 1970 UTC),"
-                        + " -15m (ago: s, m, h or d).")
+                description = "Reset to the first record at or after this time: 2026-11-22, 2026-11-22T18:30, "
+                        + "2026-11-22T18:30:00+01:00 (UTC unless an offset is given), 1700000000000 (ms since 1970 "
+                        + "UTC), -15m (ago: s, m, h or d).")
         private String time;
 
-        @Option(names = "--shift-by", paramLabel = "N", description = "So many offsets on, or back if negative.")
+        @Option(
+                names = "--shift-by",
+                paramLabel = "N",
+                description = "Shift the offsets forward by this number, or back if negative.")
         private Long shift;
     }
 

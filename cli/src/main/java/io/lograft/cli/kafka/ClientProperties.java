@@ -60,7 +60,7 @@ public final class ClientProperties {
     private static void checkCommon(String name, String value) {
         if (name.replaceAll("[_-]", ".").endsWith(SECURITY) && !value.equalsIgnoreCase(PLAINTEXT)) {
             throw new IllegalArgumentException(SECURITY + "=" + value
-                    + ": Lograft has neither TLS nor SASL yet; leave it out for a cluster in a network that you trust");
+                    + ": Lograft has neither TLS nor SASL yet; omit the setting if the network is trusted");
         }
         if (SWITCH.matcher(name).matches() && !value.matches("(?i)true|false")) {
             throw new IllegalArgumentException(name + "=" + value + " is neither true nor false");
@@ -92,7 +92,7 @@ public final class ClientProperties {
         for (String word : words) {
             int equals = word.indexOf('=');
             if (equals < 1) {
-                throw new IllegalArgumentException("'" + word + "' is no property; write name=value");
+                throw new IllegalArgumentException("'" + word + "' is not a property; write name=value");
             }
             pairs.put(Values.strip(word.substring(0, equals)), word.substring(equals + 1));
         }

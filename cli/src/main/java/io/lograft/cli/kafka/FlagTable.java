@@ -15,7 +15,7 @@ public final class FlagTable {
     /** @param purpose one sentence for {@code --help} */
     public FlagTable(String purpose) {
         this.purpose = purpose;
-        flag("help", "Print this and exit.");
+        flag("help", "Show this help and exit.");
         flag("version", "Print the version and exit.");
     }
 

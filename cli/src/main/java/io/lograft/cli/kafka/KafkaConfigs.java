@@ -22,22 +22,22 @@ final class KafkaConfigs implements KafkaDoors.Door {
 
     @Override
     public FlagTable flags() {
-        FlagTable table = KafkaTarget.flags("Shows and changes settings of topics and brokers.")
-                .flag("describe", "Show settings that were set.")
-                .flag("all", "With --describe: those at their defaults as well.")
+        FlagTable table = KafkaTarget.flags("Show or change topic and broker settings.")
+                .flag("describe", "Show overridden settings.")
+                .flag("all", "With --describe: include defaults.")
                 .flag("alter", "Change settings.")
-                .value("add-config", "K1=V1,K2=[V2,V3]", "Settings to set; brackets hold values with commas.")
-                .value("add-config-file", "FILE", "The same, from a file of properties.")
-                .value("delete-config", "K1,K2", "Settings that return to their defaults.")
+                .value("add-config", "K1=V1,K2=[V2,V3]", "Settings to set. Put values that contain commas in brackets.")
+                .value("add-config-file", "FILE", "Properties file with settings to set.")
+                .value("delete-config", "K1,K2", "Settings to reset to their defaults.")
                 .value("entity-type", "TYPE", "topics, brokers or broker-loggers.")
-                .value("entity-name", "NAME", "The topic's name or the broker's id.")
-                .flag("entity-default", "The settings that all brokers share.")
+                .value("entity-name", "NAME", "The topic name or broker ID.")
+                .flag("entity-default", "Select the defaults for all brokers.")
                 .value("topic", "NAME", "The same as --entity-type topics --entity-name NAME.")
                 .value("broker", "ID", "The same as --entity-type brokers --entity-name ID.")
                 .value("broker-logger", "ID", "The same as --entity-type broker-loggers --entity-name ID.")
                 .flag("broker-defaults", "The same as --entity-type brokers --entity-default.")
-                .flag("force", "Taken and ignored.");
-        ABSENT.forEach(name -> table.optional(name, "NAME", "", "Not here: there are no quotas yet."));
+                .flag("force", "Ignored.");
+        ABSENT.forEach(name -> table.optional(name, "NAME", "", "Not supported: Lograft has no quotas yet."));
         return table;
     }
 

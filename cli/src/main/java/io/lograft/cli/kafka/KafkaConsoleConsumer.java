@@ -37,27 +37,30 @@ final class KafkaConsoleConsumer implements KafkaDoors.Door {
 
     @Override
     public FlagTable flags() {
-        return KafkaTarget.flags("Writes records to standard output.")
+        return KafkaTarget.flags("Write records to standard output.")
                 .value("topic", "NAME", "The topic.")
-                .value("include", "REGEX", "Topics that exist now, by a regular expression.")
+                .value("include", "REGEX", "Regular expression, matched against the topics that exist at startup.")
                 .also("whitelist", "include")
-                .flag("from-beginning", "Begin with the oldest records where the group has no place yet.")
-                .value("group", "NAME", "The group; default: one of its own.")
+                .flag("from-beginning", "Start at the earliest record if the group has no committed offset.")
+                .value("group", "NAME", "The consumer group. Default: a new group.")
                 .value("partition", "N", "Read this partition only, without a group.")
-                .value("offset", "OFFSET", "Where to begin in it: a number, earliest or latest.")
+                .value("offset", "OFFSET", "Start offset in the partition: a number, earliest or latest.")
                 .value("max-messages", "N", "Stop after this many records.")
                 .value("timeout-ms", "MS", "Stop when no record came for this long.")
                 .also("consumer.config", "command-config")
-                .value("command-property", "NAME=VALUE", "A setting of the consumer. May be repeated.")
+                .value("command-property", "NAME=VALUE", "A consumer setting. May be repeated.")
                 .also("consumer-property", "command-property")
-                .value("formatter-property", "NAME=VALUE", "What is printed: print.key=true, key.separator=: ...")
+                .value(
+                        "formatter-property",
+                        "NAME=VALUE",
+                        "Formatter property, such as print.key=true or key.separator=:")
                 .also("property", "formatter-property")
-                .value("formatter-config", "FILE", "The same, from a file.")
+                .value("formatter-config", "FILE", "Read these properties from a file.")
                 .value("formatter", "CLASS", "One of " + String.join(", ", FORMATTERS) + ".")
-                .value("key-deserializer", "CLASS", "Type of the keys, for example LongDeserializer.")
-                .value("value-deserializer", "CLASS", "Type of the values.")
-                .value("isolation-level", "LEVEL", "Taken and ignored: there are no transactions yet.")
-                .flag("skip-message-on-error", "Taken and ignored.");
+                .value("key-deserializer", "CLASS", "Key deserializer, for example LongDeserializer.")
+                .value("value-deserializer", "CLASS", "Value deserializer.")
+                .value("isolation-level", "LEVEL", "Ignored: Lograft has no transactions yet.")
+                .flag("skip-message-on-error", "Ignored.");
     }
 
     @Override
@@ -184,8 +187,8 @@ final class KafkaConsoleConsumer implements KafkaDoors.Door {
     private RecordWriter writer(Flags flags) throws IOException {
         String formatter = flags.has("formatter") ? flags.get("formatter") : FORMATTERS.get(0);
         if (FORMATTERS.stream().noneMatch(formatter::endsWith)) {
-            throw new IllegalArgumentException("--formatter " + formatter
-                    + ": classes of your own cannot be loaded here; `lograft consume --format` prints what you like");
+            throw new IllegalArgumentException(
+                    "--formatter " + formatter + ": custom classes cannot be loaded; use `lograft consume --format`");
         }
         Map<String, String> properties = new LinkedHashMap<>();
         for (String typed : List.of("key", "value")) {

@@ -34,37 +34,39 @@ final class KafkaConsoleProducer implements KafkaDoors.Door {
 
     @Override
     public FlagTable flags() {
-        return KafkaTarget.flags("Sends each line of standard input as one record.")
+        return KafkaTarget.flags("Send each line of standard input as one record.")
                 .value("topic", "NAME", "The topic.")
                 .also("producer.config", "command-config")
-                .value("command-property", "NAME=VALUE", "A setting of the producer. May be repeated.")
+                .value("command-property", "NAME=VALUE", "A producer setting. May be repeated.")
                 .also("producer-property", "command-property")
-                .value("reader-property", "NAME=VALUE", "How lines are read: parse.key=true, key.separator=: ...")
+                .value(
+                        "reader-property",
+                        "NAME=VALUE",
+                        "Line reader property, such as parse.key=true or key.separator=:")
                 .also("property", "reader-property")
-                .value("reader-config", "FILE", "The same, from a file.")
+                .value("reader-config", "FILE", "Read these properties from a file.")
                 .value("line-reader", "CLASS", "Only " + READER + " is there.")
                 .optional("compression-codec", "CODEC", "gzip", "none, gzip, snappy, lz4 or zstd.")
                 .value("request-required-acks", "ACKS", "all, 1 or 0.")
                 .value("request-timeout-ms", "MS", "How long a leader may wait for its replicas.")
-                .value("batch-size", "BYTES", "When a batch is full.")
+                .value("batch-size", "BYTES", "Maximum batch size.")
                 .also("max-partition-memory-bytes", "batch-size")
-                .value("max-block-ms", "MS", "How long a record waits for room.")
-                .value("max-memory-bytes", "BYTES", "Memory for what is not acknowledged yet.")
+                .value("max-block-ms", "MS", "How long a send waits for buffer space.")
+                .value("max-memory-bytes", "BYTES", "Buffer memory for unacknowledged records.")
                 .value("timeout", "MS", "How long a batch waits for more records.")
-                .value("retry-backoff-ms", "MS", "First pause before a retry.")
-                .value("message-send-max-retries", "N", "Taken and ignored: retries go on until the delivery timeout.")
-                .value("metadata-expiry-ms", "MS", "Taken and ignored: changes are pushed.")
-                .value("socket-buffer-size", "BYTES", "Taken and ignored.")
-                .flag("sync", "Taken and ignored: every record's outcome is waited for.");
+                .value("retry-backoff-ms", "MS", "Initial retry backoff.")
+                .value("message-send-max-retries", "N", "Ignored: sends are retried until the delivery timeout.")
+                .value("metadata-expiry-ms", "MS", "Ignored: brokers push metadata changes.")
+                .value("socket-buffer-size", "BYTES", "Ignored.")
+                .flag("sync", "Ignored: the result of every record is always awaited.");
     }
 
     @Override
     public void open(Flags flags) throws Exception {
         String topic = flags.need("topic");
         if (flags.has("line-reader") && !flags.get("line-reader").endsWith(READER)) {
-            throw new IllegalArgumentException(
-                    "--line-reader " + flags.get("line-reader")
-                            + ": classes of your own cannot be loaded here; `lograft produce --format json-each-row` reads JSON");
+            throw new IllegalArgumentException("--line-reader " + flags.get("line-reader")
+                    + ": custom classes cannot be loaded; `lograft produce --format json-each-row` reads JSON");
         }
         ClientProperties client = KafkaTarget.properties(flags);
         ProducerConfig config = config(flags, client);

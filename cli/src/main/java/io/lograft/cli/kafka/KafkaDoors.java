@@ -41,8 +41,9 @@ public final class KafkaDoors {
                 return KafkaShell.open(words.subList(1, words.size()));
             }
             case "zookeeper-server-start" -> {
-                System.out.println("There is nothing to start: Lograft has no ZooKeeper, its nodes keep the metadata"
-                        + " themselves. Go on with lograft-server-start.sh conf/server-0.properties");
+                System.out.println(
+                        "There is nothing to start: Lograft has no ZooKeeper, its nodes store the metadata. Continue "
+                                + "with lograft-server-start.sh conf/server-0.properties");
                 return ExitCode.DONE;
             }
             default -> {
@@ -51,8 +52,7 @@ public final class KafkaDoors {
         }
         Door door = door(tool);
         if (door == null) {
-            err.println("lograft: '" + tool
-                    + "' is none of Kafka's tools that are there; docs/coming-from-kafka.md lists them");
+            err.println("lograft: '" + tool + "' is not a supported Kafka tool; docs/coming-from-kafka.md lists them");
             return ExitCode.FAILED;
         }
         return open(door, words.subList(1, words.size()), err);

@@ -44,20 +44,23 @@ final class KafkaGroupOffsets {
     }
 
     static FlagTable addFlags(FlagTable table) {
-        return table.flag("reset-offsets", "Say where a group without members reads on.")
-                .flag("delete-offsets", "Forget how far a group is in a topic.")
+        return table.flag("reset-offsets", "Reset the offsets of an inactive group.")
+                .flag("delete-offsets", "Delete a group's offsets for a topic.")
                 .value("topic", "TOPIC[:0,1]", "The topic, or some of its partitions. May be repeated.")
-                .flag("all-topics", "All topics in which the group has committed something.")
-                .flag("to-earliest", "To the first record that each log holds.")
-                .flag("to-latest", "To the end of each log.")
-                .flag("to-current", "To where the group is.")
-                .value("to-offset", "N", "To this offset.")
-                .value("to-datetime", "TIME", "To the first record that is not older: 2026-11-22T18:30:00.000 (UTC).")
-                .value("by-duration", "PERIOD", "To the first record of this period until now: PT1H, P7D.")
-                .value("shift-by", "N", "So many records on, or back if negative.")
-                .value("from-file", "FILE", "To what lines of [group,]topic,partition,offset say.")
-                .flag("dry-run", "Only print where it would read on.")
-                .flag("execute", "Do it.")
+                .flag("all-topics", "All topics with committed offsets.")
+                .flag("to-earliest", "Reset to the earliest offset.")
+                .flag("to-latest", "Reset to the latest offset.")
+                .flag("to-current", "Reset to the current offset.")
+                .value("to-offset", "N", "Reset to this offset.")
+                .value(
+                        "to-datetime",
+                        "TIME",
+                        "Reset to the first record at or after this time: 2026-11-22T18:30:00.000 (UTC).")
+                .value("by-duration", "PERIOD", "Reset to this long ago: PT1H, P7D.")
+                .value("shift-by", "N", "Shift the offsets forward by this number, or back if negative.")
+                .value("from-file", "FILE", "Reset to the offsets in a CSV file of [group,]topic,partition,offset.")
+                .flag("dry-run", "Print the new offsets without applying them.")
+                .flag("execute", "Apply the new offsets.")
                 .flag("export", "Print lines of [group,]topic,partition,offset.");
     }
 
@@ -198,7 +201,7 @@ final class KafkaGroupOffsets {
         OptionalLong ms = Quantity.MILLIS.tryParse(text);
         if (ms.isEmpty() || Quantity.COUNT.tryParse(text).isPresent()) {
             throw new IllegalArgumentException(
-                    "--by-duration " + text + " is no period; give for example 30m, PT1H or P7D");
+                    "--by-duration " + text + " is not a duration; give for example 30m, PT1H or P7D");
         }
         return ms.getAsLong();
     }

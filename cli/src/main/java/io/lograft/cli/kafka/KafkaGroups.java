@@ -23,23 +23,19 @@ final class KafkaGroups implements KafkaDoors.Door {
 
     @Override
     public FlagTable flags() {
-        FlagTable table = KafkaTarget.flags("Lists, describes, resets and deletes consumer groups.")
+        FlagTable table = KafkaTarget.flags("List, describe, reset and delete consumer groups.")
                 .flag("list", "List groups.")
-                .optional(
-                        "state",
-                        "STATES",
-                        "",
-                        "With --list: their states, or only those in these; else: one line a group.")
-                .optional("type", "TYPES", "", "With --list: their types, or only those of these.")
-                .flag("describe", "Show how far a group is in each partition.")
-                .flag("offsets", "With --describe: the same as without.")
-                .flag("members", "With --describe: a line for each member.")
-                .flag("verbose", "With --members: what each of them reads.")
-                .flag("delete", "Forget groups without members.")
+                .optional("state", "STATES", "", "With --list: show or filter by state. Otherwise: one line per group.")
+                .optional("type", "TYPES", "", "With --list: show or filter by type.")
+                .flag("describe", "Show a group's offset and lag for each partition.")
+                .flag("offsets", "With --describe: show offsets (the default).")
+                .flag("members", "With --describe: one line per member.")
+                .flag("verbose", "With --members: show assignments.")
+                .flag("delete", "Delete empty groups.")
                 .value("group", "NAME", "The group. May be repeated.")
                 .flag("all-groups", "All groups.")
-                .value("timeout", "MS", "Taken and ignored.")
-                .value("validate-regex", "REGEX", "Say whether this is a regular expression for topics (RE2).");
+                .value("timeout", "MS", "Ignored.")
+                .value("validate-regex", "REGEX", "Validate a topic regular expression (RE2).");
         return KafkaGroupOffsets.addFlags(table);
     }
 

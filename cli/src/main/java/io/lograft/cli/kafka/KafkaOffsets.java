@@ -19,12 +19,15 @@ import java.util.TreeSet;
 final class KafkaOffsets implements KafkaDoors.Door {
     @Override
     public FlagTable flags() {
-        return KafkaTarget.flags("Prints an offset of each partition as topic:partition:offset.")
+        return KafkaTarget.flags("Print partition offsets as topic:partition:offset.")
                 .value("topic", "REGEX", "Only these topics.")
                 .value("partitions", "0,1,4-6", "Only these partitions.")
-                .value("topic-partitions", "TOPIC:0-3,...", "Only these; topics are regular expressions.")
+                .value(
+                        "topic-partitions",
+                        "TOPIC:0-3,...",
+                        "Only these topic partitions. Topics are regular expressions.")
                 .value("time", "WHEN", "latest or -1 (the default), earliest or -2, or ms since 1970 UTC.")
-                .flag("exclude-internal-topics", "Leave out topics that the cluster keeps for itself.")
+                .flag("exclude-internal-topics", "Exclude internal topics.")
                 .also("exclude-internal", "exclude-internal-topics");
     }
 

@@ -27,10 +27,10 @@ final class KafkaTarget {
     /** The options that all tools share. */
     static FlagTable flags(String purpose) {
         return new FlagTable(purpose)
-                .value(SERVERS, "HOST:PORT,...", "Nodes to ask first. Default: as for every lograft command.")
+                .value(SERVERS, "HOST:PORT,...", "Bootstrap servers. Default: as for other lograft commands.")
                 .also("broker-list", SERVERS)
-                .value(ZOOKEEPER, "HOST:PORT", "Taken and ignored: there is no ZooKeeper.")
-                .value("command-config", "FILE", "Properties of the client.");
+                .value(ZOOKEEPER, "HOST:PORT", "Ignored: Lograft has no ZooKeeper.")
+                .value("command-config", "FILE", "Client properties file.");
     }
 
     /** Read once, since the file may be a pipe. */

@@ -21,28 +21,28 @@ final class KafkaTopics implements KafkaDoors.Door {
 
     @Override
     public FlagTable flags() {
-        return KafkaTarget.flags("Creates, lists, describes, changes and deletes topics.")
+        return KafkaTarget.flags("Create, list, describe, alter and delete topics.")
                 .flag("create", "Create a topic.")
                 .flag("list", "List topics.")
                 .flag("describe", "Show topics with their partitions.")
-                .flag("alter", "Give a topic more partitions.")
+                .flag("alter", "Add partitions to a topic.")
                 .flag("delete", "Delete a topic.")
-                .value("topic", "NAME", "The topic; but for --create also a regular expression.")
-                .value("topic-id", "ID", "The topic to describe, by its id.")
-                .value("partitions", "N", "How many partitions the topic shall have.")
-                .value("replication-factor", "N", "Copies of each partition.")
+                .value("topic", "NAME", "The topic. May be a regular expression, except with --create.")
+                .value("topic-id", "ID", "ID of the topic to describe.")
+                .value("partitions", "N", "Total number of partitions.")
+                .value("replication-factor", "N", "Replicas per partition.")
                 .value("config", "NAME=VALUE", "A setting of the new topic. May be repeated.")
                 .flag("if-exists", "Do nothing if there is no such topic.")
                 .flag("if-not-exists", "Do nothing if the topic exists.")
-                .flag("exclude-internal", "Leave out topics that the cluster keeps for itself.")
-                .flag("topics-with-overrides", "Only topics with settings of their own, without partitions.")
+                .flag("exclude-internal", "Exclude internal topics.")
+                .flag("topics-with-overrides", "Only topics with overridden settings; omits partitions.")
                 .flag("under-replicated-partitions", "Only partitions with a replica that is not in sync.")
                 .flag("unavailable-partitions", "Only partitions without a leader.")
                 .flag("under-min-isr-partitions", "Only partitions with fewer replicas in sync than " + MIN_ISR + ".")
-                .flag("at-min-isr-partitions", "Only partitions with just as many replicas in sync as " + MIN_ISR + ".")
-                .value("partition-size-limit-per-response", "N", "Taken and ignored.")
-                .value("replica-assignment", "LIST", "Not here: `lograft topic reassign` says where replicas go.")
-                .value("delete-config", "NAME", "Not here: lograft-configs.sh changes settings.");
+                .flag("at-min-isr-partitions", "Only partitions whose in-sync replica count equals " + MIN_ISR + ".")
+                .value("partition-size-limit-per-response", "N", "Ignored.")
+                .value("replica-assignment", "LIST", "Not supported: use `lograft topic reassign`.")
+                .value("delete-config", "NAME", "Not supported: use lograft-configs.sh.");
     }
 
     @Override
@@ -50,8 +50,7 @@ final class KafkaTopics implements KafkaDoors.Door {
         String action = flags.action("list", "describe", "create", "alter", "delete");
         for (String elsewhere : List.of("replica-assignment", "delete-config")) {
             if (flags.has(elsewhere)) {
-                throw new IllegalArgumentException(
-                        "--" + elsewhere + " is not supported by this tool; --help says what is");
+                throw new IllegalArgumentException("--" + elsewhere + " is not supported by this tool; see --help");
             }
         }
         try (Connection connection = KafkaTarget.connect(flags, Terminal.standard())) {

@@ -120,8 +120,9 @@ public final class MessageWriter implements RecordWriter {
         String type = name.substring(name.lastIndexOf('.') + 1).replace("Deserializer", "");
         if (!List.of("", "String", "ByteArray", "Bytes", "Short", "Integer", "Long", "Float", "Double")
                 .contains(type)) {
-            throw new IllegalArgumentException(what + ".deserializer=" + name + ": classes of your own cannot be loaded"
-                    + " here; there are String, ByteArray, Short, Integer, Long, Float and Double");
+            throw new IllegalArgumentException(
+                    what + ".deserializer=" + name
+                            + ": custom classes cannot be loaded; use String, ByteArray, Short, Integer, Long, Float or Double");
         }
         return type;
     }

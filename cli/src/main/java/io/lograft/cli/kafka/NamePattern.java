@@ -13,7 +13,8 @@ public final class NamePattern {
             this.pattern = Pattern.compile(list.strip().replaceAll("\\s*,\\s*", "|"));
         } catch (PatternSyntaxException malformed) {
             throw new IllegalArgumentException(
-                    "'" + list + "' is no list of names or regular expressions: " + malformed.getMessage(), malformed);
+                    "'" + list + "' is not a list of names or regular expressions: " + malformed.getMessage(),
+                    malformed);
         }
     }
 

@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** {@code lograft log ...}: tools for the files of a stopped node. */
 @Command(
         name = "log",
-        description = "Dumps, verifies and compares the log files of stopped nodes. Never writes to them.",
+        description = "Dump, verify and compare the log files of stopped nodes (read-only).",
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {

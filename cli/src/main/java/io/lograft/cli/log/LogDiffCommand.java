@@ -13,16 +13,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "diff",
         description = {
-            "Compares replicas of stopped nodes: of two partition directories, or of every partition that two data",
-            "directories share, what both hold must be the same. Exits 1 if it is not."
+            "Compare the replicas in two partition or data directories of stopped nodes.",
+            "Compares the partitions and offsets present in both. Exits with 1 if they differ."
         },
         footerHeading = "%nExample:%n",
         footer = "  lograft log diff node-1/data node-2/data")
 public final class LogDiffCommand implements Callable<Integer> {
-    @Parameters(index = "0", paramLabel = "DIR", description = "One node's data directory, or a partition's.")
+    @Parameters(index = "0", paramLabel = "DIR", description = "A data directory or partition directory.")
     private Path one;
 
-    @Parameters(index = "1", paramLabel = "DIR", description = "The other's.")
+    @Parameters(index = "1", paramLabel = "DIR", description = "The directory to compare it with.")
     private Path other;
 
     @Mixin

@@ -13,8 +13,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "dump",
         description = {
-            "Shows what log files hold: batches with offsets, epochs, producers and the verdict of their checksums,",
-            "indexes, producers' states, checkpoints. Of a file, a partition's directory or a node's data directory."
+            "Print the contents of a log file, partition directory or data directory.",
+            "Shows batches (offsets, epochs, producers, checksum results), indexes, producer state and "
+                    + "checkpoints."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -22,7 +23,7 @@ import picocli.CommandLine.Parameters;
             "  lograft log dump node-1/data --output json"
         })
 public final class LogDumpCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "FILE|DIR", description = "A file of a log, or a directory with such files.")
+    @Parameters(paramLabel = "FILE|DIR", description = "A log file, or a directory that contains log files.")
     private Path path;
 
     @Mixin

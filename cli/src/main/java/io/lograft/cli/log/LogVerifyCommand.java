@@ -14,13 +14,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify",
         description = {
-            "Reads everything in a stopped node's data directory, or in one partition's directory: every checksum,",
-            "index, epoch and order. Lists each finding with file, position and kind; exits 1 if there is any."
+            "Verify all checksums, indexes, epochs and offset order in a stopped node's logs.",
+            "Lists each problem with its file, position and type. Exits with 1 if it finds any."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft log verify /var/lib/lograft/data", "  lograft log verify node-1/data --output json"})
 public final class LogVerifyCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "DIR", description = "A data directory, or a partition's directory in one.")
+    @Parameters(paramLabel = "DIR", description = "A data directory or partition directory.")
     private Path directory;
 
     @Mixin

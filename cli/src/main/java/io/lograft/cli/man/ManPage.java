@@ -19,28 +19,28 @@ public final class ManPage {
             .SH ENVIRONMENT
             .TP
             .B LOGRAFT_BOOTSTRAP_SERVER
-            Nodes to ask first, where neither \\-\\-bootstrap\\-server nor \\-\\-profile is given.
+            Bootstrap servers, used if neither \\-\\-bootstrap\\-server nor \\-\\-profile is given.
             .TP
             .B LOGRAFT_PROFILE
-            The profile to connect as, where none of these is given.
+            The connection profile, used if none of the above is given.
             .TP
             .B JAVA_HOME
-            The Java to use, 17 or newer; else the one on the PATH.
+            The Java installation, 17 or newer. Default: java on the PATH.
             .TP
             .BR LOGRAFT_HEAP_OPTS ", " LOGRAFT_JVM_OPTS
-            Options of the JVM: instead of the usual heap, and further ones.
+            Heap options, which replace the defaults, and additional JVM options.
             .SH FILES
             .TP
             .I ~/.lograft/profiles
             Profiles: sections [NAME] with a line bootstrap\\-server = HOST:PORT,...
             .TP
             .I ~/.lograft/local
-            The cluster of lograft up.
+            The cluster started by lograft up.
             """;
 
     private static final String EXIT_STATUS = """
             .SH EXIT STATUS
-            0 done, 1 failed, 2 usage, 3 cannot connect, 4 not allowed, 5 not found, 130 and 143 after SIGINT and SIGTERM.
+            0 success, 1 failure, 2 usage, 3 cannot connect, 4 not allowed, 5 not found, 130 and 143 after SIGINT and SIGTERM.
             """;
 
     private final CommandLine command;
@@ -64,7 +64,7 @@ public final class ManPage {
         CommandSpec spec = command.getCommandSpec();
         UsageMessageSpec usage = spec.usageMessage();
         Help help = new Help(spec, Help.defaultColorScheme(Ansi.OFF));
-        line(".\\\" Made from the command's own help by the build.");
+        line(".\\\" Generated from the command's help.");
         line(".TH " + name().toUpperCase(Locale.ROOT) + " 1 " + date + " \"lograft " + version + "\"");
         line(".SH NAME");
         line(escaped(name()) + " \\- " + escaped(lowered(usage.description()[0])));

@@ -34,9 +34,9 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "demo",
         description = {
-            "Brings up three nodes, streams records through a topic, kills a leader with -9 while they flow, and says what"
-                    + " that did to them. Restarts the node and leaves the cluster running for you.",
-            "Ends with 1 if a record was lost, doubled or out of order."
+            "Start three nodes, stream records, kill a leader with SIGKILL and report the effect. Then "
+                    + "restart the node and leave the cluster running.",
+            "Exits with 1 if a record was lost, duplicated or reordered."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft demo", "  lograft demo --data /tmp/lab --base-port 19092"})

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 /** {@code lograft down}: stops the nodes of a local cluster in good order. */
 @Command(
         name = "down",
-        description = "Stops the local cluster; its data stays unless --wipe is given.",
+        description = "Stop the local cluster. Its data is kept unless --wipe is given.",
         footerHeading = "%nExamples:%n",
         footer = {"  lograft down", "  lograft down --wipe"})
 public final class Down implements Callable<Integer> {

@@ -18,15 +18,15 @@ final class LocalOptions {
     @Option(
             names = "--nodes",
             paramLabel = "N",
-            description = "How many nodes, 1 to " + LocalCluster.NODES_MAX + ". Default: " + LocalCluster.NODES_DEFAULT
-                    + ", or as recorded.")
+            description = "Number of nodes, 1 to " + LocalCluster.NODES_MAX + ". Default: " + LocalCluster.NODES_DEFAULT
+                    + ", or the existing cluster's value.")
     private Integer nodes;
 
     @Option(
             names = "--base-port",
             paramLabel = "PORT",
-            description = "Node i uses PORT + 10 (i - 1) for clients, and the next three. Default: "
-                    + LocalCluster.BASE_PORT_DEFAULT + ", or as recorded.")
+            description = "Node i uses four ports, starting with its client port PORT + 10 (i - 1). Default: "
+                    + LocalCluster.BASE_PORT_DEFAULT + ", or the existing cluster's value.")
     private Integer basePort;
 
     @Spec(Spec.Target.MIXEE)

@@ -14,8 +14,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "server",
         description = {
-            "Runs one node in the foreground until it is stopped.",
-            "Without a file: one node on its own, clients on port 9092, data in ~/.lograft/server."
+            "Run one node in the foreground.",
+            "Without a file, runs a standalone node on port 9092 with data in ~/.lograft/server."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -27,19 +27,19 @@ public final class Server implements Callable<Integer> {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "The node's options, name=value lines; conf/node.properties of the distribution lists them.")
+            description = "Configuration file with name=value lines. conf/node.properties lists all options.")
     private String config;
 
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "The same as --config FILE.")
     private String file;
 
-    @Option(names = "--stoppable", description = "Write down this process, so that lograft-server-stop.sh finds it.")
+    @Option(names = "--stoppable", description = "Record the process ID for lograft-server-stop.sh.")
     private boolean stoppable;
 
     @Option(
             names = "--override",
             paramLabel = "NAME=VALUE",
-            description = "One option; goes before the file and the environment. May be repeated.")
+            description = "Set an option, overriding the file and the environment. May be repeated.")
     private List<String> overrides = new ArrayList<>();
 
     @Override

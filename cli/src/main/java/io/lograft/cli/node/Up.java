@@ -22,10 +22,10 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "up",
         description = {
-            "Brings up a cluster of node processes on this machine, or those of its nodes that are stopped.",
-            "Ends when every node is ready, and every partition has a leader and its min.insync.replicas.",
-            "Other commands use this cluster from then on, unless -b names another.",
-            "Writes prometheus.yml into the cluster's directory, and says how to start Prometheus with it."
+            "Start a local cluster, or restart its stopped nodes.",
+            "Returns when every node is ready and every partition has a leader and min.insync.replicas in sync.",
+            "Other commands then use this cluster unless -b is given.",
+            "Writes prometheus.yml to the cluster directory and prints the command to start Prometheus."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft up", "  lograft up --nodes 5", "  lograft up --data /tmp/lab --base-port 19092 --nodes 1"})

@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** {@code lograft perf ...}. */
 @Command(
         name = "perf",
-        description = "Measures what a cluster can do: writing, reading, and the way from a producer to a consumer.",
+        description = "Measure produce, consume and end-to-end performance.",
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {

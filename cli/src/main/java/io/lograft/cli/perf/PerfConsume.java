@@ -25,8 +25,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "consume",
         description = {
-            "Reads a topic from its beginning and says how many records came a second, and how long polls waited for them.",
-            "Ends after --num-records, or when no record came for --timeout-ms."
+            "Consume a topic from the beginning and report throughput and poll latency.",
+            "Stops after --num-records, or if no record arrives for --timeout-ms."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft perf consume load", "  lograft perf consume load --num-records 1000000 --output json"})
@@ -43,7 +43,7 @@ public final class PerfConsume implements Callable<Integer> {
     @Parameters(paramLabel = "TOPIC", completionCandidates = TopicNames.class, description = "The topic.")
     private String topic;
 
-    @Option(names = "--num-records", paramLabel = "N", description = "So many are read; default: all that are there.")
+    @Option(names = "--num-records", paramLabel = "N", description = "Number of records to consume. Default: all.")
     private Long records;
 
     @Option(
@@ -51,7 +51,7 @@ public final class PerfConsume implements Callable<Integer> {
             paramLabel = "MS",
             converter = QuantityConverters.Millis.class,
             defaultValue = "3000",
-            description = "Stop when no record came for this long; default: ${DEFAULT-VALUE}.")
+            description = "Stop if no record arrives for this long. Default: ${DEFAULT-VALUE}.")
     private long timeoutMs;
 
     @Override

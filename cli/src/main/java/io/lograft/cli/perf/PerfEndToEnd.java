@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 /** {@code lograft perf e2e}: how long a record takes from a producer to a consumer. */
 @Command(
         name = "e2e",
-        description = "Sends random records to a topic, reads them back, and says how long each was on its way.",
+        description = "Produce and consume random records and report end-to-end latency.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  lograft perf e2e load --linger-ms 0",

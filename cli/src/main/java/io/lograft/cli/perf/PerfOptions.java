@@ -16,10 +16,7 @@ final class PerfOptions {
     private static final int WARM_UP_PART = 10;
     private static final double UNLIMITED = -1;
 
-    @Option(
-            names = "--throughput",
-            paramLabel = "N",
-            description = "So many records are due each second; -1: as many as the cluster takes.")
+    @Option(names = "--throughput", paramLabel = "N", description = "Target records per second; -1 for no limit.")
     private Double throughput;
 
     @Option(
@@ -27,32 +24,31 @@ final class PerfOptions {
             paramLabel = "BYTES",
             converter = QuantityConverters.IntBytes.class,
             defaultValue = "1024",
-            description = "Of each value, which is random; default: ${DEFAULT-VALUE}.")
+            description = "Size of each random value. Default: ${DEFAULT-VALUE}.")
     private int recordSize;
 
-    @Option(names = "--num-records", paramLabel = "N", description = "How many records are sent.")
+    @Option(names = "--num-records", paramLabel = "N", description = "Number of records to send.")
     private Long records;
 
     @Option(
             names = "--warmup-records",
             paramLabel = "N",
-            description = "So many of them come first and do not count; default: a tenth.")
+            description = "Number of initial records to exclude from the results. Default: a tenth.")
     private Long warmUp;
 
     @Option(
             names = "--acks",
             paramLabel = "WHO",
             defaultValue = "all",
-            description =
-                    "Whose copies must be durable before a record is acknowledged: ${COMPLETION-CANDIDATES}; default:"
-                            + " ${DEFAULT-VALUE}.")
+            description = "Replicas that must store a record before it is acknowledged: ${COMPLETION-CANDIDATES}. "
+                    + "Default: ${DEFAULT-VALUE}.")
     private ProduceOptions.Acks acks;
 
     @Option(
             names = "--compression",
             paramLabel = "CODEC",
             defaultValue = "none",
-            description = "${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}.")
+            description = "Output format: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
     private ProduceOptions.Compression compression;
 
     @Option(
@@ -60,7 +56,7 @@ final class PerfOptions {
             paramLabel = "MS",
             converter = QuantityConverters.Millis.class,
             defaultValue = "5",
-            description = "How long a batch waits for more records; default: ${DEFAULT-VALUE}.")
+            description = "How long a batch waits for more records. Default: ${DEFAULT-VALUE}.")
     private long lingerMs;
 
     @Spec(Spec.Target.MIXEE)

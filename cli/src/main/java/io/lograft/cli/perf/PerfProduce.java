@@ -18,8 +18,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "produce",
         description = {
-            "Sends random records to a topic and says how many were acknowledged a second, and after how long.",
-            "With --throughput a record's latency begins when it was due, so that waiting behind others counts."
+            "Produce random records and report throughput and acknowledgement latency.",
+            "With --throughput, latency is measured from the scheduled send time, so it includes queueing."
         },
         footerHeading = "%nExamples:%n",
         footer = {

@@ -39,8 +39,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "produce",
         description = {
-            "Sends each line of standard input, or of a file, as one record: its exact bytes, without the newline.",
-            "Ends with 0 only when every record is acknowledged by all in-sync replicas."
+            "Send each line of standard input or a file as one record, without the newline.",
+            "Exits with 0 only if every record is acknowledged, by default by all in-sync replicas."
         },
         footerHeading = "%nExamples:%n",
         footer = {

@@ -55,15 +55,17 @@ public final class ProduceOptions {
             paramLabel = "FORMAT",
             defaultValue = "raw",
             description = {
-                "What a line is; default: ${DEFAULT-VALUE}. raw: the value's exact bytes. json-each-row: an object with key,"
-                        + " value (or keyBase64, valueBase64), headers, partition, timestamp, as consume writes them."
+                "Input format. Default: ${DEFAULT-VALUE}. raw: the value's exact bytes. json-each-row: an "
+                        + "object with key, value (or keyBase64, valueBase64), headers, partition and timestamp, as "
+                        + "written by consume."
             })
     private Format format;
 
     @Option(
             names = "--key-separator",
             paramLabel = "TEXT",
-            description = "The first one in a line ends the record's key; \\t, \\n, \\0 and \\xHH are understood.")
+            description =
+                    "Split each line into key and value at the first separator. Supports \\t, \\n, \\0 and \\xHH.")
     private String keySeparator;
 
     @Option(names = "--header", paramLabel = "NAME=VALUE", description = "A header for every record. May be repeated.")
@@ -72,31 +74,26 @@ public final class ProduceOptions {
     @Option(
             names = "--partition",
             paramLabel = "P",
-            description =
-                    "The partition for every record. Default: the row's own in JSON rows, else by the key, or without"
-                            + " a key whichever batch is being filled. With any, a row's own does not count.")
+            description = "Send all records to this partition. Default: the JSON row's partition, else by key, else the"
+                    + " batch being filled. Use `any` to ignore the partition in JSON rows.")
     private String partition;
 
     @Option(
             names = "--compression",
             paramLabel = "CODEC",
             defaultValue = "none",
-            description = "${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}.")
+            description = "Output format: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
     private Compression compression;
 
     @Option(
             names = "--acks",
             paramLabel = "WHO",
             defaultValue = "all",
-            description =
-                    "Whose copies must be durable before a record is acknowledged: ${COMPLETION-CANDIDATES}; default:"
-                            + " ${DEFAULT-VALUE}. With none, sent counts as acknowledged.")
+            description = "Replicas that must store a record before it is acknowledged: ${COMPLETION-CANDIDATES}. "
+                    + "Default: ${DEFAULT-VALUE}. With none, a sent record counts as acknowledged.")
     private Acks acks;
 
-    @Option(
-            names = "--rate",
-            paramLabel = "N",
-            description = "At most so many records a second, 1 to " + RATE_MAX + ".")
+    @Option(names = "--rate", paramLabel = "N", description = "Maximum records per second, 1 to " + RATE_MAX + ".")
     private Integer rate;
 
     @Spec(Spec.Target.MIXEE)

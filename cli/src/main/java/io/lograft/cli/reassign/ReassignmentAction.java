@@ -16,16 +16,16 @@ final class ReassignmentAction {
             names = "--replicas",
             paramLabel = "ID,...",
             split = ",",
-            description = "The brokers that shall hold a copy, the preferred leader first. For a whole topic each next"
-                    + " partition begins with the next of them, so that leaderships spread.")
+            description = "Target replicas, preferred leader first. For a whole topic, the list is rotated per "
+                    + "partition to spread the leaders.")
     private List<Integer> replicas;
 
     @Option(
             names = {"--brokers", "--broker-list"},
             paramLabel = "ID,...",
             split = ",",
-            description = "Spread the topic over these brokers, with as few copies as that takes: the cluster makes the"
-                    + " plan. --generate prints it.")
+            description =
+                    "Spread the topic over these brokers, moving as few replicas as possible. --generate prints the plan.")
     private List<Integer> brokers;
 
     @Option(
@@ -36,11 +36,10 @@ final class ReassignmentAction {
 
     @Option(
             names = "--cancel",
-            description =
-                    "Go back to the replicas before: of the topic or the partition, else of all that is under way.")
+            description = "Cancel the reassignment of the topic or partition, or all reassignments if none is named.")
     private boolean cancel;
 
-    @Option(names = "--list", description = "Show what is under way, of all topics or the one that is named.")
+    @Option(names = "--list", description = "List reassignments in progress, for all topics or the named one.")
     private boolean list;
 
     boolean isCancel() {

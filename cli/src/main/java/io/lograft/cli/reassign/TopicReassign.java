@@ -37,8 +37,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "reassign",
         description = {
-            "Moves partitions to other brokers, shows what is under way, or cancels it.",
-            "A partition has its old and its new replicas until all of the new ones are in sync; then the old ones go."
+            "Start, list, verify or cancel partition reassignments.",
+            "A partition keeps its old replicas until all new replicas are in sync."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -80,20 +80,19 @@ public final class TopicReassign implements Callable<Integer> {
             paramLabel = "BYTES",
             converter = QuantityConverters.Bytes.class,
             description = {
-                "Bytes a second that each broker sends at most to replicas that are not in sync, of all partitions."
-                        + " More than is written to them, or they never catch up.",
-                "Lifted at the end with --wait, else by --verify or --cancel."
+                "Maximum bytes per second that each broker sends to out-of-sync replicas, across all "
+                        + "partitions. Must exceed the produce rate, or they never catch up.",
+                "Removed on completion with --wait, otherwise by --verify or --cancel."
             })
     private Long throttle;
 
     @Option(
             names = "--verify",
-            description =
-                    "Change nothing: say whether the partitions have these replicas, and lift the throttle if nothing"
-                            + " is under way. Exit code 1 if one has not.")
+            description = "Check that the partitions have the target replicas, and exit with 1 if not. Removes the "
+                    + "throttle if no reassignment is in progress.")
     private boolean verify;
 
-    @Option(names = "--wait", description = "Return when the partitions are where they belong.")
+    @Option(names = "--wait", description = "Wait until the reassignment completes.")
     private boolean wait;
 
     @Option(
@@ -101,12 +100,10 @@ public final class TopicReassign implements Callable<Integer> {
             paramLabel = "SECONDS",
             converter = QuantityConverters.Seconds.class,
             defaultValue = "600",
-            description = "How long to --wait; the moves go on after that. Default: ${DEFAULT-VALUE}.")
+            description = "How long to --wait. The reassignment continues after a timeout. Default: ${DEFAULT-VALUE}.")
     private long timeoutSeconds;
 
-    @Option(
-            names = "--generate",
-            description = "Change nothing: print the plan that --brokers makes, as JSON for --plan.")
+    @Option(names = "--generate", description = "Print the plan for --brokers as JSON for --plan, without applying it.")
     private boolean generate;
 
     @Option(
@@ -118,9 +115,7 @@ public final class TopicReassign implements Callable<Integer> {
     @Option(
             names = "--save-present",
             paramLabel = "FILE",
-            description =
-                    "Before anything moves, write where the partitions are now to a new file: a --plan for the way"
-                            + " back.")
+            description = "First save the current assignment to a new file, as a rollback plan for --plan.")
     private Path present;
 
     @Override

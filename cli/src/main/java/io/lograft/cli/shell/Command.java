@@ -7,17 +7,17 @@ import java.util.Locale;
 
 /** What can be said to the shell. */
 enum Command {
-    LS("[PATH]", 1, "names of what is below an entry"),
-    CD("[PATH]", 1, "go there; without PATH to the root"),
-    PWD("", 0, "where you are"),
-    GET("[PATH]", 1, "what an entry says (also: cat)"),
-    STAT("[PATH]", 1, "what an entry is, and whose session it lives with"),
-    TREE("[PATH] [DEPTH]", 2, "everything below an entry, with what it says"),
-    FIND("[PATH] [NAME]", 2, "paths of the entries of this name; * and ? stand for anything"),
-    WATCH("[PATH]", 1, "prints what changes at or below an entry, until Ctrl-C"),
-    HISTORY("", 0, "the commands so far"),
-    HELP("[COMMAND]", 1, "this list (also: man)"),
-    EXIT("", 0, "leave (also: quit, Ctrl-D)");
+    LS("[PATH]", 1, "list the children of an entry"),
+    CD("[PATH]", 1, "change the current path; default: the root"),
+    PWD("", 0, "print the current path"),
+    GET("[PATH]", 1, "print an entry's value (also: cat)"),
+    STAT("[PATH]", 1, "print an entry's type and owning session"),
+    TREE("[PATH] [DEPTH]", 2, "print a subtree with its values"),
+    FIND("[PATH] [NAME]", 2, "find entries by name; * and ? are wildcards"),
+    WATCH("[PATH]", 1, "print changes at or below an entry, until Ctrl-C"),
+    HISTORY("", 0, "print the command history"),
+    HELP("[COMMAND]", 1, "print this list (also: man)"),
+    EXIT("", 0, "exit the shell (also: quit, Ctrl-D)");
 
     private final String arguments;
     private final int argumentsMax;
@@ -34,8 +34,8 @@ enum Command {
         Command command = named(words.get(0));
         int given = words.size() - 1;
         if (given > command.argumentsMax) {
-            throw ShellException.usage("there is no room for '" + words.get(command.argumentsMax + 1) + "' in: "
-                    + command.usage() + "; put quotes around a path that has blanks");
+            throw ShellException.usage("unexpected argument '" + words.get(command.argumentsMax + 1) + "' in: "
+                    + command.usage() + "; quote a path that contains spaces");
         }
         return command;
     }

@@ -29,9 +29,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "shell",
         description = {
-            "Shows the cluster's metadata as a tree, with the names that ZooKeeper's users know.",
-            "Without COMMAND it reads commands, from a terminal with history and completion, or from a pipe. It never"
-                    + " changes anything. `lograft shell help` lists the commands."
+            "Browse cluster metadata as a tree with ZooKeeper-style paths (read-only).",
+            "Without COMMAND, reads commands from a pipe or from a terminal, with history and completion."
+                    + " `lograft shell help` lists the commands."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -55,8 +55,7 @@ public final class ShellCommand implements Callable<Integer> {
     @Option(
             names = "--snapshot",
             paramLabel = "FILE|DIR",
-            description =
-                    "Show the metadata in a snapshot that a voter wrote; of a metadata.dir the newest. Needs no cluster.")
+            description = "Read a metadata snapshot file, or the latest snapshot in a metadata.dir. Needs no cluster.")
     private Path snapshot;
 
     @Parameters(paramLabel = "COMMAND", arity = "0..*", description = "One command, with its arguments.")

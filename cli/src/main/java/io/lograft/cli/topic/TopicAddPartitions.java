@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 /** {@code lograft topic add-partitions}. */
 @Command(
         name = "add-partitions",
-        description = "Gives a topic more partitions. Keys may map to other partitions from then on.",
+        description = "Add partitions to a topic. This can change which partition a key maps to.",
         footerHeading = "%nExample:%n",
         footer = "  lograft topic add-partitions flights --partitions 12")
 public final class TopicAddPartitions implements Callable<Integer> {
@@ -34,7 +34,7 @@ public final class TopicAddPartitions implements Callable<Integer> {
             names = "--partitions",
             paramLabel = "N",
             required = true,
-            description = "How many it shall have in all; more than it has, at most 10000.")
+            description = "New total partition count: greater than the current count, at most 10000.")
     private int partitions;
 
     @Override

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 /** {@code lograft topic create}. */
 @Command(
         name = "create",
-        description = "Creates a topic.",
+        description = "Create a topic.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  lograft topic create flights --partitions 6 --replication-factor 3",
@@ -36,22 +36,19 @@ public final class TopicCreate implements Callable<Integer> {
     @Mixin
     private ConnectionOptions target;
 
-    @Parameters(paramLabel = "NAME", description = "1 to 249 of a-z A-Z 0-9 . _ -")
+    @Parameters(paramLabel = "NAME", description = "1 to 249 characters from a-z A-Z 0-9 . _ -")
     private String name;
 
-    @Option(names = "--partitions", paramLabel = "N", description = "1 to 10000. Default: 1.")
+    @Option(names = "--partitions", paramLabel = "N", description = "Number of partitions, 1 to 10000. Default: 1.")
     private Integer partitions;
 
     @Option(
             names = "--replication-factor",
             paramLabel = "N",
-            description = "1 to the number of brokers. Default: 3, or fewer where there are fewer brokers.")
+            description = "Replicas per partition, 1 to the broker count. Default: 3, or the broker count if lower.")
     private Integer replicationFactor;
 
-    @Option(
-            names = "--config",
-            paramLabel = "KEY=VALUE",
-            description = "A setting that differs from its default. May be repeated.")
+    @Option(names = "--config", paramLabel = "KEY=VALUE", description = "Override a topic setting. May be repeated.")
     private Map<String, String> configs = new LinkedHashMap<>();
 
     @Mixin

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 /** {@code lograft topic delete}. */
 @Command(
         name = "delete",
-        description = "Deletes a topic with all its records.",
+        description = "Delete a topic and all its records.",
         footerHeading = "%nExample:%n",
         footer = "  lograft topic delete flights")
 public final class TopicDelete implements Callable<Integer> {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 /** {@code lograft topic delete-records}. */
 @Command(
         name = "delete-records",
-        description = "Deletes the records of one partition below an offset, for good.",
+        description = "Permanently delete a partition's records below an offset.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  lograft topic delete-records flights --partition 0 --before-offset 1000",
@@ -43,7 +43,7 @@ public final class TopicDeleteRecords implements Callable<Integer> {
             names = "--before-offset",
             paramLabel = "N",
             required = true,
-            description = "The first record that stays; -1 deletes everything that is committed.")
+            description = "The first offset to keep; -1 deletes all committed records.")
     private long beforeOffset;
 
     @Override

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 /** {@code lograft topic describe}. */
 @Command(
         name = "describe",
-        description = "Shows a topic's partitions: leader, leader epoch, replicas, and which of them are in sync.",
+        description = "Show each partition's leader, leader epoch, replicas and in-sync replicas.",
         footerHeading = "%nExamples:%n",
         footer = {"  lograft topic describe flights", "  lograft topic describe flights --output json"})
 public final class TopicDescribe implements Callable<Integer> {

@@ -20,8 +20,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "elect-leaders",
         description = {
-            "Gives partitions back to their preferred leaders, the first of their replicas, where these are in sync.",
-            "After nodes were restarted, the others lead more than their share until this is done."
+            "Elect the preferred leader (first replica) of each partition, if it is in sync.",
+            "Use this to rebalance leaders after nodes have restarted."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft topic elect-leaders", "  lograft topic elect-leaders flights"})

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 /** {@code lograft topic list}. */
 @Command(
         name = "list",
-        description = "Lists topics by name.",
+        description = "List topics by name.",
         footerHeading = "%nExamples:%n",
         footer = {"  lograft topic list", "  lograft topic list --output json", "  lograft topic list --names"})
 public final class TopicList implements Callable<Integer> {
@@ -29,10 +29,10 @@ public final class TopicList implements Callable<Integer> {
     @Mixin
     private OutputOption output;
 
-    @Option(names = "--names", description = "Print the names only, one a line.")
+    @Option(names = "--names", description = "Print only the names, one per line.")
     private boolean names;
 
-    @Option(names = "--internal", description = "Show also the topics that the cluster keeps for itself.")
+    @Option(names = "--internal", description = "Include internal topics.")
     private boolean internal;
 
     @Override

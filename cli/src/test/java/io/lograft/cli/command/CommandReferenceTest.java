@@ -19,10 +19,10 @@ final class CommandReferenceTest {
     void thePageMatchesTheCommands() throws IOException {
         add(CommandTree.whole());
         GeneratedFile.assertUpToDate(PAGE, """
-                # Every command
+                # Command reference
 
-                What `lograft COMMAND --help` prints, on one page. Generated from the commands; `CommandReferenceTest` fails when it is stale.
-                [The command line](../command-line.md) explains what several commands share, [errors](../errors.md) what they exit with.
+                The output of `lograft COMMAND --help`. Generated from the commands; `CommandReferenceTest` fails when it is stale.
+                [The command line](../command-line.md) describes common options; [errors](../errors.md) lists the exit codes.
 
                 | command | |
                 |---|---|

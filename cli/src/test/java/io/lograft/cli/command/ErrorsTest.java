@@ -89,13 +89,12 @@ final class ErrorsTest {
 
                 ## Error codes
 
-                A message of the command line ends with the code in brackets; `LograftException.code()` has it in Java. Over gRPC, what
-                concerns one record or partition is an `Error` in the answer; what ends a whole call is a status, whose trailer
-                `lograft-error-code` has the number. The status itself is the nearest that gRPC has, for programs that look no further.
+                Command line messages end with the code in parentheses; in Java, call `LograftException.code()`. Over gRPC, an error for one
+                record or partition is an `Error` in the response. An error for the whole call is the closest gRPC status, with the code's
+                number in the trailer `lograft-error-code`.
 
-                *Retry* says whether the same request can succeed later. The Java client and the command line retry by themselves, until their
-                time is up. *Ask first*: the leader has probably changed, so ask any node for the new one before you retry; behind
-                `MessagingService` the node does that for you.
+                *Retry* shows whether the same request can succeed later. The Java client and the command line retry automatically until their
+                timeout. A *metadata refresh* finds the new leader; with `MessagingService` the node does this for you.
 
                 | code | number | gRPC status | retry | meaning | what to do |
                 |---|---|---|---|---|---|
@@ -107,7 +106,9 @@ final class ErrorsTest {
                                 code,
                                 code.number(),
                                 GrpcStatus.nameOf(code),
-                                !code.retriable() ? "no" : code.refreshMetadata() ? "yes, ask first" : "yes",
+                                !code.retriable()
+                                        ? "no"
+                                        : code.refreshMetadata() ? "yes, after a metadata refresh" : "yes",
                                 code.meaning(),
                                 code.remedy()));
             }
@@ -116,7 +117,7 @@ final class ErrorsTest {
 
                 ## Exit codes
 
-                What `lograft` and nodes (`lograft server`) end with.
+                The exit status of `lograft` commands and of nodes (`lograft server`).
 
                 | exit code | meaning | what to do |
                 |---|---|---|

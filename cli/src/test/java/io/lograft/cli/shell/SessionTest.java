@@ -167,7 +167,7 @@ final class SessionTest {
                 List.of(
                         "/",
                         "there is no command 'lss'; help lists them",
-                        "there is no room for 'c' in: ls [PATH]; put quotes around a path that has blanks",
+                        "unexpected argument 'c' in: ls [PATH]; quote a path that contains spaces",
                         "a quote is not closed in: ls \"/a b",
                         "DEPTH is how many levels are shown, 0 to 999, not 'x'"),
                 told("lss", "", "# a remark", "ls b c", "ls \"/a b", "tree / x", "pwd"));

@@ -28,58 +28,59 @@ final class ClusterConfigs {
                                     NUM_PARTITIONS,
                                     "1",
                                     new ConfigType.Whole(1, Limits.TOPIC_PARTITIONS_MAX, false),
-                                    "Partitions of a topic that is created without a number of its own."),
+                                    "Default partition count for new topics."),
                             new ConfigKey(
                                     DEFAULT_REPLICATION_FACTOR,
                                     "-1",
                                     new ConfigType.Whole(1, 100, true),
-                                    "Copies of each partition of a topic that is created without a number of its own;"
-                                            + " -1 is the smaller of 3 and the brokers in service."),
+                                    "Default replication factor for new topics; -1 means 3, or the number of brokers in service if lower."),
                             new ConfigKey(
                                     PARTITIONS_PER_BROKER,
                                     "20000",
                                     new ConfigType.Whole(1, 1_000_000, true),
-                                    "Copies of partitions that a broker may hold on average; new partitions beyond are refused. -1 is"
-                                            + " unlimited."),
+                                    "Maximum average number of replicas per broker. New partitions above it are rejected; -1 is "
+                                            + "unlimited."),
                             new ConfigKey(
                                     OFFSETS_PARTITIONS,
                                     "50",
                                     new ConfigType.Whole(1, Limits.TOPIC_PARTITIONS_MAX, false),
-                                    "Partitions of __consumer_offsets when the first consumer group creates it; groups are spread"
-                                            + " over their leaders."),
+                                    "Partition count of __consumer_offsets, which is created with the first consumer group. Its "
+                                            + "leaders coordinate the groups."),
                             new ConfigKey(
                                     OFFSETS_REPLICATION_FACTOR,
                                     "-1",
                                     new ConfigType.Whole(1, 100, true),
-                                    "Copies of each partition of __consumer_offsets when the first consumer group creates it;"
-                                            + " -1 is the smaller of 3 and all brokers of the cluster."),
+                                    "Replication factor with which __consumer_offsets is created; -1 means 3, or the total number"
+                                            + " of brokers if lower."),
                             new ConfigKey(
                                     THROTTLED_RATE,
                                     "-1",
                                     new ConfigType.Whole(1_024, Long.MAX_VALUE, true),
-                                    "Bytes a second that each broker, as a leader, sends at most to replicas that are not in sync, all"
-                                            + " together; -1 is unlimited. Set by `lograft topic reassign --throttle`."),
+                                    "Maximum bytes per second that each broker sends to all out-of-sync replicas combined; -1 is "
+                                            + "unlimited. Set by `lograft topic reassign --throttle`."),
                             new ConfigKey(
                                     LEADER_REBALANCE,
                                     "true",
                                     SWITCH,
-                                    "Gives partitions back to their preferred leaders, a few at a time."),
+                                    "Automatically elect preferred leaders, a few partitions at a time."),
                             new ConfigKey(
                                     LEADER_CHECK_INTERVAL,
                                     "300",
                                     new ConfigType.Whole(1, 86_400, false),
-                                    "How often balance is looked at, in seconds; a broker that comes back gets nothing for as long."),
+                                    "Interval between balance checks, in seconds. A returning broker is left out of balancing for"
+                                            + " one interval."),
                             new ConfigKey(
                                     LEADER_IMBALANCE,
                                     "10",
                                     new ConfigType.Whole(0, 100, false),
-                                    "Percentage of a broker's preferred leaderships that may be with others before they are given back."),
+                                    "Percentage of a broker's preferred partitions that other brokers may lead before leaders are"
+                                            + " rebalanced."),
                             new ConfigKey(
                                     REPLICA_REBALANCE,
                                     "false",
                                     SWITCH,
-                                    "Moves replicas so that all brokers have equally many and about equally full disks, as `lograft"
-                                            + " cluster balance` would, a few at a time.")))
+                                    "Automatically balance replica counts and disk usage like `lograft cluster balance`, a few "
+                                            + "replicas at a time.")))
             .with(NodeConfigs.ALL);
 
     static final ConfigTable BROKER = new ConfigTable(
@@ -89,14 +90,14 @@ final class ClusterConfigs {
                                     CORDONED,
                                     "false",
                                     SWITCH,
-                                    "true keeps new partitions off this broker; those that it has stay."),
+                                    "If true, no new partitions are placed on this broker. Existing ones stay."),
                             new ConfigKey(
                                     MAINTENANCE,
                                     Maintenance.NONE.text(),
                                     new ConfigType.Choice(Maintenance.texts()),
-                                    "drained: it gets no partitions and leads nothing that another can lead; decommissioned: its"
-                                            + " replicas move away too. Set by `lograft broker drain`, `decommission` and"
-                                            + " `resume`.")))
+                                    "drained: the broker gets no new partitions and leads only those that no other broker can; "
+                                            + "decommissioned: its replicas are also moved away. Set by `lograft broker drain`, "
+                                            + "`decommission` and `resume`.")))
             .with(NodeConfigs.ALL);
 
     private ClusterConfigs() {}

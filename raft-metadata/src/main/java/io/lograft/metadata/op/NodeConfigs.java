@@ -11,37 +11,36 @@ public final class NodeConfigs {
             "connections.max",
             "10000",
             new ConfigType.Whole(1, 1_000_000, false),
-            "Connections that the client port and the node port hold open, each.");
+            "Maximum open connections on each of the client and node ports.");
     public static final ConfigKey CONNECTIONS_PER_IP_MAX = new ConfigKey(
             "connections.per.ip.max",
             "256",
             new ConfigType.Whole(1, 1_000_000, false),
-            "Connections from one IP address that a port holds open.");
+            "Maximum open connections per IP address on each port.");
     public static final ConfigKey IN_FLIGHT_BYTES_MAX = new ConfigKey(
             "in.flight.bytes.max",
             "33554432",
             new ConfigType.Whole(1 << 20, 16L << 30, false),
-            "Produced bytes that wait for replicas on this node; above it, producers wait. Unless it is set, each node derives it from its heap.");
+            "Maximum produced bytes awaiting replication on this node; above it, producers wait. By "
+                    + "default each node derives it from its heap.");
     public static final ConfigKey COMPACTION_RATE = new ConfigKey(
             "compaction.rate.bytes",
             "67108864",
             new ConfigType.Whole(64 << 10, 64L << 30, false),
-            "Bytes per second that compaction reads and writes on each disk, at most.");
+            "Maximum compaction I/O per disk, in bytes per second.");
     public static final ConfigKey SCRUB_RATE = new ConfigKey(
             "scrub.rate.bytes",
             "1048576",
             new ConfigType.Whole(0, 64L << 30, false),
-            "Bytes per second of old segments that are read again on each disk, to find damage in time; 0 for never.");
+            "Rate at which old segments are checked for corruption, in bytes per second per disk; 0 "
+                    + "disables the check.");
     public static final ConfigKey OFFSETS_RETENTION = new ConfigKey(
             "offsets.retention.ms",
             "604800000",
             new ConfigType.Whole(60_000, 3_650L * 86_400_000, false),
-            "A consumer group that has had no members for this long is forgotten, with its committed offsets.");
+            "A consumer group and its offsets are deleted after it has been empty for this long.");
     public static final ConfigKey GROUP_MEMBERS_MAX = new ConfigKey(
-            "group.members.max",
-            "5000",
-            new ConfigType.Whole(1, 10_000, false),
-            "Members that a consumer group may have.");
+            "group.members.max", "5000", new ConfigType.Whole(1, 10_000, false), "Maximum members per consumer group.");
     public static final ConfigKey GROUP_STATE_BYTES_MAX = new ConfigKey(
             "group.state.bytes.max",
             "33554432",
@@ -51,7 +50,7 @@ public final class NodeConfigs {
             "group.lag.series.max",
             "1000",
             new ConfigType.Whole(0, 100_000, false),
-            "Lines for each of the two lags of consumer groups on the metrics page; groups beyond are left out.");
+            "Maximum series for each of the two consumer lag metrics. Further groups are omitted.");
 
     /** All of them. */
     public static final List<ConfigKey> ALL = List.of(

@@ -32,13 +32,13 @@ public final class TopicConfigs {
                             CLEANUP_POLICY,
                             "delete",
                             new ConfigType.Choice(List.of("delete", "compact", "compact,delete", "delete,compact")),
-                            "What happens to old records: delete removes whole segments past the retention, compact keeps"
-                                    + " the last record of each key."),
+                            "Cleanup policy: delete removes whole segments beyond the retention limits; compact keeps the"
+                                    + " latest record for each key."),
                     new ConfigKey(
                             MIN_CLEANABLE_DIRTY_RATIO,
                             "0.5",
                             new ConfigType.Fraction(0, 1),
-                            "A partition is compacted once this share of its bytes has not been; 0 to 1."),
+                            "Fraction of uncompacted bytes, 0 to 1, at which a partition is compacted."),
                     new ConfigKey(
                             MIN_COMPACTION_LAG_MS,
                             "0",
@@ -48,7 +48,7 @@ public final class TopicConfigs {
                             MAX_COMPACTION_LAG_MS,
                             "9223372036854775807",
                             new ConfigType.Whole(1, Long.MAX_VALUE, false),
-                            "Records older than this many ms are compacted whatever the ratio; also limits segment.ms."),
+                            "Records older than this many ms are compacted regardless of the dirty ratio; also caps segment.ms."),
                     new ConfigKey(
                             DELETE_RETENTION_MS,
                             "86400000",
@@ -58,27 +58,27 @@ public final class TopicConfigs {
                             RETENTION_MS,
                             WEEK_MS,
                             new ConfigType.Whole(0, Long.MAX_VALUE, true),
-                            "Records older than this many ms may be deleted; -1 keeps them for ever."),
+                            "Records older than this many ms may be deleted; -1 is unlimited."),
                     new ConfigKey(
                             RETENTION_BYTES,
                             "-1",
                             new ConfigType.Whole(0, Long.MAX_VALUE, true),
-                            "A partition larger than this many bytes may be cut from its start; -1 is unlimited."),
+                            "The oldest segments of a partition larger than this many bytes may be deleted; -1 is unlimited."),
                     new ConfigKey(
                             SEGMENT_BYTES,
                             "1073741824",
                             new ConfigType.Whole(1 << 20, 1 << 30, false),
-                            "A segment file is closed before it grows past this many bytes."),
+                            "Roll a segment before it exceeds this many bytes."),
                     new ConfigKey(
                             SEGMENT_MS,
                             WEEK_MS,
                             new ConfigType.Whole(1, Long.MAX_VALUE, false),
-                            "A segment file is closed when its first record is this many ms old."),
+                            "Roll a segment when its first record is this many ms old."),
                     new ConfigKey(
                             MAX_MESSAGE_BYTES,
                             "1048588",
                             new ConfigType.Whole(1024, 8 << 20, false),
-                            "Largest record batch in bytes, as it is stored."),
+                            "Maximum stored size of a record batch, in bytes."),
                     new ConfigKey(
                             TIMESTAMP_TYPE,
                             "CreateTime",
@@ -98,12 +98,13 @@ public final class TopicConfigs {
                             MIN_INSYNC_REPLICAS,
                             Integer.toString(DEFAULT_MIN_ISR),
                             new ConfigType.Whole(1, 100, false),
-                            "Replicas that must have a batch before acks=all is answered; at most all of them."),
+                            "Minimum in-sync replicas for a write with acks=all; capped at the replication factor."),
                     new ConfigKey(
                             FLUSH,
                             "ack",
                             new ConfigType.Choice(List.of("ack", "async")),
-                            "ack: a record counts once it is on disk; async: once it is written, the disk follows.")));
+                            "ack: a replica acknowledges a record after fsync; async: it acknowledges after the write and"
+                                    + " flushes in the background.")));
 
     private TopicConfigs() {}
 

@@ -10,10 +10,10 @@ class ConfigReferenceTest {
     private static final Path PAGE = Path.of("../docs/reference/settings.md");
 
     private final StringBuilder page = new StringBuilder("""
-            # Settings of topics, the cluster and brokers
+            # Topic, cluster and broker settings
 
-            They are kept by the cluster and changed while it runs, with `lograft config set` or `lograft topic config set`; what a node reads from
-            its file is in [options](../options.md). Generated from the tables; `ConfigReferenceTest` fails when this page is stale.
+            These settings are stored in the cluster metadata. Change them at run time with `lograft config set` or `lograft topic config set`.
+            For the configuration file, see [node options](../options.md). Generated from the tables; `ConfigReferenceTest` fails when this page is stale.
             """);
 
     @Test
@@ -25,7 +25,7 @@ class ConfigReferenceTest {
     }
 
     private void add(String title, String owner, ConfigTable table) {
-        page.append("\n## %s\n\n`lograft config get %s` shows what is in force.\n\n".formatted(title, owner));
+        page.append("\n## %s\n\n`lograft config get %s` shows the effective values.\n\n".formatted(title, owner));
         page.append("| setting | default | allowed | meaning |\n|---|---|---|---|\n");
         for (ConfigKey key : table.keys()) {
             page.append("| `%s` | `%s` | %s | %s |\n"

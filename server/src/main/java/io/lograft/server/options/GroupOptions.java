@@ -17,7 +17,7 @@ public final class GroupOptions {
             "group.lag.partitions",
             OptionTypes.bool(),
             "false",
-            "Show the lag of consumer groups for each partition, not only for each topic.");
+            "Export consumer group lag per partition as well as per topic.");
 
     static final OptionSection SECTION = new OptionSection(
             "Consumer groups", List.of(OFFSETS_RETENTION, MEMBERS_MAX, STATE_BYTES_MAX, LAGS_MAX, LAG_OF_PARTITIONS));

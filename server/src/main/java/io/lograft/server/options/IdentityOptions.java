@@ -15,39 +15,39 @@ public final class IdentityOptions {
             "node.id",
             OptionTypes.integer(0, Integer.MAX_VALUE),
             "1",
-            "Identity of this node; no two nodes of a cluster share one, and a node keeps its own for ever.");
+            "The node's ID. Must be unique in the cluster and must never change.");
     public static final Option<Set<String>> ROLES = fixed(
             "roles",
             OptionTypes.words(new LinkedHashSet<>(List.of("controller", "broker"))),
             "controller,broker",
-            "What the node does: vote in the metadata quorum, hold partitions, or both.");
+            "The node's roles: controller (metadata quorum voter), broker (hosts partitions), or both.");
     public static final Option<QuorumVoters> QUORUM_VOTERS = derived(
             "quorum.voters",
             OptionTypes.voters(),
             "this node alone",
-            "The nodes that found the metadata quorum, with their Raft addresses; the same on every node of the cluster. The"
-                    + " node port is the Raft port less one unless it is given after a slash. Later voters are added with"
-                    + " `lograft quorum add`, and need not be named.");
+            "The initial voters of the metadata quorum and their Raft addresses. Must be the same on "
+                    + "every node. The node port defaults to the Raft port minus one; override it after a slash. "
+                    + "Voters added later with `lograft quorum add` need not be listed.");
     public static final Option<String> RACK = fixed(
             "rack",
             OptionTypes.text(128),
             "",
-            "Failure domain of this node: replicas of a partition are spread over racks.");
+            "The node's failure domain. A partition's replicas are spread across racks.");
     public static final Option<Path> DATA_DIR = fixed(
             "data.dir",
             OptionTypes.directory(),
             "~/.lograft/server",
-            "Where the node keeps everything, unless metadata.dir and data.dirs say otherwise.");
+            "Base directory for all data, unless metadata.dir or data.dirs is set.");
     public static final Option<Path> METADATA_DIR = derived(
             "metadata.dir",
             OptionTypes.directory(),
             "metadata below data.dir",
-            "Where a controller keeps the Raft log and its identity in the quorum.");
+            "Directory for a controller's Raft log and quorum identity.");
     public static final Option<List<Path>> DATA_DIRS = derived(
             "data.dirs",
             OptionTypes.directories(),
             "data below data.dir",
-            "Where a broker keeps partitions, one directory for each disk.");
+            "Directories for a broker's partitions, one per disk.");
 
     static final OptionSection SECTION = new OptionSection(
             "Identity and directories",

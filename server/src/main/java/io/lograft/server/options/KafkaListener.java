@@ -29,7 +29,7 @@ record KafkaListener(String name, String host, int port) {
     private static KafkaListener parse(String entry) {
         Matcher listener = FORM.matcher(Values.strip(entry));
         if (!listener.matches()) {
-            throw new IllegalArgumentException(Values.shown(entry) + " is no listener; write PLAINTEXT://host:port");
+            throw new IllegalArgumentException(Values.shown(entry) + " is not a listener; write PLAINTEXT://host:port");
         }
         String name =
                 listener.group(1) == null ? "PLAINTEXT" : listener.group(1).toUpperCase(Locale.ROOT);

@@ -14,18 +14,18 @@ public final class LimitOptions {
             "connection.idle.max.ms",
             OptionTypes.millis(1_000, 86_400_000),
             "600000",
-            "A connection without any call for this long is closed.");
+            "Close a connection that has had no calls for this long.");
     public static final Option<Integer> CALLS_PER_CONNECTION_MAX = fixed(
             "calls.per.connection.max",
             OptionTypes.integer(1, 10_000),
             "1000",
-            "Calls and streams that one connection may have open.");
+            "Maximum open calls and streams per connection.");
     public static final Option<Long> MESSAGE_BYTES_MAX = fixed(
             "message.bytes.max",
             OptionTypes.bytes(2 << 20, 64 << 20),
             "9MiB",
-            "Largest message that a port takes: a produce request of 8 MiB with its envelope fits. Clients put batches of"
-                    + " several partitions, up to 1 MiB, into one.");
+            "Maximum size of an incoming message. The default fits an 8 MiB produce request. Clients "
+                    + "combine batches for several partitions into messages of up to 1 MiB.");
     public static final Option<Long> IN_FLIGHT_BYTES_MAX = Option.livePool(NodeConfigs.IN_FLIGHT_BYTES_MAX);
     public static final Option<Long> UNFINISHED_BYTES_MAX = Option.pool(
             "unfinished.bytes.max",
@@ -55,14 +55,15 @@ public final class LimitOptions {
             "producer.id.expiration.ms",
             OptionTypes.millis(1_000, 365 * 86_400_000L),
             "86400000",
-            "A partition forgets an idempotent producer that has not written to it for this long. Keep it above the clients' delivery.timeout.ms.");
+            "A partition's state for an idempotent producer expires this long after its last write. Keep "
+                    + "it above the clients' delivery.timeout.ms.");
 
     public static final Option<Long> GATEWAY_BYTES_MAX = Option.pool(
             "gateway.bytes.max",
             16 << 20,
             16L << 30,
-            "Bytes that this node holds as a gateway: of published records that wait for their acknowledgement, and of"
-                    + " fetched records that wait for their subscriber, each.");
+            "Gateway buffer limit. Applies separately to published records awaiting acknowledgement and "
+                    + "to fetched records awaiting delivery.");
 
     static final OptionSection SECTION = new OptionSection(
             "Limits",

@@ -10,12 +10,12 @@ public final class MetricsOptions {
             "metrics.topics.max",
             OptionTypes.integer(0, 100_000),
             "1000",
-            "Topics that the metrics page shows one by one, with ten lines each; those beyond, by name, are left out.");
+            "Maximum number of topics with per-topic metrics (ten series each), in name order.");
     public static final Option<Boolean> PARTITIONS = fixed(
             "metrics.partitions",
             OptionTypes.bool(),
             "false",
-            "Show the partitions of these topics one by one too, with up to four lines each.");
+            "Also export per-partition metrics for these topics (up to four series each).");
 
     static final OptionSection SECTION = new OptionSection("Metrics", List.of(TOPICS_MAX, PARTITIONS));
 

@@ -12,8 +12,8 @@ public final class NetworkOptions {
     public static final Option<String> ADVERTISED_HOST = derived(
             "advertised.host",
             OptionTypes.host(),
-            "bind.address, or the name of the host where that stands for all interfaces",
-            "The host under which clients and other nodes reach this node.");
+            "bind.address, or the host name if that is a wildcard address",
+            "The host that clients and other nodes use to reach this node.");
     public static final Option<Integer> ADVERTISED_PORT = derived(
             "advertised.port",
             PORT,
@@ -24,12 +24,13 @@ public final class NetworkOptions {
             "bind.address",
             OptionTypes.host(),
             "127.0.0.1",
-            "The interface that all ports listen on; 0.0.0.0 for all. Beyond loopback allow.plaintext must be true.");
+            "The address that all ports listen on; 0.0.0.0 for all interfaces. A non-loopback address "
+                    + "requires allow.plaintext=true.");
     public static final Option<Boolean> ALLOW_PLAINTEXT = fixed(
             "allow.plaintext",
             OptionTypes.bool(),
             "false",
-            "Permits ports beyond loopback although traffic is neither encrypted nor authenticated.");
+            "Allow unencrypted, unauthenticated listeners on non-loopback addresses.");
     public static final Option<Integer> CLIENT_PORT =
             fixed("client.port", PORT, "9092", "Port for clients (gRPC, package lograft.v1).");
     public static final Option<Integer> NODE_PORT =
@@ -42,7 +43,7 @@ public final class NetworkOptions {
             "data.loops",
             OptionTypes.integer(1, 64),
             "half the processors, but at most one per 192 MiB of heap",
-            "Threads that own connections and partitions.");
+            "Number of event loop threads for connections and partitions.");
 
     static final OptionSection SECTION = new OptionSection(
             "Network",

@@ -7,13 +7,13 @@ public final class OptionDocuments {
     /** The reference page, in Markdown. */
     public static String reference(OptionTable table) {
         StringBuilder page = new StringBuilder();
-        page.append("# Options of a node\n\n")
+        page.append("# Node options\n\n")
                 .append("Generated from the option tables; `OptionDocumentsTest` fails when this page is stale.\n\n")
                 .append(
                         "`lograft server --config node.properties` reads one file of `name=value` lines ([syntax and units](command-line.md#files-and-values)), or\n[Kafka's](coming-from-kafka.md#kafkas-serverproperties). Each")
                 .append(" option can also be set in the\nenvironment (`client.port` as `LOGRAFT_CLIENT_PORT`), which")
-                .append(" goes before the file, and with `--override name=value`, which\ngoes before both. An empty")
-                .append(" variable counts as not set. All mistakes are reported at once, and none is ignored.\n");
+                .append(" overrides the file, and with `--override name=value`, which\noverrides both. An empty")
+                .append(" variable counts as unset. All invalid options are reported together.\n");
         for (OptionSection section : table.sections()) {
             page.append("\n## ").append(section.title()).append("\n\n");
             page.append("| option | type | default | allowed | change needs | meaning |\n");
@@ -46,9 +46,9 @@ public final class OptionDocuments {
     /** The sample file: every option at its default, commented out, but for what each node must say itself. */
     public static String sample(OptionTable table) {
         StringBuilder file = new StringBuilder();
-        file.append("# Options of one Lograft node; docs/options.md has them in a table. Every option can also be set")
-                .append(" in the environment\n# (client.port as LOGRAFT_CLIENT_PORT), which goes before this file.\n")
-                .append("#\n# Three hosts become a cluster from three such files that differ in node.id and")
+        file.append("# Lograft node options; see docs/options.md. Every option can also be set")
+                .append(" in the environment\n# (client.port as LOGRAFT_CLIENT_PORT), which overrides this file.\n")
+                .append("#\n# For a three-node cluster, use three files that differ in node.id and")
                 .append(" advertised.host:\n")
                 .append("#   node.id=1\n#   quorum.voters=1@host-a:9094,2@host-b:9094,3@host-c:9094\n")
                 .append("#   advertised.host=host-a\n#   bind.address=0.0.0.0\n#   allow.plaintext=true\n\n")

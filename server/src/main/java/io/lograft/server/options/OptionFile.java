@@ -54,7 +54,7 @@ final class OptionFile {
             return;
         }
         if (line.text().strip().chars().anyMatch(c -> c < ' ' && c != '\t')) {
-            problems.add(where + ": holds a control character, so the file is damaged; write the line anew");
+            problems.add(where + ": holds a control character, so the file is damaged; rewrite the line");
             return;
         }
         String value = property.key().matches("(meta)?data\\.dirs?") && isInUse(property.literal())

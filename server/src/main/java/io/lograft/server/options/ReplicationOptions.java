@@ -12,32 +12,33 @@ public final class ReplicationOptions {
             "session.timeout.ms",
             OptionTypes.millis(200, 60_000),
             "1000",
-            "A controller takes a broker that it has not heard of for this long out of service.");
+            "The controller fences a broker that sends no heartbeat for this long.");
     public static final Option<Long> HEARTBEAT_INTERVAL = fixed(
             "heartbeat.interval.ms",
             OptionTypes.millis(10, 10_000),
             "100",
-            "How often a broker tells the controller that it lives; at most a quarter of session.timeout.ms.");
+            "Interval between broker heartbeats to the controller; at most a quarter of session.timeout.ms.");
     public static final Option<Long> ELECTION_TIMEOUT = fixed(
             "election.timeout.ms",
             OptionTypes.millis(50, 60_000),
             "250",
-            "A voter that has not heard of the quorum's leader for about this long calls an election.");
+            "A voter starts an election after about this long without contact from the quorum leader.");
     public static final Option<Long> REPLICA_LAG_TIME_MAX = fixed(
             "replica.lag.time.max.ms",
             OptionTypes.millis(500, 600_000),
             "10000",
-            "A follower that has not caught up with its leader for this long leaves the in-sync replicas.");
+            "A follower that has not caught up with its leader for this long is removed from the ISR.");
     public static final Option<Long> TAIL_CACHE = Option.pool(
             "tail.cache.bytes",
             4 << 20,
             64L << 30,
-            "Memory for the newest records of all partitions, from which followers and consumers are served; each 8 MiB keep them for a second at most.");
+            "Cache for the newest records of all partitions, used by followers and consumers. Records "
+                    + "stay cached for at most one second per 8 MiB.");
     public static final Option<Long> DISK_RESERVE = fixed(
             "disk.reserve.bytes",
             OptionTypes.bytes(0, 1L << 40),
             "128MiB",
-            "A disk with less free space than this refuses new records, and recovers by itself once there is more.");
+            "A disk with less free space than this rejects writes until space is freed.");
 
     public static final Option<Long> DISK_STALL_TIMEOUT = fixed(
             "disk.stall.timeout.ms",
@@ -49,7 +50,7 @@ public final class ReplicationOptions {
             "compaction.memory.bytes",
             1 << 20,
             1L << 30,
-            "Memory for the keys of a partition while it is compacted; one with more keys takes several passes.");
+            "Memory for the key map during compaction. A partition with more keys needs several passes.");
     public static final Option<Long> COMPACTION_RATE = liveBytes(NodeConfigs.COMPACTION_RATE);
     public static final Option<Long> SCRUB_RATE = liveBytes(NodeConfigs.SCRUB_RATE);
 

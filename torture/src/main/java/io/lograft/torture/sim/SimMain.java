@@ -24,12 +24,11 @@ import picocli.CommandLine.Spec;
         name = "torture/sim",
         mixinStandardHelpOptions = true,
         versionProvider = SimMain.Version.class,
-        description =
-                "Runs the whole cluster in one thread from a seed, breaks it on purpose, and checks after every event"
-                        + " what must hold.",
+        description = "Simulate a cluster deterministically from a seed, inject faults and check invariants after "
+                + "every event.",
         exitCodeListHeading = "%nExit codes: ",
         exitCodeOnExecutionException = SimMain.BROKEN,
-        exitCodeList = "0 all held, 1 a violation, 2 wrong usage, 3 the simulator itself failed.")
+        exitCodeList = "0 passed, 1 violation, 2 usage error, 3 simulator failure.")
 public final class SimMain implements Callable<Integer> {
     static final int BROKEN = 3;
 
@@ -42,44 +41,44 @@ public final class SimMain implements Callable<Integer> {
             names = "--seeds",
             paramLabel = "A..B",
             defaultValue = "1..20",
-            description = "The seeds, both ends included: ${DEFAULT-VALUE}.")
+            description = "Inclusive range of seeds. Default: ${DEFAULT-VALUE}.")
     private String seeds;
 
     @Option(
             names = "--threads",
             paramLabel = "N",
-            description = "Seeds at a time; default: as many as there are cores.")
+            description = "Seeds to run in parallel. Default: the number of cores.")
     private int threads = Runtime.getRuntime().availableProcessors();
 
     @Option(
             names = "--faults",
             paramLabel = "N",
             split = ",",
-            description = "Only these faults of the seed's plan, 1 being the first; for one seed.")
+            description = "Inject only these faults of the plan, numbered from 1. Requires a single seed.")
     private List<Integer> places;
 
-    @Option(names = "--no-faults", description = "None of the faults of the seeds' plans.")
+    @Option(names = "--no-faults", description = "Inject no faults.")
     private boolean noFaults;
 
-    @Option(names = "--twice", description = "Runs every seed a second time, which must give the same events.")
+    @Option(names = "--twice", description = "Run every seed twice and check that the events are identical.")
     private boolean twice;
 
-    @Option(names = "--no-shrink", description = "Does not look for fewer faults that show a violation too.")
+    @Option(names = "--no-shrink", description = "Do not minimize the faults of a failing seed.")
     private boolean noShrink;
 
-    @Option(names = "--stop", description = "Stops after the first violation.")
+    @Option(names = "--stop", description = "Stop after the first violation.")
     private boolean stop;
 
-    @Option(names = "--canary", paramLabel = "NAME", description = "Plants this fault into the nodes first.")
+    @Option(names = "--canary", paramLabel = "NAME", description = "Compile this deliberate bug into the nodes.")
     private String canary;
 
-    @Option(names = "--list-canaries", description = "Prints the faults that can be planted.")
+    @Option(names = "--list-canaries", description = "List the available canaries.")
     private boolean listCanaries;
 
-    @Option(names = "--trace", description = "Prints every event. For one seed.")
+    @Option(names = "--trace", description = "Print every event. Requires a single seed.")
     private boolean trace;
 
-    @Option(names = "--output", paramLabel = "text|json", defaultValue = "text", description = "Form of the report.")
+    @Option(names = "--output", paramLabel = "text|json", defaultValue = "text", description = "Report format.")
     private Output output;
 
     @Spec

@@ -1,5 +1,6 @@
 package io.lograft.cli.common;
 
+import io.lograft.base.EditDistance;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -23,7 +24,7 @@ public final class Alike {
             if (name.length() > LONGEST || word.length() > LONGEST) {
                 continue;
             }
-            int distance = distance(word.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT));
+            int distance = EditDistance.between(word.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT));
             boolean begins = word.length() >= 3 && name.startsWith(word);
             if (begins || distance <= Math.max(1, Math.min(word.length(), name.length()) / 3)) {
                 near.add(new Candidate(name, distance));
@@ -41,30 +42,5 @@ public final class Alike {
             text.append('\'').append(names.get(i)).append('\'');
         }
         return text.toString();
-    }
-
-    /** How many letters must be put in, taken out, replaced or swapped with their neighbour (optimal string alignment). */
-    static int distance(String a, String b) {
-        int[] beforeLast = new int[b.length() + 1];
-        int[] last = new int[b.length() + 1];
-        for (int j = 0; j <= b.length(); j++) {
-            last[j] = j;
-        }
-        for (int i = 1; i <= a.length(); i++) {
-            int[] row = new int[b.length() + 1];
-            row[0] = i;
-            for (int j = 1; j <= b.length(); j++) {
-                int cost = a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1;
-                row[j] = Math.min(Math.min(row[j - 1], last[j]) + 1, last[j - 1] + cost);
-                boolean swapped =
-                        i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1);
-                if (swapped) {
-                    row[j] = Math.min(row[j], beforeLast[j - 2] + 1);
-                }
-            }
-            beforeLast = last;
-            last = row;
-        }
-        return last[b.length()];
     }
 }

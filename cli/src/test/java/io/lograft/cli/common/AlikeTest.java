@@ -27,16 +27,6 @@ final class AlikeTest {
     }
 
     @Test
-    void lettersArePutInTakenOutReplacedAndSwapped() {
-        assertEquals(0, Alike.distance("abc", "abc"));
-        assertEquals(1, Alike.distance("abc", "abxc"));
-        assertEquals(1, Alike.distance("abc", "ac"));
-        assertEquals(1, Alike.distance("abc", "abx"));
-        assertEquals(1, Alike.distance("abc", "acb"));
-        assertEquals(3, Alike.distance("", "abc"));
-    }
-
-    @Test
     void namesAreListedAsASentence() {
         assertEquals("'a'", Alike.listed(List.of("a")));
         assertEquals("'a', 'b' or 'c'", Alike.listed(List.of("a", "b", "c")));

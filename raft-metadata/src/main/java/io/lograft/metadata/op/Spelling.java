@@ -1,5 +1,6 @@
 package io.lograft.metadata.op;
 
+import io.lograft.base.EditDistance;
 import java.util.Collection;
 import java.util.Locale;
 
@@ -17,7 +18,7 @@ final class Spelling {
         String best = null;
         int bestDistance = Integer.MAX_VALUE;
         for (String candidate : known) {
-            int distance = distance(letters(name), letters(candidate));
+            int distance = EditDistance.between(letters(name), letters(candidate));
             if (distance < bestDistance && distance <= candidate.length() / 3) {
                 best = candidate;
                 bestDistance = distance;
@@ -28,23 +29,5 @@ final class Spelling {
 
     private static String letters(String name) {
         return name.toLowerCase(Locale.ROOT).replace('_', '.').replace('-', '.');
-    }
-
-    /** Levenshtein's distance. */
-    private static int distance(String left, String right) {
-        int[] above = new int[right.length() + 1];
-        for (int column = 0; column <= right.length(); column++) {
-            above[column] = column;
-        }
-        for (int row = 1; row <= left.length(); row++) {
-            int[] current = new int[right.length() + 1];
-            current[0] = row;
-            for (int column = 1; column <= right.length(); column++) {
-                int replace = above[column - 1] + (left.charAt(row - 1) == right.charAt(column - 1) ? 0 : 1);
-                current[column] = Math.min(replace, 1 + Math.min(above[column], current[column - 1]));
-            }
-            above = current;
-        }
-        return above[right.length()];
     }
 }

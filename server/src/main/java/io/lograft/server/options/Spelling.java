@@ -1,5 +1,6 @@
 package io.lograft.server.options;
 
+import io.lograft.base.EditDistance;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -15,7 +16,7 @@ final class Spelling {
         int bestDistance = Math.min(DISTANCE_MAX, Math.max(1, word.length() / 3)) + 1;
         for (String candidate : candidates) {
             if (Math.abs(candidate.length() - word.length()) < bestDistance) {
-                int distance = distance(word, candidate);
+                int distance = EditDistance.between(word, candidate);
                 if (distance < bestDistance) {
                     best = candidate;
                     bestDistance = distance;
@@ -23,23 +24,5 @@ final class Spelling {
             }
         }
         return Optional.ofNullable(best);
-    }
-
-    /** Levenshtein distance. */
-    private static int distance(String left, String right) {
-        int[] previous = new int[right.length() + 1];
-        for (int j = 0; j <= right.length(); j++) {
-            previous[j] = j;
-        }
-        for (int i = 1; i <= left.length(); i++) {
-            int[] current = new int[right.length() + 1];
-            current[0] = i;
-            for (int j = 1; j <= right.length(); j++) {
-                int replaced = previous[j - 1] + (left.charAt(i - 1) == right.charAt(j - 1) ? 0 : 1);
-                current[j] = Math.min(replaced, Math.min(previous[j], current[j - 1]) + 1);
-            }
-            previous = current;
-        }
-        return previous[right.length()];
     }
 }

@@ -129,7 +129,7 @@ final class ConsoleIT {
                 "line 1 was not acknowledged",
                 produce("refused", "{\"partition\":7}\n", "--format", "json-each-row"));
         refused(5, "7", produce("refused", "a\n", "--partition", "7"));
-        refused(2, "no header", produce("refused", "a\n", "--header", "trace"));
+        refused(2, "not a header", produce("refused", "a\n", "--header", "trace"));
     }
 
     // ---- rows of JSON

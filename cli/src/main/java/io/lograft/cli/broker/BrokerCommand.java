@@ -24,6 +24,6 @@ public final class BrokerCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "a command is missing: what shall be done with brokers?");
+        throw new ParameterException(spec.commandLine(), "a command is missing: specify a broker subcommand");
     }
 }

@@ -54,7 +54,7 @@ public final class BrokerDecommission implements Callable<Integer> {
             }
             if (!wait.waits()) {
                 terminal.say("broker " + broker.id()
-                        + " is being emptied; `lograft broker list --watch` shows how far it is");
+                        + " is being emptied; `lograft broker list --watch` shows the progress");
                 broker.print(brokers.one(broker.id()));
                 return ExitCode.DONE;
             }
@@ -70,9 +70,9 @@ public final class BrokerDecommission implements Callable<Integer> {
         boolean voter = admin.describeCluster().join().voters().contains(broker.id());
         return voter
                 ? "its node is still a voter of the metadata quorum: `lograft quorum remove " + broker.id()
-                        + "` before you stop it for good"
-                : "its node may be stopped for good, and then `lograft broker unregister " + broker.id()
-                        + "` forgets it";
+                        + "` before you stop it permanently"
+                : "its node can be stopped permanently, and then `lograft broker unregister " + broker.id()
+                        + "` removes it";
     }
 
     /** The replicas that the broker still has. */

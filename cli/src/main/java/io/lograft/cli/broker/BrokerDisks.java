@@ -77,7 +77,7 @@ public final class BrokerDisks implements Callable<Integer> {
                     throw failure;
                 }
                 Throwable why = failure instanceof CompletionException ? failure.getCause() : failure;
-                terminal.say("broker " + broker + " does not tell: " + why.getMessage());
+                terminal.say("broker " + broker + " did not report its disks: " + why.getMessage());
             }
         }
         return found;

@@ -39,8 +39,7 @@ public final class BrokerDrain implements Callable<Integer> {
             if (broker.dryRun().isSet() || !wait.waits()) {
                 terminal.say(broker.dryRun()
                         .told(
-                                "broker " + broker.id()
-                                        + " is being drained; `lograft broker list` shows how far it is",
+                                "broker " + broker.id() + " is being drained; `lograft broker list` shows the progress",
                                 "take " + before.leaders() + " leaderships off broker " + broker.id()));
                 broker.print(brokers.one(broker.id()));
                 return ExitCode.DONE;

@@ -38,7 +38,7 @@ record BrokerHoldings(
                 String name = topic.name() + ":" + partition.partition() + " ";
                 if (partition.removingReplicas().contains(broker.id())) {
                     leaving.add(
-                            name + "waits for its copies on " + ReassignmentReport.list(partition.addingReplicas()));
+                            name + "waits for its replicas on " + ReassignmentReport.list(partition.addingReplicas()));
                 }
                 if (partition.leader() == broker.id()) {
                     unrelieved.add(name + why(partition, broker.id(), able));
@@ -54,12 +54,12 @@ record BrokerHoldings(
                 .filter(replica -> replica != leader)
                 .toList();
         if (others.isEmpty()) {
-            return "has no other copy";
+            return "has no other replica";
         }
         List<Integer> unable =
                 others.stream().filter(replica -> !able.contains(replica)).toList();
         if (unable.size() == others.size()) {
-            return "has its other copies on brokers that are out of service or drained: "
+            return "has its other replicas on brokers that are out of service or drained: "
                     + ReassignmentReport.list(unable);
         }
         List<Integer> behind = others.stream()
@@ -67,7 +67,7 @@ record BrokerHoldings(
                 .toList();
         return behind.isEmpty()
                 ? "is about to get another leader"
-                : "waits for copies that are not in sync yet: " + ReassignmentReport.list(behind);
+                : "waits for replicas that are not in sync yet: " + ReassignmentReport.list(behind);
     }
 
     /** Why it still has replicas, though each has another place. */

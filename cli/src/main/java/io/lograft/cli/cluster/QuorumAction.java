@@ -70,8 +70,7 @@ final class QuorumAction {
                 throw new CommandFailure(
                         ExitCode.FAILED,
                         "not done after " + Durations.seconds(limitMs) + ": " + waiting.get()
-                                + "; it goes on: the same command again waits for it, `lograft quorum describe` shows who"
-                                + " votes");
+                                + "; the change continues: repeat the command to wait for it, or see `lograft quorum describe`");
             }
             if (!terminal.isWatched() && !waiting.get().equals(told)) {
                 told = waiting.get();

@@ -36,7 +36,7 @@ final class ConfigChange {
             if (equals < 1) {
                 throw new ParameterException(
                         command.commandLine(),
-                        "'" + word + "' is no setting; write NAME=VALUE, for example retention.ms=3600000");
+                        "'" + word + "' is not a setting; write NAME=VALUE, for example retention.ms=3600000");
             }
             set.put(word.substring(0, equals), word.substring(equals + 1));
         }

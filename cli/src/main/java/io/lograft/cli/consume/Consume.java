@@ -198,8 +198,9 @@ public final class Consume implements Callable<Integer> {
             throw usage("--group needs a name");
         }
         if (partition != null || offset != null) {
-            throw usage((partition != null ? "--partition" : "--offset") + " and --group do not go together: the group"
-                    + " says who reads which partition, and where; `lograft group reset` moves it");
+            throw usage((partition != null ? "--partition" : "--offset")
+                    + " and --group cannot be combined: the group assigns partitions and offsets; change offsets "
+                    + "with `lograft group reset`");
         }
     }
 

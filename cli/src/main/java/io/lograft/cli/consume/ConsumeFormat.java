@@ -73,8 +73,7 @@ final class ConsumeFormat {
     RecordWriter writer() {
         Set<RawWriter.Column> columns = columns();
         if (!format.equals(RAW) && (!columns.isEmpty() || separator != null)) {
-            throw usage(
-                    "--print-... and --key-separator belong to --format raw; this format says itself what is printed");
+            throw usage("--print-... and --key-separator require --format raw");
         }
         try {
             return switch (format) {

@@ -47,7 +47,7 @@ public final class ClusterChecks {
             String node = "node " + broker.id();
             if (broker.fenced()) {
                 findings.add(Finding.fail(
-                        node, "is out of service", "start it, or look into its log; lograft cluster health says more"));
+                        node, "is out of service", "start it or check its log; see also lograft cluster health"));
                 continue;
             }
             findings.add(AddressCheck.advertised(node + " address", broker.address(), fromAfar));

@@ -92,8 +92,8 @@ public final class Doctor implements Callable<Integer> {
                     "cluster",
                     Verdict.FAIL,
                     (refused instanceof CompletionException ? refused.getCause() : refused).getMessage(),
-                    "start a node, or name one that runs: -b HOST:PORT; lograft doctor --config FILE looks at one that"
-                            + " does not start"));
+                    "start a node, or name a running one with -b HOST:PORT; lograft doctor --config FILE checks a"
+                            + " node that does not start"));
         }
         return findings;
     }

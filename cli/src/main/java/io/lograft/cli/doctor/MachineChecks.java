@@ -75,7 +75,7 @@ public final class MachineChecks {
             } else if (NetworkInterface.getByInetAddress(resolved) == null && !resolved.isLoopbackAddress()) {
                 findings.add(Finding.warn(
                         check,
-                        found + " (" + resolved.getHostAddress() + "), which is no address of this machine",
+                        found + " (" + resolved.getHostAddress() + "), which is not an address of this machine",
                         "right behind a translated address; else " + fix));
             } else {
                 findings.add(Finding.pass(check, found + " (" + resolved.getHostAddress() + ")"));

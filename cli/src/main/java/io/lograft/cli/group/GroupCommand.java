@@ -23,6 +23,6 @@ public final class GroupCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "a command is missing: what shall be done with groups?");
+        throw new ParameterException(spec.commandLine(), "a command is missing: specify a group subcommand");
     }
 }

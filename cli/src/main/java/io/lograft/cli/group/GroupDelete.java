@@ -80,7 +80,7 @@ public final class GroupDelete implements Callable<Integer> {
             return "deleted group " + name;
         } catch (CompletionException failure) {
             if (Connection.isRefusal(failure, ErrorCode.UNKNOWN_GROUP)) {
-                return "somebody else has deleted group " + name + " meanwhile";
+                return "another client has deleted group " + name + " meanwhile";
             }
             throw failure;
         }

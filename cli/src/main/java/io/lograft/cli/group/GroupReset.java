@@ -170,7 +170,7 @@ public final class GroupReset implements Callable<Integer> {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     "nothing was changed: group " + name + " has " + GroupReport.named(group.members())
-                            + ", which would go on from where they are; stop them, and reset it then");
+                            + ", which would overwrite the new offsets; stop them, then retry");
         }
         return group.offsets();
     }
@@ -183,9 +183,7 @@ public final class GroupReset implements Callable<Integer> {
         }
         if (partitions.isEmpty()) {
             throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "group " + name + " has committed nothing yet, so nothing can be moved; name what it shall read:"
-                            + " --topic TOPIC");
+                    ExitCode.FAILED, "group " + name + " has no committed offsets to reset; specify --topic TOPIC");
         }
         List<TopicPartition> unread = partitions.stream()
                 .filter(partition -> !committed.containsKey(partition))

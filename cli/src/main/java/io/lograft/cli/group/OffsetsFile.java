@@ -130,7 +130,7 @@ public final class OffsetsFile {
         return Quantity.COUNT.tryParse(text.replaceFirst("\\.00?$", "")).stream()
                 .filter(number -> number >= min && number <= max)
                 .findFirst()
-                .orElseThrow(() -> line.error(
-                        Values.shown(text) + " is no valid " + column + "; write a whole number without separators"));
+                .orElseThrow(() -> line.error(Values.shown(text) + " is not a valid " + column
+                        + "; write a whole number without separators"));
     }
 }

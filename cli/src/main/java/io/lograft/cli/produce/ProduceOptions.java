@@ -152,7 +152,8 @@ public final class ProduceOptions {
         for (String header : headers) {
             int equals = header.indexOf('=');
             if (equals < 1) {
-                throw usage("--header '" + header + "' is no header; write NAME=VALUE, for example --header trace=7");
+                throw usage(
+                        "--header '" + header + "' is not a header; write NAME=VALUE, for example --header trace=7");
             }
             parsed.add(new RecordHeader(
                     header.substring(0, equals), header.substring(equals + 1).getBytes(StandardCharsets.UTF_8)));

@@ -57,8 +57,8 @@ final class ReassignmentCheck {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     "of " + ReassignmentReport.partitions(plan.size()) + " " + (found.size() - underWay - elsewhere)
-                            + " are in place, " + underWay + " are under way, " + elsewhere
-                            + " have or shall have other replicas, " + missing + " do not exist"
+                            + " are in place, " + underWay + " are in progress, " + elsewhere
+                            + " have other current or target replicas, " + missing + " do not exist"
                             + why());
         }
     }

@@ -25,7 +25,7 @@ public final class ReassignmentReport {
         String asked = "reassigned " + partitions(results.size());
         return underWay == 0
                 ? asked + "; nothing had to be copied"
-                : asked + "; under way: " + underWay + " (`lograft topic reassign --list` shows them)";
+                : asked + "; in progress: " + underWay + " (`lograft topic reassign --list` shows them)";
     }
 
     static void print(PrintStream out, List<PartitionReassignment> all, boolean asJson) throws IOException {

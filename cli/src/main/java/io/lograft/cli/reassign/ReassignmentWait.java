@@ -70,9 +70,9 @@ public final class ReassignmentWait {
                 throw new CommandFailure(
                         ExitCode.FAILED,
                         "after " + Durations.seconds(limitMs) + " " + left.size() + " of "
-                                + ReassignmentReport.partitions(asked.size()) + " are still under way: "
+                                + ReassignmentReport.partitions(asked.size()) + " are still in progress: "
                                 + lacking(left) + reasons(CopyObstacles.of(admin, left))
-                                + "; they go on: `lograft topic reassign --list --wait` waits for them, --cancel goes back");
+                                + "; they continue: wait with `lograft topic reassign --list --wait`, or revert with --cancel");
             }
             sayObstacles(left);
             terminal.progress(asked.size() - left.size() + " of " + asked.size() + " in place, "
@@ -125,7 +125,7 @@ public final class ReassignmentWait {
                         ExitCode.FAILED,
                         each.partition() + " is not on " + each.target() + " but on "
                                 + (now == null ? "no broker" : now.replicas())
-                                + ": somebody cancelled this or asked for something else; look before trying again");
+                                + ": another client cancelled or replaced the reassignment; check before retrying");
             }
             results.add(new PartitionReassignment(
                     each.partition(), now.replicas(), now.replicas(), List.of(), List.of(), now.isr()));

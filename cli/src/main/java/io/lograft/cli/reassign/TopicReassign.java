@@ -171,8 +171,8 @@ public final class TopicReassign implements Callable<Integer> {
                 "which partitions? TOPIC or TOPIC:PARTITION is missing, for example flights:3");
         require(
                 !verify || action.hasPlan() || action.hasReplicas(),
-                "--verify needs the replicas that the partitions shall have: --plan or --replicas");
-        require(!generate || action.hasBrokers(), "--generate needs the brokers that shall hold the topic: --brokers");
+                "--verify needs the target replicas: --plan or --replicas");
+        require(!generate || action.hasBrokers(), "--generate needs the target brokers: --brokers");
         require(topicsFile == null || action.hasBrokers(), "--topics-to-move-json-file goes with --brokers only");
         require(
                 !action.hasBrokers() || (name.isPresent() != (topicsFile != null)),

@@ -37,7 +37,7 @@ final class TopicsToMove {
         } catch (JsonProcessingException invalid) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    file + " is no JSON at line "
+                    file + " is not valid JSON at line "
                             + (invalid.getLocation() == null
                                     ? 1
                                     : invalid.getLocation().getLineNr()) + ": " + invalid.getOriginalMessage()

@@ -43,7 +43,7 @@ final class WayBack {
             if (isKnown(failure)) {
                 Files.delete(file);
             } else {
-                terminal.say("the partitions may be on their way; " + file + " says where they were and stays");
+                terminal.say("the reassignment may have started; " + file + " is kept as the rollback plan");
             }
             throw failure;
         }

@@ -49,9 +49,9 @@ final class BrokerHoldingsTest {
         assertEquals(1, holdings.alone());
         assertEquals(
                 List.of(
-                        "t:0 has no other copy",
-                        "t:1 waits for copies that are not in sync yet: 2",
-                        "t:2 has its other copies on brokers that are out of service or drained: 3",
+                        "t:0 has no other replica",
+                        "t:1 waits for replicas that are not in sync yet: 2",
+                        "t:2 has its other replicas on brokers that are out of service or drained: 3",
                         "t:3 is about to get another leader"),
                 holdings.unrelieved());
     }
@@ -63,7 +63,7 @@ final class BrokerHoldingsTest {
                         0, 2, 1, 1, List.of(2, 3, 1), List.of(1, 2), List.of(), List.of(3), List.of(1)),
                 partition(1, 2, List.of(2, 1), List.of(1, 2)));
         assertEquals(
-                List.of("t:0 waits for its copies on 3", "waiting for their turn: 1 partition"), holdings.lacking());
+                List.of("t:0 waits for its replicas on 3", "waiting for their turn: 1 partition"), holdings.lacking());
         assertEquals("drained", holdings.state());
     }
 }

@@ -37,7 +37,7 @@ final class ReassignmentPlanTest {
         refused("{\"version\":1,\"partitions\":[]}", "names no partition");
         refused("{\"version\":1}", "names no partition");
         refused("[]", "an object");
-        refused("{\"version\":1,", "no JSON at line 1");
+        refused("{\"version\":1,", "not valid JSON at line 1");
         refused(partition("\"topic\":\"t\",\"partition\":0"), "replicas");
         refused(partition("\"topic\":\"t\",\"partition\":-1,\"replicas\":[1]"), "a partition's number");
         refused(partition("\"topic\":\"t\",\"partition\":0,\"replicas\":[\"1\"]"), "a broker's id");

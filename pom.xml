@@ -22,12 +22,14 @@
     <module>data-plane</module>
     <module>client</module>
     <module>broker</module>
+    <module>kafka</module>
     <module>server</module>
     <module>junit</module>
     <module>cli</module>
     <module>deploy</module>
     <module>torture</module>
     <module>bench</module>
+    <module>compat</module>
   </modules>
 
   <properties>
@@ -54,7 +56,7 @@
     <jline.version>4.6.0</jline.version>
     <jmh.version>1.37</jmh.version>
     <junit.version>5.14.4</junit.version>
-    <!-- Only tests: what others read and write is compared with ours. -->
+    <!-- The module kafka uses its internal message classes, which change between releases. -->
     <kafka.version>4.3.1</kafka.version>
     <!-- Only tests: holds the manifests to what Kubernetes knows. -->
     <kubernetes.version>27.0.1</kubernetes.version>
@@ -233,6 +235,11 @@
       <dependency>
         <groupId>io.lograft</groupId>
         <artifactId>lograft-broker</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.lograft</groupId>
+        <artifactId>lograft-kafka</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

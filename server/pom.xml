@@ -19,6 +19,10 @@
     </dependency>
     <dependency>
       <groupId>io.lograft</groupId>
+      <artifactId>lograft-kafka</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.lograft</groupId>
       <artifactId>lograft-data-plane</artifactId>
     </dependency>
     <dependency>

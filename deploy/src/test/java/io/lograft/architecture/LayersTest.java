@@ -16,6 +16,7 @@ import io.lograft.broker.metadata.ControllerAccess;
 import io.lograft.broker.request.Handler;
 import io.lograft.broker.request.RequestChain;
 import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.store.StoredFiles;
 import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
@@ -26,6 +27,9 @@ import io.lograft.metadata.image.Reassignment;
 import io.lograft.metadata.image.SnapshotReader;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.Maintenance;
+import io.lograft.metadata.op.Outcome;
+import io.lograft.metadata.op.TopicNames;
+import io.lograft.metadata.op.TopicSettings;
 import io.lograft.server.service.LogLevels;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -47,6 +51,10 @@ class LayersTest {
             PartitionTable.class,
             Reassignment.class,
             Maintenance.class);
+
+    /** Pure rules about names and settings, which front ends may apply early. */
+    private static final DescribedPredicate<JavaClass> RULES =
+            belongToAnyOf(TopicSettings.class, TopicNames.class, Outcome.class, LogConfig.class);
 
     private static JavaClasses classes;
 
@@ -75,6 +83,8 @@ class LayersTest {
                 .definedBy("io.lograft.client..")
                 .layer("broker")
                 .definedBy("io.lograft.broker..")
+                .layer("kafka")
+                .definedBy("io.lograft.kafka..")
                 .layer("server")
                 .definedBy("io.lograft.server..")
                 .layer("cli")
@@ -95,9 +105,18 @@ class LayersTest {
                 .mayOnlyAccessLayers("proto", "base")
                 .whereLayer("broker")
                 .mayOnlyAccessLayers("raft-metadata", "metadata for a look", "data-plane", "proto", "base")
+                .whereLayer("kafka")
+                .mayOnlyAccessLayers("broker", "raft-metadata", "metadata for a look", "data-plane", "proto", "base")
                 .whereLayer("server")
                 .mayOnlyAccessLayers(
-                        "broker", "raft-metadata", "metadata for a look", "data-plane", "client", "proto", "base")
+                        "kafka",
+                        "broker",
+                        "raft-metadata",
+                        "metadata for a look",
+                        "data-plane",
+                        "client",
+                        "proto",
+                        "base")
                 .whereLayer("cli")
                 .mayOnlyAccessLayers("client", "files for a look", "metadata for a look", "proto", "base")
                 .check(classes);
@@ -108,6 +127,8 @@ class LayersTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(
+                        "io.lograft.kafka..",
+                        "io.lograft.server.kafka..",
                         "io.lograft.server.service..",
                         "io.lograft.server.gateway..",
                         "io.lograft.server.grpc..",
@@ -122,7 +143,8 @@ class LayersTest {
                         .or(resideInAPackage("io.lograft.dataplane..")
                                 .and(resideOutsideOfPackage("io.lograft.dataplane.api..")))
                         .or(resideInAPackage("io.lograft.metadata..")
-                                .and(resideOutsideOfPackage("io.lograft.metadata.image.."))))
+                                .and(resideOutsideOfPackage("io.lograft.metadata.image..")))
+                        .and(not(RULES)))
                 .because("a request that bypasses the chain is neither authorized nor audited")
                 .check(classes);
     }
@@ -145,6 +167,18 @@ class LayersTest {
     @Test
     void packagesOfTheTopLevelFormNoCycle() {
         slices().matching("io.lograft.(*)..").should().beFreeOfCycles().check(classes);
+    }
+
+    @Test
+    void onlyTheKafkaModuleImportsKafka() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("io.lograft.kafka..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("org.apache.kafka..")
+                .because("its message classes are internal, and change between releases")
+                .check(classes);
     }
 
     @Test

@@ -9,9 +9,12 @@ import io.lograft.base.NetServer;
 import io.lograft.broker.BrokerApi;
 import io.lograft.broker.request.Listener;
 import io.lograft.client.grpc.MethodTable;
+import io.lograft.kafka.KafkaFrontEnd;
 import io.lograft.proto.Rpc;
-import io.lograft.server.gateway.Gateway;
 import io.lograft.server.grpc.GrpcServer;
+import io.lograft.server.kafka.KafkaPort;
+import io.lograft.server.metrics.KafkaMetrics;
+import io.lograft.server.options.LimitOptions;
 import io.lograft.server.service.GrpcFrontEnd;
 import org.jspecify.annotations.NullMarked;
 
@@ -20,11 +23,14 @@ import org.jspecify.annotations.NullMarked;
 final class ClientServices {
     private final HealthStatusManager health = new HealthStatusManager();
     private final BrokerApi broker;
-    private final Gateway gateway;
 
-    ClientServices(BrokerApi broker, Gateway gateway) {
+    private final NodeParts parts;
+    private final KafkaMetrics kafkaMetrics;
+
+    ClientServices(BrokerApi broker, NodeParts parts) {
         this.broker = broker;
-        this.gateway = gateway;
+        this.parts = parts;
+        this.kafkaMetrics = new KafkaMetrics(parts.metrics());
         setServing(false);
     }
 
@@ -32,10 +38,17 @@ final class ClientServices {
     void serve(GrpcServer port, Listener listener) {
         GrpcFrontEnd frontEnd = new GrpcFrontEnd(broker, listener);
         frontEnd.serveClients(port);
-        gateway.serve(port, frontEnd.acceptor(Rpc.INIT_PRODUCER));
+        parts.gateway().orElseThrow().serve(port, frontEnd.acceptor(Rpc.INIT_PRODUCER));
         port.serve(health.getHealthService());
         port.serve(ProtoReflectionServiceV1.newInstance());
         port.serve(reflectionForOldTools());
+        KafkaFrontEnd kafka = new KafkaFrontEnd(broker, parts.options().nodeId().value(), listener, kafkaMetrics);
+        port.serveOtherProtocol(new KafkaPort(
+                kafka,
+                parts.threads().data(),
+                parts.memory(),
+                parts.options().get(LimitOptions.CONNECTION_IDLE_MAX),
+                port::onRejected));
     }
 
     @SuppressWarnings("deprecation") // Tools of before 2023 know no other version.

@@ -211,8 +211,7 @@ final class Node {
         figures.bind(dataPlane.groups());
         figures.bind(store);
         watchLag(broker, dataPlane.groups());
-        clientServices = new ClientServices(
-                Wiring.requests(parts, broker, dataPlane), parts.gateway().orElseThrow());
+        clientServices = new ClientServices(Wiring.requests(parts, broker, dataPlane), parts);
         clientPort = parts.ports().clientPort(parts.threads().data());
         clientServices.serve(clientPort, Listener.DEFAULT);
         clientServices.serveGateways(broker.deferred());

@@ -1,5 +1,7 @@
 package io.lograft.broker.memory;
 
+import java.util.concurrent.atomic.AtomicInteger;
+
 /** The pools of one node's request paths. Produce and fetch requests cannot use the two cluster pools. Thread-safe. */
 public final class NodeMemory {
     private final ReceiveMemory clientRequests;
@@ -10,6 +12,7 @@ public final class NodeMemory {
     private final MemoryPool clusterResponses;
     private final MemoryPool produce;
     private final InFlightBudget connections;
+    private final AtomicInteger fetchers = new AtomicInteger();
 
     public NodeMemory(long requestBytes, long responseBytes, long produceBytes, long connectionBytes) {
         this.clientRequests = ReceiveMemory.of(requestBytes);
@@ -40,6 +43,11 @@ public final class NodeMemory {
     /** Fetch reads, and responses until they are written to the socket. */
     public MemoryPool responses() {
         return responses;
+    }
+
+    /** The number of fetch streams and sessions that share {@link #responses}. */
+    public AtomicInteger fetchers() {
+        return fetchers;
     }
 
     /** Responses to gateway subscribers. These wait for fetches, so the two cannot share a pool. */

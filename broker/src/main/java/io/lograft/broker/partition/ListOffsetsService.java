@@ -72,6 +72,8 @@ record ListOffsetsService(DataPlane dataPlane, ImageHints hints)
             case EARLIEST -> lookUp.accept(OffsetQuery.EARLIEST);
             case LATEST -> lookUp.accept(OffsetQuery.LATEST);
             case TIMESTAMP_MS -> lookUp.accept(OffsetQuery.atTimestamp(wanted.getTimestampMs()));
+            case MAX_TIMESTAMP -> lookUp.accept(OffsetQuery.MAX_TIMESTAMP);
+            case END_OF_EPOCH -> lookUp.accept(OffsetQuery.endOfEpoch(wanted.getEndOfEpoch()));
             case POSITION_NOT_SET -> reply.onError(ErrorCode.INVALID_REQUEST, "no position is set", LeaderHint.UNKNOWN);
         }
     }

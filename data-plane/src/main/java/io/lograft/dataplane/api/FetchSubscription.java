@@ -35,6 +35,9 @@ public interface FetchSubscription {
             return true;
         }
 
+        /** The leader has accepted the offset, and is about to read or park. May be called again. */
+        default void onBounds(long highWatermark, long logStartOffset) {}
+
         /** {@link #reserve} was refused. The next read starts at the same offset. */
         default void onNoMemory() {}
 

@@ -5,13 +5,19 @@ package io.lograft.dataplane.api;
  *
  * @param kind what is asked for
  * @param timestampMs with {@link Kind#TIMESTAMP} the time in ms since 1970-01-01 UTC, else ignored
+ * @param epoch with {@link Kind#END_OF_EPOCH} the leader epoch, else ignored
  */
-public record OffsetQuery(Kind kind, long timestampMs) {
-    public static final OffsetQuery EARLIEST = new OffsetQuery(Kind.EARLIEST, -1);
-    public static final OffsetQuery LATEST = new OffsetQuery(Kind.LATEST, -1);
+public record OffsetQuery(Kind kind, long timestampMs, int epoch) {
+    public static final OffsetQuery EARLIEST = new OffsetQuery(Kind.EARLIEST, -1, -1);
+    public static final OffsetQuery LATEST = new OffsetQuery(Kind.LATEST, -1, -1);
+    public static final OffsetQuery MAX_TIMESTAMP = new OffsetQuery(Kind.MAX_TIMESTAMP, -1, -1);
 
     public static OffsetQuery atTimestamp(long timestampMs) {
-        return new OffsetQuery(Kind.TIMESTAMP, timestampMs);
+        return new OffsetQuery(Kind.TIMESTAMP, timestampMs, -1);
+    }
+
+    public static OffsetQuery endOfEpoch(int epoch) {
+        return new OffsetQuery(Kind.END_OF_EPOCH, -1, epoch);
     }
 
     /** What an offset can be asked by. */
@@ -21,6 +27,10 @@ public record OffsetQuery(Kind kind, long timestampMs) {
         /** The high watermark. */
         LATEST,
         /** The first record with this time stamp or a later one. */
-        TIMESTAMP
+        TIMESTAMP,
+        /** The first record with the largest timestamp. */
+        MAX_TIMESTAMP,
+        /** Where the largest leader epoch up to the given one ends. */
+        END_OF_EPOCH
     }
 }

@@ -74,6 +74,7 @@ final class LeaderReads {
                             + log.endOffset() + "; seek to its start or end");
             return;
         }
+        subscription.bounds(highWatermark, log.startOffset());
         if (offset >= highWatermark) {
             park(subscription);
             return;

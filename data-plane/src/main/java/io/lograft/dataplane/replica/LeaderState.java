@@ -9,6 +9,7 @@ import io.lograft.dataplane.api.OffsetReply;
 import io.lograft.dataplane.api.PartitionState;
 import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.dataplane.api.ReplicaFigures;
+import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.ReplicaLog;
 import java.nio.ByteBuffer;
 
@@ -129,7 +130,7 @@ final class LeaderState {
                     context.hint(id()));
             return;
         }
-        if (!isReady()) {
+        if (!isReady() && query.kind() != OffsetQuery.Kind.END_OF_EPOCH) {
             reply.onError(
                     ErrorCode.NOT_READY,
                     "the high watermark " + highWatermark.offset()
@@ -141,19 +142,35 @@ final class LeaderState {
         switch (query.kind()) {
             case EARLIEST -> reply.onOffset(log.startOffset(), -1, leaderEpoch);
             case LATEST -> reply.onOffset(highWatermark.offset(), -1, leaderEpoch);
-            case TIMESTAMP ->
-                log.offsetForTimestamp(query.timestampMs(), highWatermark.offset(), new ReplicaLog.TimestampCallback() {
-                    @Override
-                    public void onOffset(long offset, long timestampMs, int epoch) {
-                        reply.onOffset(offset, timestampMs, epoch);
-                    }
-
-                    @Override
-                    public void onError(ErrorCode code, String message) {
-                        reply.onError(code, message, context.hint(id()));
-                    }
-                });
+            case TIMESTAMP -> log.offsetForTimestamp(query.timestampMs(), highWatermark.offset(), callbackOf(reply));
+            case MAX_TIMESTAMP -> new MaxTimestampSearch(log, highWatermark.offset(), callbackOf(reply)).start();
+            case END_OF_EPOCH -> {
+                EpochEnd end = endOfEpoch(query.epoch());
+                reply.onOffset(end.endOffset(), -1, end.epoch());
+            }
         }
+    }
+
+    private EpochEnd endOfEpoch(int epoch) {
+        if (epoch < 0 || epoch > leaderEpoch) {
+            return new EpochEnd(-1, -1);
+        }
+        EpochEnd known = epoch == leaderEpoch ? new EpochEnd(epoch, log.endOffset()) : log.endOffsetFor(epoch);
+        return known.epoch() < 0 ? new EpochEnd(epoch, log.startOffset()) : known;
+    }
+
+    private ReplicaLog.TimestampCallback callbackOf(OffsetReply reply) {
+        return new ReplicaLog.TimestampCallback() {
+            @Override
+            public void onOffset(long offset, long timestampMs, int epoch) {
+                reply.onOffset(offset, timestampMs, epoch);
+            }
+
+            @Override
+            public void onError(ErrorCode code, String message) {
+                reply.onError(code, message, context.hint(id()));
+            }
+        };
     }
 
     /** Moves the log's start; -1 moves it to the high watermark. Followers hear of it with the next message. */

@@ -127,6 +127,12 @@ public final class Subscription implements FetchSubscription {
         }
     }
 
+    void bounds(long highWatermark, long logStartOffset) {
+        if (reader != null) {
+            reader.onBounds(highWatermark, logStartOffset);
+        }
+    }
+
     void parked() {
         if (reader != null) {
             reader.onParked();

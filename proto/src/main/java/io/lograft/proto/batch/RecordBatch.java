@@ -13,6 +13,7 @@ import java.util.zip.CRC32C;
  */
 public final class RecordBatch {
     private static final long RESUMING_BASE_OFFSET = -2;
+    private static final long STARTING_BASE_OFFSET = -3;
 
     private final CRC32C crc = new CRC32C();
     private ByteBuffer buffer;
@@ -205,6 +206,19 @@ public final class RecordBatch {
      */
     public void markResuming() {
         buffer.putLong(start + BatchLayout.BASE_OFFSET, RESUMING_BASE_OFFSET);
+    }
+
+    /**
+     * Lets a leader that has no state of this producer, for whatever reason, start it with this batch, as Kafka does. If the state was
+     * evicted, a retry is then written twice. Uses the base offset, which the leader overwrites.
+     */
+    public void markStarting() {
+        buffer.putLong(start + BatchLayout.BASE_OFFSET, STARTING_BASE_OFFSET);
+    }
+
+    /** Whether {@link #markStarting} was called. */
+    public boolean isStarting() {
+        return baseOffset() == STARTING_BASE_OFFSET;
     }
 
     /** Whether the sender called {@link #markResuming}. */

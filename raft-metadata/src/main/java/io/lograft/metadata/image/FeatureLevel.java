@@ -15,13 +15,16 @@ public record FeatureLevel(int number, String release) {
     public static final FeatureLevel OLDEST = new FeatureLevel(1, "0.1.0");
 
     /** The newest level that this release reads and writes. New clusters begin with it. */
-    public static final FeatureLevel NEWEST = new FeatureLevel(4, "0.1.0");
+    public static final FeatureLevel NEWEST = new FeatureLevel(5, "0.1.0");
 
     /** From here on every node learns from the controller who votes, so that the quorum may change. */
     public static final int QUORUM_CHANGES = 2;
 
     /** From here on every leader obeys the {@code message.timestamp.*} settings; older ones would ignore them. */
     private static final int TIMESTAMP_SETTINGS = 4;
+
+    /** From here on every broker serves the Kafka protocol, and knows the settings and group records that come with it. */
+    public static final int KAFKA_PROTOCOL = 5;
 
     /** Whether every node of a cluster at this level can read the message; its definition says since when it exists. */
     public boolean allows(Message message) {

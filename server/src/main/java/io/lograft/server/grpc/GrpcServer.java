@@ -3,9 +3,11 @@ package io.lograft.server.grpc;
 import io.grpc.BindableService;
 import io.grpc.Codec;
 import io.grpc.DecompressorRegistry;
+import io.grpc.InsecureServerCredentials;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerCallHandler;
+import io.grpc.ServerCredentials;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
@@ -22,9 +24,13 @@ import io.lograft.client.grpc.MethodTable;
 import io.lograft.client.grpc.NettyLoops;
 import io.lograft.client.grpc.Peers;
 import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ReflectiveChannelFactory;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -33,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * One listening port over gRPC, whose connections live on the node's data loops: every callback comes on the loop of its
@@ -59,6 +66,8 @@ public final class GrpcServer implements NetServer {
 
     private final Map<String, List<ServerMethodDefinition<?, ?>>> served = new TreeMap<>();
     private final List<BindableService> others = new ArrayList<>();
+    private final ChannelGroup otherChannels;
+    private ServerCredentials credentials = InsecureServerCredentials.create();
     private Server server;
     private int port;
 
@@ -81,6 +90,7 @@ public final class GrpcServer implements NetServer {
         this.address = address;
         this.loops = control.map(loops::and).orElse(loops);
         this.methods = methods;
+        this.otherChannels = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE, true);
         this.limits = limits;
         this.gate = new ConnectionGate(name.title(), limits);
         this.memory = new MemoryGate(limits.memory(), peers, this.loops, limits.messageBytesMax());
@@ -101,6 +111,19 @@ public final class GrpcServer implements NetServer {
         others.add(service);
     }
 
+    /** Gives connections that are not HTTP/2 to handlers from this factory, which is called on the connection's loop. */
+    public void serveOtherProtocol(Supplier<ChannelHandler> handlers) {
+        credentials = ProtocolSwitch.credentials(channel -> {
+            otherChannels.add(channel);
+            return handlers.get();
+        });
+    }
+
+    /** Counts and logs a connection of the other protocol that was ended for lack of memory. On its loop. */
+    public void onRejected(String what) {
+        memory.rejected(what);
+    }
+
     private <Q, P> void add(MethodDescriptor<Q, P> method, ServerCallHandler<Q, P> handler) {
         served.computeIfAbsent(method.getServiceName(), service -> new ArrayList<>())
                 .add(ServerMethodDefinition.create(
@@ -109,7 +132,7 @@ public final class GrpcServer implements NetServer {
 
     /** Begins to listen. */
     public void start() throws PortUnavailableException {
-        NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
+        NettyServerBuilder builder = NettyServerBuilder.forAddress(address, credentials)
                 .bossEventLoopGroup(control.orElse(loops).group())
                 .workerEventLoopGroup(loops.group())
                 .channelFactory(gatedChannels())
@@ -184,6 +207,7 @@ public final class GrpcServer implements NetServer {
             return;
         }
         server.shutdown();
+        otherChannels.close();
         if (!server.awaitTermination(drainMs, TimeUnit.MILLISECONDS)) {
             server.shutdownNow();
         }

@@ -110,7 +110,7 @@ final class MemoryGate extends ChannelInboundHandlerAdapter implements ServerInt
         return new ServerCall.Listener<>() {};
     }
 
-    private void rejected(String what) {
+    void rejected(String what) {
         rejections.increment();
         LOG.debug("Ended {}.", what);
         long nowMs = loops.current().clock().monotonicMs();

@@ -1,6 +1,7 @@
 package io.lograft.server.grpc;
 
 import io.lograft.base.EventLoop;
+import io.lograft.broker.memory.StallTimer;
 import io.lograft.client.grpc.GrpcLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;

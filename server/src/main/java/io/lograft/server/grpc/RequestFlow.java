@@ -3,6 +3,7 @@ package io.lograft.server.grpc;
 import io.lograft.broker.memory.InFlightBudget;
 import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.memory.ReceiveMemory;
+import io.lograft.broker.memory.StallTimer;
 import io.lograft.client.grpc.GrpcLimits;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.NullMarked;

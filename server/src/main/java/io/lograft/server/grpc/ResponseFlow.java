@@ -1,6 +1,7 @@
 package io.lograft.server.grpc;
 
 import io.lograft.broker.memory.MemoryPool;
+import io.lograft.broker.memory.StallTimer;
 import io.lograft.client.grpc.GrpcLimits;
 import org.jspecify.annotations.NullMarked;
 

@@ -185,6 +185,20 @@ public enum Metric {
             "request",
             "error"),
 
+    KAFKA_REQUESTS(
+            MetricSection.REQUESTS,
+            HISTOGRAM,
+            "lograft_kafka_requests_seconds",
+            "Latency of Kafka protocol requests, including the wait of long polls and joins.",
+            "api"),
+    KAFKA_REQUEST_ERRORS(
+            MetricSection.REQUESTS,
+            COUNTER,
+            "lograft_kafka_request_errors_total",
+            "Kafka protocol responses with an error, by their first error code.",
+            "api",
+            "error"),
+
     DISK_FREE(MetricSection.STORAGE, GAUGE, "lograft_disk_free_bytes", "Free disk space.", "directory"),
     DISK_SIZE(MetricSection.STORAGE, GAUGE, "lograft_disk_size_bytes", "Size of the disk.", "directory"),
     DISK_RESERVE(

@@ -9,14 +9,13 @@ import io.lograft.proto.v1.FetchRequest;
 import io.lograft.proto.v1.FetchResponse;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 
 /** Accepts fetch streams. Thread-safe. */
 @NullMarked
 final class FetchService {
     private final BrokerApi broker;
-    private final AtomicInteger streams = new AtomicInteger();
+
     private final Map<EventLoop, FetchScheduler> schedulers = new ConcurrentHashMap<>();
 
     FetchService(BrokerApi broker) {
@@ -24,7 +23,8 @@ final class FetchService {
     }
 
     LinkHandler<FetchRequest> accept(Link<FetchResponse> link, Caller caller, EventLoop loop) {
-        FetchScheduler scheduler = schedulers.computeIfAbsent(loop, own -> new FetchScheduler(own, streams));
+        FetchScheduler scheduler = schedulers.computeIfAbsent(
+                loop, own -> new FetchScheduler(own, broker.memory().fetchers()));
         return new FetchStream(broker, caller, scheduler, link, loop);
     }
 }

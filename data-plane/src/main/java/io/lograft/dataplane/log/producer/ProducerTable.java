@@ -62,7 +62,7 @@ public final class ProducerTable implements ProducerStates {
         }
         ProducerEntry entry = find(batch.producerId());
         if (entry == null) {
-            return checkUnknown(batch);
+            return batch.isStarting() ? null : checkUnknown(batch);
         }
         if (batch.producerEpoch() < entry.epoch) {
             return AppendResult.refused(

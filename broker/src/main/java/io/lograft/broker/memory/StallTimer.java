@@ -1,6 +1,5 @@
-package io.lograft.server.grpc;
+package io.lograft.broker.memory;
 
-import io.lograft.broker.memory.MemoryPool;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -8,9 +7,9 @@ import org.jspecify.annotations.NullMarked;
  * memory: soon if stalled streams hold a significant part of the pool, otherwise after a long time. Owned by the connection's loop.
  */
 @NullMarked
-final class StallTimer {
+public final class StallTimer {
     /** Time is counted in checks, so that a pause of this node is not held against its peers. */
-    static final long CHECK_INTERVAL_MS = 250;
+    public static final long CHECK_INTERVAL_MS = 250;
 
     private static final int STALLED_CHECKS = 8;
     private static final int ABANDONED_CHECKS = 120;
@@ -19,31 +18,31 @@ final class StallTimer {
     private long lastProgress;
     private int checks;
 
-    StallTimer(MemoryPool.Reservation held) {
+    public StallTimer(MemoryPool.Reservation held) {
 
         this.held = held;
     }
 
     /** Takes one sample of a number that changes whenever the stream makes progress. */
-    void check(long progress) {
+    public void check(long progress) {
         checks = progress == lastProgress ? Math.min(checks + 1, ABANDONED_CHECKS) : 0;
         lastProgress = progress;
         held.setStalled(isStalled());
     }
 
-    void reset() {
+    public void reset() {
         if (isStalled()) {
             held.setStalled(false);
         }
         checks = 0;
     }
 
-    boolean isStalled() {
+    public boolean isStalled() {
         return checks >= STALLED_CHECKS;
     }
 
     /** Whether the stream must be ended. */
-    boolean mustYield() {
+    public boolean mustYield() {
         return isStalled() && held.isNeeded() && (checks >= ABANDONED_CHECKS || held.isLaneClogged());
     }
 }

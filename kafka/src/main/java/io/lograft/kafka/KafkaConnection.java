@@ -1,0 +1,319 @@
+package io.lograft.kafka;
+
+import io.lograft.base.Closed;
+import io.lograft.base.ErrorCode;
+import io.lograft.base.EventLoop;
+import io.lograft.base.Link;
+import io.lograft.base.LinkHandler;
+import io.lograft.base.LograftException;
+import io.lograft.base.Peer;
+import io.lograft.broker.memory.InFlightBudget;
+import io.lograft.broker.memory.MemoryPool;
+import io.lograft.broker.request.Caller;
+import io.lograft.kafka.metadata.ApiVersionsHandler;
+import io.lograft.kafka.request.ClientConnection;
+import io.lograft.kafka.request.KafkaRequest;
+import io.lograft.kafka.request.Route;
+import io.lograft.kafka.wire.Frame;
+import io.lograft.kafka.wire.KafkaApi;
+import io.lograft.kafka.wire.RequestReader;
+import io.lograft.kafka.wire.ResponseWriter;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.FeatureLevel;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import org.apache.kafka.common.message.RequestHeaderData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests of one connection, answered in order. Consecutive produce requests run at the same time, so that they share a sync;
+ * any other request runs alone. A request that cannot be parsed or translated closes this connection only. Owned by its loop.
+ */
+final class KafkaConnection implements LinkHandler<Frame> {
+    private static final Logger LOG = LogManager.getLogger(KafkaConnection.class);
+    private static final int PIPELINED_MAX = 1_024;
+
+    private static final Set<KafkaApi> SENT_BY_PRODUCERS =
+            EnumSet.of(KafkaApi.PRODUCE, KafkaApi.METADATA, KafkaApi.API_VERSIONS);
+
+    /** What a connection's own charge covers. Its requests in progress are charged for more than this. */
+    private static final int PREPAID_BYTES = 2 << 10;
+
+    private static final int EXCHANGE_BYTES = 256;
+
+    private final KafkaFrontEnd frontEnd;
+    private final Link<List<ByteBuffer>> link;
+    private final Peer peer;
+    private final EventLoop loop;
+    private final ClientConnection client;
+    private final InFlightBudget stateMemory;
+    private final ArrayDeque<Exchange> exchanges = new ArrayDeque<>(2);
+    private MemoryPool.@Nullable Reservation frameMemory;
+    private long heldBytes;
+    private boolean advanceScheduled;
+    private boolean halfClosed;
+    private boolean closed;
+
+    private final class Exchange {
+        final KafkaApi api;
+        final int correlationId;
+        final KafkaRequest request;
+        final long bytes;
+        final long arrivedNs = loop.clock().monotonicNs();
+
+        /** Null once it has been called. */
+        @Nullable
+        Supplier<CompletableFuture<? extends ApiMessage>> handler;
+
+        @Nullable
+        CompletableFuture<? extends ApiMessage> response;
+
+        Exchange(KafkaApi api, int correlationId, KafkaRequest request, long bytes) {
+            this.api = api;
+            this.correlationId = correlationId;
+            this.request = request;
+            this.bytes = bytes;
+        }
+    }
+
+    KafkaConnection(KafkaFrontEnd frontEnd, Link<List<ByteBuffer>> link, Peer peer, EventLoop loop) {
+        this.frontEnd = frontEnd;
+        this.link = link;
+        this.peer = peer;
+        this.loop = loop;
+        this.client = new ClientConnection(frontEnd.broker(), frontEnd.nodeId(), loop, this::gateReading);
+        this.stateMemory = frontEnd.broker().memory().connections();
+    }
+
+    @Override
+    public void onMessage(Frame frame) {
+        frameMemory = frame.memory();
+        Exchange exchange;
+        try {
+            requireFeatureLevel();
+            exchange = parse(frame.bytes());
+        } catch (LograftException refused) {
+            close(refused.code(), String.valueOf(refused.getMessage()));
+            return;
+        } catch (RuntimeException malformed) {
+            close(
+                    ErrorCode.INVALID_REQUEST,
+                    "a request is malformed or too large (" + malformed + "); check the client");
+            return;
+        }
+        exchanges.add(exchange);
+        // A produce request that does not fit ends the pipelining instead: the produce pool bounds how many are in
+        // progress.
+        if (!hold(exchange.bytes) && exchange.api != KafkaApi.PRODUCE) {
+            close(ErrorCode.THROTTLED, frontEnd.broker().memory().connectionsFull());
+            return;
+        }
+        if (exchange.api == KafkaApi.PRODUCE || exchanges.size() == 1) {
+            start(exchange);
+        }
+        gateReading();
+    }
+
+    /** Below the level, Metadata could name brokers that do not speak this protocol. */
+    private void requireFeatureLevel() {
+        ClusterImage image = frontEnd.broker().metadata().image();
+        if (image.broker(frontEnd.nodeId()) == null) {
+            throw new LograftException(ErrorCode.NOT_READY, "the broker has not joined its cluster yet");
+        }
+        if (image.level().number() < FeatureLevel.KAFKA_PROTOCOL) {
+            throw new LograftException(
+                    ErrorCode.UNSUPPORTED_VERSION,
+                    "the Kafka protocol needs feature level " + FeatureLevel.KAFKA_PROTOCOL + ", and the cluster is at "
+                            + image.level().number() + "; upgrade all nodes, then run `lograft feature upgrade`");
+        }
+    }
+
+    private Exchange parse(ByteBuffer frame) {
+        short key = frame.getShort(frame.position());
+        short version = frame.getShort(frame.position() + 2);
+        Route<?> route = Routes.of(key);
+        if (route != null && route.api().supports(version)) {
+            return parse(route, version, new RequestReader(frame));
+        }
+        if (key != KafkaApi.API_VERSIONS.key()) {
+            throw new LograftException(
+                    ErrorCode.UNSUPPORTED_VERSION,
+                    "API " + key + " version " + version + " is not supported; see docs/kafka-compatibility.md");
+        }
+        KafkaRequest request = newRequest("", (short) 0);
+        Exchange exchange =
+                new Exchange(KafkaApi.API_VERSIONS, frame.getInt(frame.position() + 4), request, EXCHANGE_BYTES);
+        exchange.handler =
+                () -> CompletableFuture.completedFuture(ApiVersionsHandler.unsupportedVersion(Routes.apis(), request));
+        return exchange;
+    }
+
+    private <Q extends ApiMessage> Exchange parse(Route<Q> route, short version, RequestReader reader) {
+        RequestHeaderData header = new RequestHeaderData(reader, route.api().requestHeaderVersion(version));
+        Q message = route.newMessage().get();
+        message.read(reader, version);
+        KafkaRequest request = newRequest(Objects.requireNonNullElse(header.clientId(), ""), version);
+        long bytes = reader.parsedBytes() - (route.api() == KafkaApi.PRODUCE ? reader.recordBytes() : 0);
+        Exchange exchange = new Exchange(route.api(), header.correlationId(), request, EXCHANGE_BYTES + bytes);
+        exchange.handler = () -> route.handler().handle(message, request);
+        return exchange;
+    }
+
+    private KafkaRequest newRequest(String clientId, short version) {
+        return new KafkaRequest(client, new Caller(peer, frontEnd.listener(), clientId), version);
+    }
+
+    /** Changes the bytes held. Returns false if the node's pool is exceeded by that. */
+    private boolean hold(long moreBytes) {
+        long change = Math.max(PREPAID_BYTES, heldBytes + moreBytes) - Math.max(PREPAID_BYTES, heldBytes);
+        heldBytes += moreBytes;
+        if (change < 0) {
+            stateMemory.release(-change);
+        }
+        return change <= 0 || stateMemory.take(change);
+    }
+
+    private void start(Exchange exchange) {
+        var handler = Objects.requireNonNull(exchange.handler);
+        exchange.handler = null;
+        CompletableFuture<? extends ApiMessage> response;
+        try {
+            response = handler.get();
+        } catch (RuntimeException failure) {
+            response = CompletableFuture.failedFuture(failure);
+        }
+        exchange.response = response.whenComplete((message, failure) -> scheduleAdvance());
+    }
+
+    private void scheduleAdvance() {
+        if (!advanceScheduled) {
+            advanceScheduled = true;
+            loop.execute(this::advance);
+        }
+    }
+
+    private void advance() {
+        advanceScheduled = false;
+        while (!exchanges.isEmpty()) {
+            Exchange first = exchanges.element();
+            if (first.response == null) {
+                start(first);
+            } else if (first.response.isDone()) {
+                exchanges.remove();
+                hold(-first.bytes);
+                respond(first, first.response);
+                first.request.finish();
+            } else {
+                break;
+            }
+        }
+        gateReading();
+    }
+
+    private void respond(Exchange exchange, CompletableFuture<? extends ApiMessage> response) {
+        KafkaRequest request = exchange.request;
+        List<ByteBuffer> frame;
+        try {
+            frame = ResponseWriter.write(exchange.api, request.version(), exchange.correlationId, response.join());
+        } catch (RuntimeException failure) {
+            onFailed(
+                    exchange,
+                    failure instanceof CompletionException && failure.getCause() != null
+                            ? failure.getCause()
+                            : failure);
+            return;
+        }
+        Errors error = request.firstError();
+        frontEnd.observer()
+                .onAnswered(
+                        exchange.api,
+                        loop.clock().monotonicNs() - exchange.arrivedNs,
+                        error == Errors.NONE ? null : error.name());
+        if (request.isResponseExpected()) {
+            link.send(frame);
+        } else if (error != Errors.NONE && !halfClosed) {
+            close(
+                    ErrorCode.INVALID_REQUEST,
+                    "a produce request with acks=0 failed with " + error
+                            + "; only the disconnect can tell its producer");
+        }
+    }
+
+    private void onFailed(Exchange exchange, Throwable failure) {
+        if (failure instanceof LograftException refused) {
+            close(refused.code(), String.valueOf(refused.getMessage()));
+            return;
+        }
+        LOG.debug("{} failed.", exchange.api, failure);
+        close(
+                ErrorCode.UNKNOWN,
+                exchange.api + " version " + exchange.request.version() + " failed (" + failure
+                        + "); report this as a bug");
+    }
+
+    private void gateReading() {
+        if (closed) {
+            return;
+        }
+        if (!client.isPaused()) {
+            releaseFrame();
+        }
+        boolean pipelining = !exchanges.isEmpty() && exchanges.getLast().api == KafkaApi.PRODUCE;
+        if (halfClosed && !exchanges.isEmpty() && !SENT_BY_PRODUCERS.contains(exchanges.element().api)) {
+            close(ErrorCode.NONE, "");
+            return;
+        }
+        boolean room = exchanges.size() < PIPELINED_MAX
+                && (heldBytes <= PREPAID_BYTES || stateMemory.bytesInFlight() < stateMemory.bytesMax() * 3 / 4);
+        link.setReading(!client.isPaused() && link.isReady() && (exchanges.isEmpty() || (pipelining && room)));
+    }
+
+    private void releaseFrame() {
+        if (frameMemory != null) {
+            frameMemory.release();
+            frameMemory = null;
+        }
+    }
+
+    @Override
+    public void onReady() {
+        gateReading();
+    }
+
+    /** A producer with {@code acks=0} closes as soon as it has sent: the requests that have arrived must still be appended. */
+    @Override
+    public boolean onHalfClosed() {
+        halfClosed = true;
+        gateReading();
+        return !closed;
+    }
+
+    @Override
+    public void onClosed(Closed cause) {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        releaseFrame();
+        hold(-heldBytes);
+        client.close();
+        exchanges.forEach(exchange -> exchange.request.finish());
+        exchanges.clear();
+    }
+
+    private void close(ErrorCode code, String why) {
+        onClosed(Closed.normally());
+        link.closeWithError(code, why);
+    }
+}

@@ -1,0 +1,27 @@
+package io.lograft.kafka;
+
+import io.lograft.base.EventLoop;
+import io.lograft.base.Link;
+import io.lograft.base.LinkHandler;
+import io.lograft.base.Peer;
+import io.lograft.base.StreamAcceptor;
+import io.lograft.broker.BrokerApi;
+import io.lograft.broker.request.Listener;
+import io.lograft.kafka.wire.Frame;
+import io.lograft.kafka.wire.KafkaApi;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/** Accepts the connections of Kafka clients. Thread-safe. */
+public record KafkaFrontEnd(BrokerApi broker, int nodeId, Listener listener, KafkaObserver observer)
+        implements StreamAcceptor<Frame, List<ByteBuffer>> {
+    /** The APIs that are served. */
+    public static List<KafkaApi> apis() {
+        return Routes.apis();
+    }
+
+    @Override
+    public LinkHandler<Frame> accept(Link<List<ByteBuffer>> link, Peer peer, EventLoop loop) {
+        return new KafkaConnection(this, link, peer, loop);
+    }
+}

@@ -1,0 +1,34 @@
+package io.lograft.kafka;
+
+import io.lograft.kafka.fetch.FetchSession;
+import io.lograft.kafka.metadata.MetadataRoutes;
+import io.lograft.kafka.offsets.OffsetRoutes;
+import io.lograft.kafka.produce.ProduceRoutes;
+import io.lograft.kafka.request.Route;
+import io.lograft.kafka.wire.KafkaApi;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The table of APIs. It is built when the first Kafka client connects, so other nodes never load these classes. */
+final class Routes {
+    private static final Map<Short, Route<?>> BY_KEY = Stream.<List<Route<?>>>of(
+                    ProduceRoutes.all(),
+                    List.of(FetchSession.route()),
+                    OffsetRoutes.all(),
+                    MetadataRoutes.all(Routes::apis))
+            .flatMap(List::stream)
+            .collect(Collectors.toUnmodifiableMap(route -> route.api().key(), route -> route));
+
+    private Routes() {}
+
+    static @Nullable Route<?> of(short key) {
+        return BY_KEY.get(key);
+    }
+
+    static List<KafkaApi> apis() {
+        return BY_KEY.values().stream().map(Route::api).sorted().toList();
+    }
+}

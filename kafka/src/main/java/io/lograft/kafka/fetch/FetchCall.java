@@ -1,0 +1,312 @@
+package io.lograft.kafka.fetch;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.Timer;
+import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.memory.MemoryPool;
+import io.lograft.broker.partition.PartitionApi;
+import io.lograft.broker.request.Request;
+import io.lograft.dataplane.api.FetchSubscription;
+import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.kafka.request.KafkaRequest;
+import io.lograft.kafka.request.PartitionErrors;
+import io.lograft.kafka.request.TopicRef;
+import io.lograft.metadata.image.ClusterImage;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One fetch request: reads the session's unread partitions until the response is full, and waits for more while it is below
+ * {@code min_bytes}. Each read gets an allowance before it starts. A partition whose next batch needs more is read alone, first, in a
+ * response that is still empty, so every partition makes progress whatever the limits. Owned by the connection's loop.
+ */
+final class FetchCall {
+    /** What a read from disk allocates at least. */
+    private static final int READ_BYTES_MIN = 64 << 10;
+
+    /** How often a request that holds records and waits for more checks whether others need the memory. */
+    private static final long YIELD_CHECK_MS = 1_000;
+
+    private final FetchSession session;
+    private final KafkaRequest request;
+    private final PartitionApi broker;
+    private final Request fetch;
+    private final MemoryPool pool;
+    private final FetchResult result;
+    private final int minBytes;
+    private final int maxBytes;
+    private final int memoryBytesMax;
+    private final long deadlineMs;
+    private final CompletableFuture<FetchResponseData> response = new CompletableFuture<>();
+    private final List<MemoryPool.Reservation> held = new ArrayList<>();
+
+    /** Partitions that returned records, and may have more. */
+    private final List<SessionPartition> delivered = new ArrayList<>();
+
+    /** Partitions whose next batch did not fit. */
+    private final ArrayDeque<SessionPartition> deferred = new ArrayDeque<>(1);
+
+    private MemoryPool.@Nullable Reservation awaited;
+    private @Nullable Timer timer;
+    private int bytes;
+    private long heldBytes;
+    private long promisedBytes;
+    private int reads;
+    private boolean due;
+
+    /** Whether a partition is being read alone, or waits for the memory to be. */
+    private boolean alone;
+
+    private boolean advanceScheduled;
+
+    FetchCall(
+            FetchSession session,
+            KafkaRequest request,
+            FetchRequestData message,
+            int memoryBytesMax,
+            FetchResult result) {
+        this.session = session;
+        this.request = request;
+        this.broker = request.broker().partitions();
+        this.fetch = broker.admitFetch(request.caller(), request.loop());
+        this.pool = request.broker().memory().responses();
+        this.result = result;
+        this.maxBytes = Math.max(1, Math.min(message.maxBytes(), memoryBytesMax));
+        this.minBytes = Math.min(message.minBytes(), maxBytes);
+        this.memoryBytesMax = memoryBytesMax;
+        this.deadlineMs = nowMs() + message.maxWaitMs();
+        this.due = message.maxWaitMs() <= 0 || session.isEmpty();
+    }
+
+    CompletableFuture<FetchResponseData> response() {
+        return response;
+    }
+
+    void scheduleAdvance() {
+        if (!advanceScheduled) {
+            advanceScheduled = true;
+            request.loop().execute(this::advance);
+        }
+    }
+
+    void advance() {
+        advanceScheduled = false;
+        if (response.isDone() || alone) {
+            return;
+        }
+        startReads();
+        if (reads > 0 || alone) {
+            return;
+        }
+        if (bytes == 0 && !deferred.isEmpty()) {
+            readAlone(deferred.remove());
+        } else if (due
+                || bytes >= minBytes
+                || !deferred.isEmpty()
+                || !session.unread().isEmpty()) {
+            finish();
+        } else if (!delivered.isEmpty()) {
+            session.unread().addAll(delivered);
+            delivered.clear();
+            scheduleAdvance();
+        } else if (timer == null) {
+            timer = request.loop().schedule(Math.max(0, Math.min(YIELD_CHECK_MS, deadlineMs - nowMs())), this::onTimer);
+        }
+    }
+
+    private void onTimer() {
+        timer = null;
+        due |= nowMs() >= deadlineMs || held.stream().anyMatch(MemoryPool.Reservation::isNeeded);
+        advance();
+    }
+
+    private long roomBytes() {
+        return Math.min(maxBytes - bytes, memoryBytesMax - heldBytes) - promisedBytes;
+    }
+
+    private void startReads() {
+        Set<SessionPartition> unread = session.unread();
+        while (!unread.isEmpty() && roomBytes() > 0) {
+            SessionPartition next = unread.iterator().next();
+            long share = Math.max(Math.max(READ_BYTES_MIN, next.neededBytes), roomBytes() / unread.size());
+            long wanted = Math.min(share, (long) next.wanted.partitionMaxBytes() - result.part(next).bytes);
+            if (wanted > roomBytes() && reads > 0) {
+                return;
+            }
+            unread.remove(next);
+            int allowance = (int) Math.max(0, Math.min(wanted, roomBytes()));
+            if (next.neededBytes > 0 && bytes == 0 && reads == 0 && next.neededBytes > allowance) {
+                readAlone(next);
+                return;
+            }
+            read(next, allowance, Math.max(READ_BYTES_MIN, allowance), pool.newReservation());
+        }
+        if (reads == 0) {
+            // The response is full, but must still report each partition's bounds or error.
+            for (SessionPartition partition :
+                    unread.stream().filter(one -> !one.checked).toList()) {
+                unread.remove(partition);
+                read(partition, 0, 0, pool.newReservation());
+            }
+        }
+    }
+
+    /** Waits for the memory of the partition's next batch. The request holds no other memory, so waiters cannot deadlock. */
+    private void readAlone(SessionPartition partition) {
+        int needed = Math.max(READ_BYTES_MIN, partition.neededBytes);
+        MemoryPool.Reservation memory = pool.newReservation();
+        awaited = memory;
+        alone = true;
+        Runnable granted = () -> request.loop().execute(() -> {
+            if (!response.isDone()) {
+                awaited = null;
+                read(
+                        partition,
+                        Math.min(needed, Math.min(maxBytes, partition.wanted.partitionMaxBytes())),
+                        needed,
+                        memory);
+            }
+        });
+        if (memory.reserve(needed, granted)) {
+            granted.run();
+        }
+    }
+
+    private void read(SessionPartition partition, int allowance, int memoryBytes, MemoryPool.Reservation memory) {
+        ClusterImage image = request.image();
+        TopicRef.Partition found = partition.key.topic().find(image, partition.key.index());
+        if (found == null || TopicRef.isInternal(found.topic().name())) {
+            // The internal topic has another format than Kafka's, which tools would misread.
+            result.fail(
+                    partition,
+                    found == null ? partition.key.topic().missing(image) : Errors.TOPIC_AUTHORIZATION_FAILED,
+                    LeaderHint.UNKNOWN);
+            memory.release();
+            due = true;
+            alone = false;
+            scheduleAdvance();
+            return;
+        }
+        long offset = result.part(partition).nextOffset;
+        int lastEpoch = offset == partition.wanted.fetchOffset() ? partition.wanted.lastFetchedEpoch() : -1;
+        FetchSubscription source = broker.subscribe(
+                fetch, found.id(), found.leaderEpoch(partition.wanted.currentLeaderEpoch()), offset, lastEpoch);
+        reads++;
+        promisedBytes += memoryBytes;
+        partition.read = new PartitionRead(partition, source, request.loop(), memory, session.waker(partition));
+        partition.read.start(allowance, memoryBytes, new Reading(partition, found.id(), memoryBytes));
+    }
+
+    private void finish() {
+        FetchResponseData built = result.build();
+
+        session.unread().addAll(deferred);
+        result.moved().forEach(session::rewind);
+        session.orderUnread();
+        fetch.transferred(bytes);
+        response.complete(built);
+    }
+
+    /** The response is queued, and charged by the transport; or the connection is closed. */
+    void close() {
+        if (!response.isDone()) {
+            response.cancel(false);
+        }
+        held.forEach(MemoryPool.Reservation::release);
+        if (awaited != null) {
+            awaited.release();
+        }
+        if (timer != null) {
+            timer.cancel();
+        }
+    }
+
+    private long nowMs() {
+        return request.loop().clock().monotonicMs();
+    }
+
+    private final class Reading implements PartitionRead.Outcome {
+        private final SessionPartition partition;
+        private final TopicIdPartition id;
+        private final int memoryBytes;
+
+        Reading(SessionPartition partition, TopicIdPartition id, int memoryBytes) {
+            this.partition = partition;
+            this.id = id;
+            this.memoryBytes = memoryBytes;
+        }
+
+        @Override
+        public void onBatches(List<ByteBuffer> read, long nextOffset, MemoryPool.Reservation memory) {
+            FetchResult.Part part = result.part(partition);
+            List<ByteBuffer> batches = part.bytes == 0 ? FetchResult.skipEmpty(read, part) : read;
+            int size = 0;
+            for (ByteBuffer batch : batches) {
+                size += batch.remaining();
+            }
+            if (bytes > 0
+                    && size > 0
+                    && (bytes + size > maxBytes || part.bytes + size > partition.wanted.partitionMaxBytes())) {
+                memory.release();
+                onRefused(size);
+                return;
+            }
+            partition.neededBytes = 0;
+            part.nextOffset = nextOffset;
+            if (batches.isEmpty()) {
+                memory.release();
+                session.unread().add(partition);
+            } else {
+                part.batches.addAll(batches);
+                part.bytes += size;
+                bytes += size;
+                held.add(memory);
+                heldBytes += memory.bytes();
+                delivered.add(partition);
+            }
+            done();
+        }
+
+        @Override
+        public void onRefused(int neededBytes) {
+            partition.neededBytes = neededBytes;
+            deferred.add(partition);
+            done();
+        }
+
+        @Override
+        public void onParked() {
+            done();
+        }
+
+        @Override
+        public void onEnd(FetchSubscription.End end) {
+            fetch.answered(end.error());
+            if (end.error() == ErrorCode.DIVERGED) {
+                result.diverge(partition, end.divergedEndOffset());
+            } else {
+                result.fail(
+                        partition,
+                        PartitionErrors.ofRead(end.error(), partition.wanted.currentLeaderEpoch()),
+                        broker.leaderOf(fetch, id, end.leader()));
+            }
+            due = true;
+            done();
+        }
+
+        private void done() {
+            reads--;
+            promisedBytes -= memoryBytes;
+            alone = false;
+            scheduleAdvance();
+        }
+    }
+}

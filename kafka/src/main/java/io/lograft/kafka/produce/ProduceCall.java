@@ -1,0 +1,179 @@
+package io.lograft.kafka.produce;
+
+import io.lograft.base.Address;
+import io.lograft.base.ErrorCode;
+import io.lograft.broker.partition.ProduceQueue;
+import io.lograft.dataplane.api.Acks;
+import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.api.ProduceReply;
+import io.lograft.kafka.request.KafkaRequest;
+import io.lograft.kafka.request.PartitionErrors;
+import io.lograft.kafka.request.TopicRef;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.proto.batch.RecordBatch;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
+import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ProduceResponseData.NodeEndpoint;
+import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
+import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+
+/** One produce request, answered when all its batches are. Owned by the connection's loop. */
+final class ProduceCall {
+    private static final int FIRST_HINT_VERSION = 10;
+    private static final int FIRST_TOPIC_ID_VERSION = 13;
+    private static final long TIMEOUT_MAX_MS = 3_600_000;
+
+    /** Kafka applies the request's timeout only to replication, so clients may send 0 with acks 0 and 1. */
+    private static final long LOCAL_TIMEOUT_MIN_MS = 30_000;
+
+    private final KafkaRequest request;
+    private final ProduceSession session;
+    private final ProduceResponseData response = new ProduceResponseData();
+    private final CompletableFuture<ProduceResponseData> done = new CompletableFuture<>();
+    private int missing;
+
+    ProduceCall(KafkaRequest request) {
+        this.request = request;
+        this.session = request.connection().state(ProduceSession.class, ProduceSession::new);
+    }
+
+    CompletableFuture<ProduceResponseData> start(ProduceRequestData message) {
+        Acks acks = switch (message.acks()) {
+            case 0 -> Acks.NONE;
+            case 1 -> Acks.LEADER;
+            case -1 -> Acks.ALL;
+            default -> null;
+        };
+        if (acks == Acks.NONE) {
+            request.expectNoResponse();
+        }
+        List<ProduceQueue.Batch> batches = new ArrayList<>();
+        for (TopicProduceData topic : message.topicData()) {
+            TopicRef name = new TopicRef(topic.name(), topic.topicId(), request.version() >= FIRST_TOPIC_ID_VERSION);
+            TopicProduceResponse results =
+                    new TopicProduceResponse().setName(topic.name()).setTopicId(topic.topicId());
+            response.responses().add(results);
+            for (PartitionProduceData data : topic.partitionData()) {
+                PartitionProduceResponse result =
+                        new PartitionProduceResponse().setIndex(data.index()).setBaseOffset(-1);
+                results.partitionResponses().add(result);
+                admit(name, data, acks != null, result, batches);
+            }
+        }
+        missing = batches.size();
+        if (acks == null || batches.isEmpty()) {
+            return CompletableFuture.completedFuture(response);
+        }
+        long timeoutMs =
+                Math.max(acks == Acks.ALL ? 1 : LOCAL_TIMEOUT_MIN_MS, Math.min(TIMEOUT_MAX_MS, message.timeoutMs()));
+        session.submit(request.caller(), acks, timeoutMs, batches);
+        return done;
+    }
+
+    private void admit(
+            TopicRef name,
+            PartitionProduceData data,
+            boolean validAcks,
+            PartitionProduceResponse result,
+            List<ProduceQueue.Batch> batches) {
+        ClusterImage image = request.image();
+        ByteBuffer bytes = data.records() instanceof MemoryRecords records ? records.buffer() : ByteBuffer.allocate(0);
+        FirstSequences.Key key = new FirstSequences.Key(name, data.index());
+        // Also for a topic that this node has not heard of yet: the next batch must not overtake this one.
+        boolean mayStart =
+                RecordBatch.isComplete(bytes, 0) && session.sequences().mayStart(key, RecordBatch.of(bytes));
+        TopicRef.Partition partition = name.find(image, data.index());
+        if (partition == null) {
+
+            result.setErrorCode(request.error(name.missing(image)));
+            return;
+        }
+        BatchRules.Violation violation = BatchRules.check(
+                bytes,
+                partition.topic(),
+                request.version(),
+                request.loop().clock().wallMs());
+        if (violation != null) {
+            result.setErrorCode(request.error(violation.error())).setErrorMessage(violation.message());
+            return;
+        }
+        if (!validAcks) {
+            result.setErrorCode(request.error(Errors.INVALID_REQUIRED_ACKS));
+            return;
+        }
+        RecordBatch batch = RecordBatch.of(bytes.duplicate());
+        if (mayStart) {
+            batch.markStarting();
+        }
+        batches.add(new ProduceQueue.Batch(
+                partition.id(), partition.leaderEpoch(-1), bytes, new Outcome(key, batch, result)));
+    }
+
+    private void addHint(PartitionProduceResponse result, LeaderHint leader) {
+        Address address = leader.clientAddress();
+        if (request.version() < FIRST_HINT_VERSION || address == null) {
+            return;
+        }
+        result.currentLeader().setLeaderId(leader.leader()).setLeaderEpoch(leader.leaderEpoch());
+        if (response.nodeEndpoints().find(leader.leader()) == null) {
+            response.nodeEndpoints()
+                    .add(new NodeEndpoint()
+                            .setNodeId(leader.leader())
+                            .setHost(address.host())
+                            .setPort(address.port()));
+        }
+    }
+
+    private void onResult() {
+        if (--missing == 0) {
+            done.complete(response);
+        }
+    }
+
+    /** Called on the partition's loop. */
+    private final class Outcome implements ProduceReply {
+        private final FirstSequences.Key key;
+        private final RecordBatch batch;
+        private final PartitionProduceResponse result;
+
+        Outcome(FirstSequences.Key key, RecordBatch batch, PartitionProduceResponse result) {
+            this.key = key;
+            this.batch = batch;
+            this.result = result;
+        }
+
+        @Override
+        public void onAppended(long baseOffset) {
+            request.loop().run(() -> {
+                session.sequences().onAcknowledged(key, batch);
+                result.setBaseOffset(baseOffset)
+                        .setLogAppendTimeMs(batch.isLogAppendTime() ? batch.maxTimestamp() : -1);
+                onResult();
+            });
+        }
+
+        @Override
+        public void onError(ErrorCode code, String message, LeaderHint leader) {
+            request.loop().run(() -> {
+                Errors error = PartitionErrors.ofProduce(code, message, request.version());
+                // Clients retry CORRUPT_MESSAGE, which cannot help if the producer itself wrote bad records.
+                if (error == Errors.CORRUPT_MESSAGE && batch.crcMatches()) {
+                    error = Errors.INVALID_RECORD;
+                }
+                result.setErrorCode(request.error(error)).setErrorMessage(message);
+                if (error == Errors.NOT_LEADER_OR_FOLLOWER) {
+                    addHint(result, leader);
+                }
+                onResult();
+            });
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.lograft.kafka.produce;
+
+import io.lograft.broker.partition.ProduceQueue;
+import io.lograft.broker.request.Caller;
+import io.lograft.dataplane.api.Acks;
+import io.lograft.kafka.request.ClientConnection;
+import io.lograft.kafka.request.ConnectionState;
+import java.util.List;
+
+/** Passes one connection's produce requests to the broker, and pauses the connection while they wait for memory. */
+final class ProduceSession implements ConnectionState {
+    private final ClientConnection connection;
+    private final ProduceQueue queue;
+    private final FirstSequences sequences;
+    private boolean closed;
+
+    ProduceSession(ClientConnection connection) {
+        this.connection = connection;
+        this.queue = connection.broker().partitions().newProduceQueue(connection.loop(), connection::resume);
+        this.sequences = new FirstSequences(connection.broker().memory().connections(), connection.isJavaClient());
+    }
+
+    FirstSequences sequences() {
+        return sequences;
+    }
+
+    /** Appends in a task of its own, so that a broken invariant in the log stops the node instead of closing the connection. */
+    void submit(Caller caller, Acks acks, long timeoutMs, List<ProduceQueue.Batch> batches) {
+        connection.pause();
+        connection.loop().execute(() -> {
+            if (closed) {
+                return;
+            }
+            queue.submit(caller, acks, timeoutMs, batches);
+            if (!queue.isWaiting()) {
+                connection.resume();
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        queue.close();
+        sequences.close();
+    }
+}

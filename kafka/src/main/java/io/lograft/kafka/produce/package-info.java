@@ -1,0 +1,5 @@
+/** Produce and InitProducerId. */
+@NullMarked
+package io.lograft.kafka.produce;
+
+import org.jspecify.annotations.NullMarked;

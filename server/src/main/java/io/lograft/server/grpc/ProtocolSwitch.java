@@ -1,0 +1,100 @@
+package io.lograft.server.grpc;
+
+import io.grpc.ServerCredentials;
+import io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.grpc.netty.InternalNettyServerCredentials;
+import io.grpc.netty.InternalProtocolNegotiator;
+import io.grpc.netty.InternalProtocolNegotiators;
+import io.grpc.netty.InternalWriteBufferingAndExceptionHandlerUtils;
+import io.grpc.netty.ProtocolNegotiationEvent;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.util.AsciiString;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shares a port between gRPC and another protocol, by a connection's first four bytes. gRPC has no public hook for this, so this
+ * class alone uses its internal negotiator API. Until the bytes arrive, gRPC's handshake timeout applies.
+ */
+@NullMarked
+final class ProtocolSwitch implements InternalProtocolNegotiator.ProtocolNegotiator {
+    /** "PRI ", the start of HTTP/2's preface. As the length of a Kafka frame it would be 1.3 GB. */
+    private static final int HTTP2 = 0x50524920;
+
+    private final InternalProtocolNegotiator.ProtocolNegotiator plaintext =
+            InternalProtocolNegotiators.serverPlaintext();
+    private final Function<Channel, ChannelHandler> other;
+
+    private ProtocolSwitch(Function<Channel, ChannelHandler> other) {
+        this.other = other;
+    }
+
+    static ServerCredentials credentials(Function<Channel, ChannelHandler> other) {
+        return InternalNettyServerCredentials.create(new ProtocolSwitch(other));
+    }
+
+    @Override
+    public AsciiString scheme() {
+        return AsciiString.cached("http");
+    }
+
+    @Override
+    public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
+        return new Detector(grpc);
+    }
+
+    @Override
+    public void close() {
+        plaintext.close();
+    }
+
+    private final class Detector extends ByteToMessageDecoder {
+        private final GrpcHttp2ConnectionHandler grpc;
+        private @Nullable Object negotiation;
+
+        Detector(GrpcHttp2ConnectionHandler grpc) {
+            this.grpc = grpc;
+        }
+
+        @Override
+        public void handlerAdded(ChannelHandlerContext context) {
+            context.channel()
+                    .config()
+                    .setRecvByteBufAllocator(new ReadSizes()
+                            .maxMessagesPerRead(context.channel().metadata().defaultMaxMessagesPerRead()));
+        }
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
+            if (event instanceof ProtocolNegotiationEvent) {
+                negotiation = event;
+            } else {
+                super.userEventTriggered(context, event);
+            }
+        }
+
+        @Override
+        protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+            if (in.readableBytes() < Integer.BYTES) {
+                return;
+            }
+            if (in.getInt(in.readerIndex()) == HTTP2) {
+                context.pipeline().addAfter(context.name(), null, plaintext.newHandler(grpc));
+                context.fireUserEventTriggered(Objects.requireNonNull(negotiation));
+            } else {
+                InternalWriteBufferingAndExceptionHandlerUtils.writeBufferingAndRemove(context.channel());
+                grpc.notifyUnused();
+                context.pipeline().addAfter(context.name(), null, other.apply(context.channel()));
+            }
+            // Removing a decoder passes its bytes on.
+            context.pipeline().remove(this);
+        }
+    }
+}

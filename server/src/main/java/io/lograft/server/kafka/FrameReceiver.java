@@ -1,0 +1,170 @@
+package io.lograft.server.kafka;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.EventLoop;
+import io.lograft.base.LograftException;
+import io.lograft.broker.memory.MemoryPool;
+import io.lograft.broker.memory.ReceiveMemory;
+import io.lograft.broker.memory.StallTimer;
+import io.lograft.kafka.wire.Frame;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Assembles one connection's frames. A frame's memory is reserved when its length is known, and the socket is read no further than
+ * that frame plus a small lookahead, which the connection's own charge covers. Owned by the connection's loop.
+ */
+final class FrameReceiver {
+    private static final int LOOKAHEAD_BYTES = 4 << 10;
+    private static final int READ_BYTES_MAX = 256 << 10;
+
+    /** A sender that trickles less than this counts as stalled. */
+    private static final int PROGRESS_BYTES = 32 << 10;
+
+    private final ByteBufAllocator allocator;
+    private final ReceiveMemory memory;
+    private final EventLoop loop;
+    private final Runnable onGranted;
+    private ByteBuf received = Unpooled.EMPTY_BUFFER;
+    private @Nullable Partial partial;
+    private long excessBytes;
+
+    /** The frame whose length has been read. */
+    private static final class Partial {
+        final int length;
+        final MemoryPool.Reservation memory;
+        final StallTimer stall;
+
+        Partial(int length, MemoryPool.Reservation memory) {
+            this.length = length;
+            this.memory = memory;
+            this.stall = new StallTimer(memory);
+        }
+
+        boolean isGranted() {
+            return memory.bytes() > 0;
+        }
+    }
+
+    FrameReceiver(ByteBufAllocator allocator, ReceiveMemory memory, EventLoop loop, Runnable onGranted) {
+        this.allocator = allocator;
+        this.memory = memory;
+        this.loop = loop;
+        this.onGranted = onGranted;
+    }
+
+    /** How many bytes the next read from the socket may take. */
+    int readBytes() {
+        return Math.max(1, Math.min(READ_BYTES_MAX, coveredBytes() - received.readableBytes()));
+    }
+
+    private int coveredBytes() {
+        return LOOKAHEAD_BYTES + (partial != null && partial.isGranted() ? partial.length : 0);
+    }
+
+    /** Whether the socket may be read. */
+    boolean hasRoom() {
+        return received.readableBytes() < coveredBytes();
+    }
+
+    /** Takes ownership of bytes from the socket. Returns false if there is no memory for them. */
+    boolean add(ByteBuf bytes) {
+        if (!received.isReadable() && bytes.capacity() <= LOOKAHEAD_BYTES) {
+            received.release();
+            received = bytes;
+            return true;
+        }
+        int total = received.readableBytes() + bytes.readableBytes();
+        if (received.writableBytes() < bytes.readableBytes()) {
+            moveTo(total <= coveredBytes() ? coveredBytes() : 2 * total);
+        }
+        received.writeBytes(bytes);
+        bytes.release();
+        // When the peer closes, Netty reads all that is left in the socket.
+        long more = total - coveredBytes() - excessBytes;
+        if (more <= 0) {
+            return true;
+        }
+        excessBytes += more;
+        return memory.unreserved().take(more);
+    }
+
+    private void moveTo(int capacity) {
+        ByteBuf moved = capacity == 0
+                ? Unpooled.EMPTY_BUFFER
+                : allocator.ioBuffer(capacity).writeBytes(received);
+        received.release();
+        received = moved;
+    }
+
+    /**
+     * Delivers the next frame if it is complete, and returns whether it was.
+     *
+     * @throws LograftException if the frame's length is out of range
+     */
+    boolean deliverNext(Consumer<Frame> receiver) {
+        if (partial == null && received.isReadable(Integer.BYTES)) {
+            partial = begin(received.readInt());
+        }
+        Partial next = partial;
+        if (next == null || !next.isGranted() || !received.isReadable(next.length)) {
+            return false;
+        }
+        partial = null;
+        next.stall.reset();
+        ByteBuf frame = received.readRetainedSlice(next.length);
+        if (!received.isReadable()
+                || (received.capacity() > LOOKAHEAD_BYTES && received.readableBytes() <= LOOKAHEAD_BYTES)) {
+            moveTo(received.readableBytes());
+        }
+        try {
+            receiver.accept(new Frame(frame.nioBuffer(), next.memory));
+        } finally {
+            frame.release();
+        }
+        return true;
+    }
+
+    private Partial begin(int length) {
+        if (length < Frame.BYTES_MIN || length > Frame.BYTES_MAX) {
+            throw new LograftException(
+                    ErrorCode.REQUEST_TOO_LARGE,
+                    "a request announces " + length + " bytes; allowed: " + Frame.BYTES_MIN + ".." + Frame.BYTES_MAX
+                            + "; send smaller requests, and use plaintext Kafka or gRPC on this port, not TLS or HTTP/1");
+        }
+        Partial next = new Partial(length, memory.messages().newReservation());
+        next.memory.reserve(length, () -> loop.execute(onGranted));
+        return next;
+    }
+
+    /** Whether a frame has arrived completely and waits for memory. */
+    boolean hasWaitingFrame() {
+        return partial != null && received.isReadable(partial.length);
+    }
+
+    boolean holdsMemory() {
+        return partial != null && partial.isGranted();
+    }
+
+    /** Samples progress, and returns whether the connection must be closed to free its memory. */
+    boolean checkStalled() {
+        if (partial == null || !partial.isGranted()) {
+            return false;
+        }
+        partial.stall.check(received.readableBytes() / PROGRESS_BYTES);
+        return partial.stall.mustYield();
+    }
+
+    void close() {
+        received.release();
+        received = Unpooled.EMPTY_BUFFER;
+        memory.unreserved().release(excessBytes);
+        if (partial != null) {
+            partial.memory.release();
+            partial = null;
+        }
+    }
+}

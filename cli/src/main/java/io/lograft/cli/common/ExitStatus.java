@@ -1,9 +1,12 @@
 package io.lograft.cli.common;
 
+import org.jspecify.annotations.NullMarked;
+
 /**
  * Every exit code of a command and of a node, and what to do about it: {@code lograft errors} and {@code docs/errors.md}
  * are made from this table.
  */
+@NullMarked
 public enum ExitStatus {
     DONE(ExitCode.DONE, "done", "no action is needed"),
     FAILED(

@@ -34,6 +34,8 @@ final class Clusters implements AutoCloseable {
         Contestant contestant = switch (competitor) {
             case LOGRAFT -> new LograftContestant(name, lograft(), "ack");
             case LOGRAFT_ASYNC -> new LograftContestant(name, lograft(), "async");
+            case LOGRAFT_KAFKA_CLIENT -> new KafkaClientOnLograft(name, lograft());
+            case LOGRAFT_BASELINE -> new LograftContestant(name, baseline(), "ack");
             case KAFKA -> new KafkaContestant(name, kafka(), Map.of());
             case KAFKA_FSYNC -> new KafkaContestant(name, kafka(), Map.of("flush.messages", "1"));
             case KAFKA_SERIAL -> new KafkaContestant(name, startKafka(name, KafkaJava.SERIAL), Map.of());
@@ -48,6 +50,17 @@ final class Clusters implements AutoCloseable {
             open.add(lograft);
         }
         return lograft;
+    }
+
+    private LograftCluster baseline() throws IOException {
+        String other = System.getenv("LOGRAFT_BASELINE");
+        if (other == null) {
+            throw new IOException(
+                    "LOGRAFT_BASELINE is not set; set it to a distribution, such as the output of `torture/release COMMIT`");
+        }
+        LograftCluster cluster = new LograftCluster(directory.resolve("baseline"), Path.of(other), clock);
+        open.add(cluster);
+        return cluster;
     }
 
     private KafkaCluster kafka() throws IOException {

@@ -21,10 +21,11 @@ record CompareOptions(List<Cell> cells, List<Competitor> competitors, Comparison
                     .map(Competitor::toString)
                     .toList(),
             "lograft (fsync before acknowledgement), lograft-async (flush=async), kafka (defaults), "
-                    + "kafka-fsync (flush.messages=1), kafka-serial (defaults, with Lograft's garbage collector). "
+                    + "lograft-kafka-client (Lograft with Kafka's client), lograft-baseline (the distribution in $LOGRAFT_BASELINE), "
+                    + "kafka-fsync (flush.messages=1), kafka-serial (defaults, with the serial collector). "
                     + "Each is compared with all that follow it");
     private static final OptionSpec ROUNDS = number("--rounds", 5, "Rounds per competitor");
-    private static final OptionSpec WARM_UP = number("--warm-up", 20, "Seconds of load before measuring");
+    private static final OptionSpec WARM_UP = number("--warm-up", 60, "Seconds of load before measuring");
     private static final OptionSpec SECONDS = number("--seconds", 10, "Seconds per round");
     private static final OptionSpec QUICK_LOOK = OptionSpec.builder("--quick")
             .type(boolean.class)
@@ -63,7 +64,7 @@ record CompareOptions(List<Cell> cells, List<Competitor> competitors, Comparison
                 .description(
                         "Run Lograft and Kafka under the same load, alternately, and print medians and ratios.",
                         "Three nodes each, replication factor 3, two in sync, acks=all, idempotent, batches of 64 KiB,"
-                                + " random values.");
+                                + " random values, linger 0 in latency cells and 5 ms in the others.");
         List.of(CELLS, COMPETITORS, ROUNDS, WARM_UP, SECONDS, QUICK_LOOK, DIRECTORY)
                 .forEach(command::addOption);
         return command;

@@ -6,6 +6,8 @@ import java.util.Arrays;
 enum Competitor {
     LOGRAFT("lograft"),
     LOGRAFT_ASYNC("lograft-async"),
+    LOGRAFT_KAFKA_CLIENT("lograft-kafka-client"),
+    LOGRAFT_BASELINE("lograft-baseline"),
     KAFKA("kafka"),
     KAFKA_FSYNC("kafka-fsync"),
     KAFKA_SERIAL("kafka-serial");

@@ -2,25 +2,19 @@ package io.lograft.bench.compare;
 
 import io.lograft.bench.kafka.KafkaCluster;
 import io.lograft.bench.kafka.KafkaFlushes;
-import io.lograft.bench.kafka.KafkaLoadConsumer;
-import io.lograft.bench.kafka.KafkaLoadProducer;
 import io.lograft.bench.kafka.KafkaNode;
-import io.lograft.cli.load.LoadConsumer;
-import io.lograft.cli.load.LoadProducer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.producer.ProducerConfig;
 
 /** Kafka with its own Java client. */
-final class KafkaContestant implements Contestant {
+final class KafkaContestant extends KafkaClientContestant {
     /** Kafka refuses to create many more with one call. */
     private static final int PARTITIONS_AT_ONCE = 2_500;
 
@@ -32,6 +26,7 @@ final class KafkaContestant implements Contestant {
 
     /** @param topicConfigs beside {@code min.insync.replicas} */
     KafkaContestant(String name, KafkaCluster cluster, Map<String, String> topicConfigs) throws IOException {
+        super(cluster.bootstrapServers());
         this.name = name;
         this.cluster = cluster;
         this.topicConfigs = new HashMap<>(topicConfigs);
@@ -42,10 +37,6 @@ final class KafkaContestant implements Contestant {
         for (KafkaNode node : cluster.nodes()) {
             flushes.add(KafkaFlushes.of(node));
         }
-    }
-
-    private Map<String, Object> bootstrap() {
-        return Map.of(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, cluster.bootstrapServers());
     }
 
     @Override
@@ -102,38 +93,6 @@ final class KafkaContestant implements Contestant {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", stop);
         }
-    }
-
-    @Override
-    public LoadProducer producer(String topic, int lingerMs) {
-        return new KafkaLoadProducer(options(lingerMs, DELIVERY_TIMEOUT_MS), topic);
-    }
-
-    @Override
-    public LoadProducer producerInTurn(String topic, int partitions) {
-        return new KafkaLoadProducer(options(0, PATIENT_MS), topic, partitions);
-    }
-
-    private Map<String, Object> options(int lingerMs, int deliveryMs) {
-        Map<String, Object> options = new HashMap<>(bootstrap());
-        options.put(ProducerConfig.ACKS_CONFIG, "all");
-        options.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
-        options.put(ProducerConfig.BATCH_SIZE_CONFIG, BATCH_BYTES);
-        options.put(ProducerConfig.BUFFER_MEMORY_CONFIG, BUFFER_BYTES);
-        options.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, IN_FLIGHT);
-        options.put(ProducerConfig.LINGER_MS_CONFIG, lingerMs);
-        options.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, deliveryMs);
-        return options;
-    }
-
-    @Override
-    public LoadConsumer consumerFromBeginning(String topic) {
-        return KafkaLoadConsumer.fromBeginning(bootstrap(), topic);
-    }
-
-    @Override
-    public LoadConsumer consumerFromNow(String topic) {
-        return KafkaLoadConsumer.fromNow(bootstrap(), topic);
     }
 
     @Override

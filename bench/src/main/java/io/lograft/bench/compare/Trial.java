@@ -3,7 +3,6 @@ package io.lograft.bench.compare;
 import io.lograft.base.Clock;
 import io.lograft.cli.load.Amount;
 import io.lograft.cli.load.EndToEnd;
-import io.lograft.cli.load.Latencies;
 import io.lograft.cli.load.LoadConsumer;
 import io.lograft.cli.load.LoadFigures;
 import io.lograft.cli.load.LoadProducer;
@@ -14,12 +13,12 @@ import java.io.IOException;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** One contestant in one cell: its warm-up, its better linger, its rounds. */
+/** One contestant in one cell: its warm-up and its rounds. */
 final class Trial {
     private static final double PACE = 1_000;
     private static final double TAIL_PACE = 20_000;
     private static final int MANY_PARTITIONS = 500;
-    private static final int[] LINGERS_MS = {0, 5};
+    private static final int THROUGHPUT_LINGER_MS = 5;
     private static final long LEAD_IN_MS = 1_500;
     private static final long IDLE_MS = 5_000;
     private static final int SEED = 17;
@@ -35,7 +34,7 @@ final class Trial {
     private final Clock clock;
     private final Meter meter;
     private final RandomPayload payload;
-    private int lingerMs = LINGERS_MS[1];
+    private final int lingerMs;
     private double perSecond;
     private double mostPerSecond;
     private String lasting;
@@ -49,6 +48,7 @@ final class Trial {
         this.cell = cell;
         this.clock = clock;
         this.meter = meter;
+        this.lingerMs = cell.isLatency() ? 0 : THROUGHPUT_LINGER_MS;
         this.payload = new RandomPayload(cell.recordBytes(), SEED);
     }
 
@@ -60,7 +60,7 @@ final class Trial {
         return lingerMs;
     }
 
-    /** Load for so long before anything counts, and then a look at which linger does it better. */
+    /** Load for so long before anything counts. */
     void warmUp(long ms) throws IOException, InterruptedException {
         if (cell.load() == Cell.Load.CATCH_UP) {
             insist(() -> {
@@ -82,7 +82,6 @@ final class Trial {
         warmingUp = true;
         round(ms);
         warmingUp = false;
-        chooseLinger(ms / 4);
     }
 
     /** How many records a second it took once it was warm, if the cell asks that; else any number does. */
@@ -93,29 +92,7 @@ final class Trial {
     /** The pace of the rounds to come, for a cell that depends on what the others take. */
     void pace(double recordsPerSecond, long ms) throws IOException, InterruptedException {
         perSecond = recordsPerSecond;
-        chooseLinger(ms / 4);
-    }
-
-    private void chooseLinger(long ms) throws IOException, InterruptedException {
-        double best = 0;
-        for (int candidate : LINGERS_MS) {
-            int before = lingerMs;
-            lingerMs = candidate;
-            double merit = merit(round(ms));
-            if (merit > best) {
-                best = merit;
-            } else {
-                lingerMs = before;
-            }
-        }
-    }
-
-    /** Of latencies both the usual and the rare: the latter alone changes more from round to round than with the linger. */
-    private double merit(Round round) {
-        Latencies latency = round.figures().latencyMs();
-        return cell.isLatency()
-                ? 1 / (latency.p50() * latency.p99())
-                : round.figures().recordsPerSecond();
+        round(ms / 4);
     }
 
     private void fill() {

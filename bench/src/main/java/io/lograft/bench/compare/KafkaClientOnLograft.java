@@ -1,0 +1,51 @@
+package io.lograft.bench.compare;
+
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Lograft with Kafka's Java client. */
+@NullMarked
+final class KafkaClientOnLograft extends KafkaClientContestant {
+    private final LograftContestant lograft;
+
+    KafkaClientOnLograft(String name, LograftCluster cluster) {
+        super(cluster.bootstrapServers());
+        this.lograft = new LograftContestant(name, cluster, "ack");
+    }
+
+    @Override
+    public String name() {
+        return lograft.name();
+    }
+
+    @Override
+    public List<ProcessHandle> nodes() {
+        return lograft.nodes();
+    }
+
+    @Override
+    public int controller() {
+        return lograft.controller();
+    }
+
+    @Override
+    public long syncs() throws IOException {
+        return lograft.syncs();
+    }
+
+    @Override
+    public void createTopic(String topic, int partitions) {
+        lograft.createTopic(topic, partitions);
+    }
+
+    @Override
+    public void deleteTopic(String topic) {
+        lograft.deleteTopic(topic);
+    }
+
+    @Override
+    public void close() {
+        lograft.close();
+    }
+}

@@ -7,6 +7,7 @@ import io.lograft.torture.cluster.NodeCommand;
 import io.lograft.torture.cluster.Release;
 import io.lograft.torture.history.Checker;
 import io.lograft.torture.history.Verdict;
+import io.lograft.torture.kafka.KafkaClientOnLograft;
 import io.lograft.torture.kafka.KafkaUnderTest;
 import io.lograft.torture.load.LoadShape;
 import io.lograft.torture.scenario.Scenarios;
@@ -130,6 +131,13 @@ public final class TortureMain implements Callable<Integer> {
     private Product product;
 
     @Option(
+            names = "--client",
+            paramLabel = "lograft|kafka",
+            defaultValue = "lograft",
+            description = "The Java client that loads Lograft's nodes. Default: ${DEFAULT-VALUE}.")
+    private Product client;
+
+    @Option(
             names = "--node-option",
             paramLabel = "NAME=VALUE",
             description = "Override an option on every node. May be repeated.")
@@ -212,7 +220,10 @@ public final class TortureMain implements Callable<Integer> {
 
     private BrokerUnderTest broker() {
         return switch (product) {
-            case lograft -> new LograftUnderTest(nodeOptions);
+            case lograft ->
+                client == Product.kafka
+                        ? new KafkaClientOnLograft(new LograftUnderTest(nodeOptions))
+                        : new LograftUnderTest(nodeOptions);
             case kafka -> new KafkaUnderTest(Path.of(System.getProperty("lograft.kafka")), nodeOptions);
         };
     }

@@ -6,6 +6,7 @@ import io.lograft.torture.cluster.ClusterView;
 import io.lograft.torture.cluster.NodeCommand;
 import io.lograft.torture.cluster.NodeKind;
 import io.lograft.torture.load.ClusterClient;
+import io.lograft.torture.load.kafka.KafkaClusterClient;
 import io.lograft.torture.replica.ReplicaFormat;
 import io.lograft.torture.scenario.harness.BrokerUnderTest;
 import java.nio.file.Path;
@@ -36,5 +37,10 @@ public record KafkaUnderTest(Path libraries, Map<String, String> options) implem
     @Override
     public ReplicaFormat replicas() {
         return ReplicaFormat.KAFKA;
+    }
+
+    @Override
+    public boolean usesKafkaClient() {
+        return true;
     }
 }

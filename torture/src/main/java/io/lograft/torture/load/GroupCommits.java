@@ -1,17 +1,8 @@
 package io.lograft.torture.load;
 
 import io.lograft.base.Clock;
-import io.lograft.base.LograftException;
-import io.lograft.base.TopicPartition;
 import io.lograft.base.real.LoopThread;
-import io.lograft.client.Consumer;
-import io.lograft.client.ConsumerConfig;
-import io.lograft.client.LograftClient;
-import io.lograft.client.RebalanceListener;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,8 +15,8 @@ public final class GroupCommits implements AutoCloseable {
     /** Between two commits: as many as could be would be a load of their own. */
     private static final long PAUSE_MS = 100;
 
-    private final LograftClient client;
-    private final Consumer consumer;
+    private final ClusterClient client;
+    private final CommittingMember consumer;
     private final Clock clock;
     private final LoopThread loop;
 
@@ -36,16 +27,13 @@ public final class GroupCommits implements AutoCloseable {
     private final AtomicReference<String> latestFailure = new AtomicReference<>("none");
     private volatile boolean reading = true;
 
-    public GroupCommits(String bootstrapServers, String topic, String group, Clock clock) {
-        this.client = LograftClient.connect(bootstrapServers);
-        this.consumer = client.consumer(
-                ConsumerConfig.of(Map.of(ConsumerConfig.GROUP_ID, group, ConsumerConfig.ENABLE_AUTO_COMMIT, "false")));
+    /** Takes over the client, and closes it. */
+    public GroupCommits(ClusterClient client, String topic, String group, Clock clock) {
+        this.client = client;
+        this.consumer = client.newMember(topic, group, taken::addAndGet);
         this.clock = clock;
         this.loop = new LoopThread("group-commits", clock, HarnessFault::end);
-        loop.execute(() -> {
-            consumer.subscribe(List.of(topic), new Losses());
-            pollAndCommit();
-        });
+        loop.execute(this::pollAndCommit);
     }
 
     private void pollAndCommit() {
@@ -53,12 +41,12 @@ public final class GroupCommits implements AutoCloseable {
             return;
         }
         try {
-            if (!consumer.poll(POLL).isEmpty()) {
+            if (consumer.poll(POLL)) {
                 long sentNs = clock.monotonicNs();
-                consumer.commitSync();
+                consumer.commit();
                 confirmed.put(sentNs, clock.monotonicNs());
             }
-        } catch (LograftException notNow) {
+        } catch (RuntimeException notNow) {
             latestFailure.set(notNow.toString());
         }
         loop.schedule(PAUSE_MS, this::pollAndCommit);
@@ -77,13 +65,6 @@ public final class GroupCommits implements AutoCloseable {
     /** How many partitions the group has taken from this member since it joined. */
     public long taken() {
         return taken.get();
-    }
-
-    private final class Losses implements RebalanceListener {
-        @Override
-        public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
-            taken.addAndGet(partitions.size());
-        }
     }
 
     @Override

@@ -2,8 +2,14 @@ package io.lograft.torture.load;
 
 import io.lograft.base.TopicPartition;
 import io.lograft.client.Consumer;
+import io.lograft.client.ConsumerConfig;
 import io.lograft.client.LograftClient;
+import io.lograft.client.RebalanceListener;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.function.IntConsumer;
 
 /** Lograft's own Java client, with its defaults. */
 public final class LograftClusterClient implements ClusterClient {
@@ -25,6 +31,34 @@ public final class LograftClusterClient implements ClusterClient {
                 partitions.stream()
                         .map(partition -> new TopicPartition(topic, partition))
                         .toList());
+    }
+
+    @Override
+    public CommittingMember newMember(String topic, String group, IntConsumer onRevoked) {
+        Consumer consumer = client.consumer(
+                ConsumerConfig.of(Map.of(ConsumerConfig.GROUP_ID, group, ConsumerConfig.ENABLE_AUTO_COMMIT, "false")));
+        consumer.subscribe(List.of(topic), new RebalanceListener() {
+            @Override
+            public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+                onRevoked.accept(partitions.size());
+            }
+        });
+        return new CommittingMember() {
+            @Override
+            public boolean poll(Duration limit) {
+                return !consumer.poll(limit).isEmpty();
+            }
+
+            @Override
+            public void commit() {
+                consumer.commitSync();
+            }
+
+            @Override
+            public void close() {
+                consumer.close();
+            }
+        };
     }
 
     @Override

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** Consumers with connections of their own. Every seventh uses a gateway; the others fetch from each leader. Used by one thread. */
-public final class ConsumerCrowd implements AutoCloseable {
+public final class ConsumerCrowd implements Consumers {
     private static final int GATEWAY_EVERY = 7;
 
     /** Small, so that what a stalled consumer does not read stays on the node. */
@@ -40,7 +40,7 @@ public final class ConsumerCrowd implements AutoCloseable {
         this.loop = loops.all().get(0);
     }
 
-    /** Connects consumers of a topic. They do not subscribe yet. */
+    @Override
     public void connect(int count, Backlog backlog, Await await) throws NotInTimeException {
         Map<Integer, List<PartitionDescription>> byLeader =
                 backlog.topic().partitions().stream().collect(Collectors.groupingBy(PartitionDescription::leader));
@@ -61,12 +61,12 @@ public final class ConsumerCrowd implements AutoCloseable {
         });
     }
 
-    /** All consumers subscribe, and leave the responses unread. */
+    @Override
     public void subscribe() {
         readers.forEach(reader -> loop.execute(reader::open));
     }
 
-    /** All consumers read. Completes when all have reached the end. */
+    @Override
     public CompletableFuture<?> read() {
         readers.forEach(reader -> loop.execute(reader::read));
         return CompletableFuture.anyOf(

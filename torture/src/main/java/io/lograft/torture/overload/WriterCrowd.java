@@ -59,6 +59,17 @@ public final class WriterCrowd {
             sends.values().forEach(CompletableFuture::join);
             sends.keySet().forEach(Producer::close);
         }
+        requireStored(topic, partitions, producers);
+    }
+
+    /** As {@link #produceOnceEach}, with Kafka's Java client. */
+    public void produceOnceEachWithKafka(String bootstrapServers, String topic, int producers, int recordBytes) {
+        List<TopicPartition> partitions = create(topic, 6);
+        KafkaProducers.sendOnceEach(bootstrapServers, topic, producers, new byte[recordBytes]);
+        requireStored(topic, partitions, producers);
+    }
+
+    private void requireStored(String topic, List<TopicPartition> partitions, int producers) {
         long stored = client.admin().endOffsets(partitions).join().values().stream()
                 .mapToLong(Long::longValue)
                 .sum();

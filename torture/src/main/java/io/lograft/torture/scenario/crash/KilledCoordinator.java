@@ -40,8 +40,7 @@ public final class KilledCoordinator implements RepeatedFault {
         ClusterState before = bench.describe();
         NodeProcess node = Victim.CONTROLLER.choose(bench, before);
         String group = groupOf(bench, node, round);
-        try (GroupCommits commits =
-                new GroupCommits(bench.cluster().bootstrapServers(), Bench.TOPIC, group, bench.clock())) {
+        try (GroupCommits commits = new GroupCommits(bench.newClient(), Bench.TOPIC, group, bench.clock())) {
             long begunAt = bench.nowNs();
             bench.await().until("the group commits", GIVE_UP_MS, () -> commits.obstacle(begunAt));
             return new NodeDeath("controller, leader and coordinator killed", NodeDeath.LONG_MS)

@@ -3,6 +3,7 @@ package io.lograft.torture.scenario.group;
 import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.cluster.NodeProcess;
 import io.lograft.torture.group.GroupHistory;
+import io.lograft.torture.group.KafkaMemberApplication;
 import io.lograft.torture.group.MemberApplication;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.BenchScenario;
@@ -11,6 +12,7 @@ import io.lograft.torture.scenario.harness.Round;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Members of two groups come, go, die and stand still while they read, and so do their coordinators (row M36). */
 public final class GroupRaces implements BenchScenario {
@@ -19,6 +21,10 @@ public final class GroupRaces implements BenchScenario {
     private static final long STOPPED_MS = 14_000;
     private static final long TAKEOVER_LIMIT_MS = 1_000;
     private static final long COMMITS_RESUME_LIMIT_MS = 3_000;
+
+    /** A Kafka member is missed only after its session timeout, and the others hear of it by heartbeat. */
+    private static final long KAFKA_TAKEOVER_LIMIT_MS =
+            KafkaMemberApplication.SESSION_TIMEOUT_MS + 3L * KafkaMemberApplication.HEARTBEAT_INTERVAL_MS;
 
     /** What is done. */
     private enum Fault {
@@ -46,6 +52,15 @@ public final class GroupRaces implements BenchScenario {
         return "members of two groups are killed, stopped, added and removed, coordinators killed, nodes restarted"
                 + " (M36): one reader for each partition, no commit of a fenced member, nothing missed, read on within 1"
                 + " s";
+    }
+
+    @Override
+    public Map<String, String> options() {
+        return Map.of(
+                "group.consumer.session.timeout.ms",
+                Integer.toString(KafkaMemberApplication.SESSION_TIMEOUT_MS),
+                "group.consumer.heartbeat.interval.ms",
+                Integer.toString(KafkaMemberApplication.HEARTBEAT_INTERVAL_MS));
     }
 
     @Override
@@ -79,7 +94,7 @@ public final class GroupRaces implements BenchScenario {
                 report.count(fault.label);
                 bench.progress((round + 1) + "/" + rounds + " " + fault.label);
                 strike(fault);
-                bench.await().pass(SETTLE_MS);
+                bench.await().pass(bench.usesKafkaClient() ? KAFKA_TAKEOVER_LIMIT_MS : SETTLE_MS);
             }
             groups.finish();
             judge(MemberApplication.COMMITTING);
@@ -147,7 +162,10 @@ public final class GroupRaces implements BenchScenario {
             long takeover =
                     kills.stream().mapToLong(history::msUntilReadOn).max().orElse(0);
             report.figure(group + ": slowest takeover from a killed member, ms", takeover);
-            report.limit(group + ": slowest takeover from a killed member, ms", takeover, TAKEOVER_LIMIT_MS);
+            report.limit(
+                    group + ": slowest takeover from a killed member, ms",
+                    takeover,
+                    bench.usesKafkaClient() ? KAFKA_TAKEOVER_LIMIT_MS : TAKEOVER_LIMIT_MS);
             if (group.equals(MemberApplication.COMMITTING)) {
                 long resumed = coordinatorKills.stream()
                         .mapToLong(history::msUntilCommitted)

@@ -19,11 +19,12 @@ final class MemberProcess implements AutoCloseable {
     private final ApplicationProcess process;
     private long diedMs = Long.MAX_VALUE;
 
-    MemberProcess(String bootstrapServers, String topic, String name, Path directory) throws IOException {
+    MemberProcess(Class<?> application, String bootstrapServers, String topic, String name, Path directory)
+            throws IOException {
         this.directory = directory;
         this.name = name;
         this.process = new ApplicationProcess(
-                MemberApplication.class,
+                application,
                 List.of(bootstrapServers, topic, name, directory.toString()),
                 HEAP_MIB,
                 directory.resolve(name + ".log"));

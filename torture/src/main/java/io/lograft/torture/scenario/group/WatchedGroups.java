@@ -2,6 +2,7 @@ package io.lograft.torture.scenario.group;
 
 import io.lograft.torture.group.GroupHistory;
 import io.lograft.torture.group.GroupProgress;
+import io.lograft.torture.group.KafkaMemberApplication;
 import io.lograft.torture.group.MemberApplication;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.Report;
@@ -46,7 +47,11 @@ final class WatchedGroups implements AutoCloseable {
 
     void add() throws IOException {
         MemberProcess member = new MemberProcess(
-                bench.cluster().bootstrapServers(), Bench.TOPIC, "member-" + (members.size() + 1), bench.directory());
+                bench.usesKafkaClient() ? KafkaMemberApplication.class : MemberApplication.class,
+                bench.cluster().bootstrapServers(),
+                Bench.TOPIC,
+                "member-" + (members.size() + 1),
+                bench.directory());
         members.add(member);
         living.add(member);
     }

@@ -172,6 +172,12 @@ public final class Bench implements AutoCloseable {
         return readBack(partition, FIRST_MEANWHILE + readMeanwhile++);
     }
 
+    /** As {@link #readMeanwhile(int)}, through another client. */
+    public long readMeanwhile(ClusterClient other, int partition) throws Exception {
+        return Readers.readBack(
+                other, TOPIC, partition, FIRST_MEANWHILE + readMeanwhile++, history, clock, READ_BACK_LIMIT_MS);
+    }
+
     /** The replicas of this node are not compared in the end: their files were damaged on purpose. */
     void leaveOutOfComparison(int nodeId) {
         leftOut.add(nodeId);
@@ -197,6 +203,16 @@ public final class Bench implements AutoCloseable {
 
     public ClusterView view() {
         return view;
+    }
+
+    /** Whether the load runs through Kafka's Java client. */
+    public boolean usesKafkaClient() {
+        return broker.usesKafkaClient();
+    }
+
+    /** A further client of the load's kind; the caller closes it. */
+    public ClusterClient newClient() {
+        return broker.connect(cluster.bootstrapServers());
     }
 
     /** Whether the nodes understand what only Lograft's do. */

@@ -21,6 +21,9 @@ public interface BrokerUnderTest {
     /** Its own client library. */
     ClusterClient connect(String bootstrapServers);
 
+    /** Whether {@link #connect} returns Kafka's Java client. */
+    boolean usesKafkaClient();
+
     /** How its nodes keep a log. */
     ReplicaFormat replicas();
 }

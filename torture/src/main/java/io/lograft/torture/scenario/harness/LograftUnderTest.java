@@ -36,4 +36,9 @@ public record LograftUnderTest(Map<String, String> options) implements BrokerUnd
     public ReplicaFormat replicas() {
         return ReplicaFormat.LOGRAFT;
     }
+
+    @Override
+    public boolean usesKafkaClient() {
+        return false;
+    }
 }

@@ -25,6 +25,9 @@ public final class IsolatedLeader implements NetworkFault {
     private static final long ANSWER_LIMIT_MS = 2_000;
     private static final long GAP_LIMIT_MS = 1_500;
 
+    /** Kafka's client is not told of a new leader: it asks once the old one has refused. */
+    private static final long KAFKA_CLIENT_GAP_LIMIT_MS = ANSWER_LIMIT_MS + GAP_LIMIT_MS;
+
     @Override
     public String name() {
         return "isolated-leader";
@@ -91,6 +94,9 @@ public final class IsolatedLeader implements NetworkFault {
 
     @Override
     public void judge(Bench bench, Report report) {
-        report.limit("worst gap, ms", report.gaps(null).worst(), GAP_LIMIT_MS);
+        report.limit(
+                "worst gap, ms",
+                report.gaps(null).worst(),
+                bench.usesKafkaClient() ? KAFKA_CLIENT_GAP_LIMIT_MS : GAP_LIMIT_MS);
     }
 }

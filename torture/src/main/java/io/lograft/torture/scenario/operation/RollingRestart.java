@@ -37,7 +37,7 @@ public final class RollingRestart implements Drill {
         List<GroupCommits> members = new ArrayList<>();
         try {
             for (int i = 0; i < MEMBERS; i++) {
-                members.add(new GroupCommits(bench.cluster().bootstrapServers(), Bench.TOPIC, GROUP, bench.clock()));
+                members.add(new GroupCommits(bench.newClient(), Bench.TOPIC, GROUP, bench.clock()));
             }
             awaitCommits(bench, members);
             bench.await().pass(SETTLE_MS);

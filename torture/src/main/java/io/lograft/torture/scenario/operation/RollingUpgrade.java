@@ -8,6 +8,8 @@ import io.lograft.client.LograftClient;
 import io.lograft.torture.cluster.NodeCommand;
 import io.lograft.torture.cluster.NodeProcess;
 import io.lograft.torture.cluster.Release;
+import io.lograft.torture.load.ClusterClient;
+import io.lograft.torture.load.kafka.KafkaClusterClient;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.Report;
 import io.lograft.torture.scenario.harness.Settings;
@@ -85,6 +87,7 @@ public final class RollingUpgrade implements Drill {
             restart.judge();
             finalise();
             olderClientVisits();
+            kafkaClientReads();
             if (raises) {
                 olderNodeMustBeRefused(bench.cluster().node(2));
             }
@@ -118,6 +121,17 @@ public final class RollingUpgrade implements Drill {
             if (!read.contains(record)) {
                 report.violated("a client of the older release should have read '" + record + "', and read: " + read);
             }
+        }
+
+        /** The history checker compares what it reads with what was acknowledged. */
+        private void kafkaClientReads() throws Exception {
+            long records = 0;
+            try (ClusterClient kafka = new KafkaClusterClient(servers())) {
+                for (int partition = 0; partition < bench.settings().load().partitions(); partition++) {
+                    records += bench.readMeanwhile(kafka, partition);
+                }
+            }
+            report.figure("records read by Kafka's client after the upgrade", records);
         }
 
         private void mustRefuseToFinalise() {

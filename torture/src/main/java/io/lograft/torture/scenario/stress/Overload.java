@@ -9,6 +9,8 @@ import io.lograft.torture.cluster.NodeProcess;
 import io.lograft.torture.cluster.NotInTimeException;
 import io.lograft.torture.overload.Backlog;
 import io.lograft.torture.overload.ConsumerCrowd;
+import io.lograft.torture.overload.Consumers;
+import io.lograft.torture.overload.KafkaConsumers;
 import io.lograft.torture.overload.WriterCrowd;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.BenchScenario;
@@ -75,8 +77,8 @@ public record Overload(int divisor) implements BenchScenario {
         long fencings = sum(bench, "lograft_controller_fencings_total");
         long startNs = bench.nowNs();
         try (LograftClient client = LograftClient.connect(bench.cluster().bootstrapServers());
-                ConsumerCrowd reading = new ConsumerCrowd(nodes, bench.clock());
-                ConsumerCrowd stalled = new ConsumerCrowd(nodes, bench.clock())) {
+                Consumers reading = consumers(bench, nodes);
+                Consumers stalled = consumers(bench, nodes)) {
             overload(bench, report, new WriterCrowd(client), reading, stalled);
         }
         report.figure("longest wait of the steady producer, ms", bench.gapMsSince(startNs));
@@ -95,7 +97,7 @@ public record Overload(int divisor) implements BenchScenario {
                         >> 10);
     }
 
-    private void overload(Bench bench, Report report, WriterCrowd writers, ConsumerCrowd reading, ConsumerCrowd stalled)
+    private void overload(Bench bench, Report report, WriterCrowd writers, Consumers reading, Consumers stalled)
             throws NotInTimeException {
         Backlog small = writers.fill("backlog", 12, 1_000 / divisor, 1_000);
         Backlog large = writers.fill("large-backlog", 3, 1, WriterCrowd.LARGE_RECORD_BYTES);
@@ -113,15 +115,29 @@ public record Overload(int divisor) implements BenchScenario {
                 report,
                 Map.of(
                         "consumers caught up", reading.read(),
-                        "8 MiB producers done",
-                                inBackground(() -> writers.produceOnceEach(
-                                        "large", Math.max(12, 36 / divisor), WriterCrowd.LARGE_RECORD_BYTES)),
+                        "8 MiB producers done", inBackground(() -> produceLarge(bench, writers)),
                         "short-lived producers done",
                                 inBackground(() -> writers.produceOnceEach("jobs", 100_000 / divisor, 10)),
                         "groups done",
                                 inBackground(() ->
                                         writers.commitOnceEach(new TopicPartition("backlog", 0), 5_000 / divisor))));
         await(bench, report, Map.of("stalled consumers resumed and caught up", stalled.read()));
+    }
+
+    private static Consumers consumers(Bench bench, Map<Integer, Address> nodes) {
+        return bench.usesKafkaClient()
+                ? new KafkaConsumers(bench.cluster().bootstrapServers())
+                : new ConsumerCrowd(nodes, bench.clock());
+    }
+
+    private void produceLarge(Bench bench, WriterCrowd writers) {
+        int producers = Math.max(12, 36 / divisor);
+        if (bench.usesKafkaClient()) {
+            writers.produceOnceEachWithKafka(
+                    bench.cluster().bootstrapServers(), "large", producers, WriterCrowd.LARGE_RECORD_BYTES);
+        } else {
+            writers.produceOnceEach("large", producers, WriterCrowd.LARGE_RECORD_BYTES);
+        }
     }
 
     private static CompletableFuture<?> inBackground(Runnable work) {

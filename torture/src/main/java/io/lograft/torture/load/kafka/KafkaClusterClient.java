@@ -1,12 +1,17 @@
-package io.lograft.torture.kafka;
+package io.lograft.torture.load.kafka;
 
 import io.lograft.torture.load.ClusterClient;
+import io.lograft.torture.load.CommittingMember;
 import io.lograft.torture.load.RecordReader;
 import io.lograft.torture.load.RecordSender;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntConsumer;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
@@ -14,10 +19,10 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Kafka's own Java client, with its defaults: an idempotent producer, acks=all. */
-final class KafkaClusterClient implements ClusterClient {
+public final class KafkaClusterClient implements ClusterClient {
     private final String bootstrapServers;
 
-    KafkaClusterClient(String bootstrapServers) {
+    public KafkaClusterClient(String bootstrapServers) {
         this.bootstrapServers = bootstrapServers;
     }
 
@@ -50,6 +55,39 @@ final class KafkaClusterClient implements ClusterClient {
                 partitions.stream()
                         .map(partition -> new TopicPartition(topic, partition))
                         .toList());
+    }
+
+    @Override
+    public CommittingMember newMember(String topic, String group, IntConsumer onRevoked) {
+        KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
+                Map.of("bootstrap.servers", bootstrapServers, "group.id", group, "enable.auto.commit", false),
+                new ByteArrayDeserializer(),
+                new ByteArrayDeserializer());
+        consumer.subscribe(List.of(topic), new ConsumerRebalanceListener() {
+            @Override
+            public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+                onRevoked.accept(partitions.size());
+            }
+
+            @Override
+            public void onPartitionsAssigned(Collection<TopicPartition> partitions) {}
+        });
+        return new CommittingMember() {
+            @Override
+            public boolean poll(Duration limit) {
+                return !consumer.poll(limit).isEmpty();
+            }
+
+            @Override
+            public void commit() {
+                consumer.commitSync();
+            }
+
+            @Override
+            public void close() {
+                consumer.close();
+            }
+        };
     }
 
     @Override

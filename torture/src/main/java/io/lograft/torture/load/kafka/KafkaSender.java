@@ -1,4 +1,4 @@
-package io.lograft.torture.kafka;
+package io.lograft.torture.load.kafka;
 
 import io.lograft.torture.load.RecordSender;
 import java.time.Duration;

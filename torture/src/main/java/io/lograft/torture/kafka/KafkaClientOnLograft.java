@@ -1,0 +1,41 @@
+package io.lograft.torture.kafka;
+
+import io.lograft.base.Clock;
+import io.lograft.torture.cluster.ClusterView;
+import io.lograft.torture.cluster.NodeCommand;
+import io.lograft.torture.cluster.NodeKind;
+import io.lograft.torture.load.ClusterClient;
+import io.lograft.torture.load.kafka.KafkaClusterClient;
+import io.lograft.torture.replica.ReplicaFormat;
+import io.lograft.torture.scenario.harness.BrokerUnderTest;
+import io.lograft.torture.scenario.harness.LograftUnderTest;
+import org.jspecify.annotations.NullMarked;
+
+/** Lograft's nodes, loaded through Kafka's Java client. */
+@NullMarked
+public record KafkaClientOnLograft(LograftUnderTest lograft) implements BrokerUnderTest {
+    @Override
+    public NodeKind nodes(NodeCommand command) {
+        return lograft.nodes(command);
+    }
+
+    @Override
+    public ClusterView view(Clock clock) {
+        return lograft.view(clock);
+    }
+
+    @Override
+    public ClusterClient connect(String bootstrapServers) {
+        return new KafkaClusterClient(bootstrapServers);
+    }
+
+    @Override
+    public boolean usesKafkaClient() {
+        return true;
+    }
+
+    @Override
+    public ReplicaFormat replicas() {
+        return lograft.replicas();
+    }
+}

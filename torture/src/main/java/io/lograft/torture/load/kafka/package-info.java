@@ -1,0 +1,2 @@
+/** The load, through Kafka's Java client. */
+package io.lograft.torture.load.kafka;

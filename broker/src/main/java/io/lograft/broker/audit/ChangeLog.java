@@ -7,17 +7,34 @@ import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.group.GroupMessages;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Audit;
+import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Request;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.Resource;
 import io.lograft.proto.v1.DeleteRecordsResponse;
 import io.lograft.proto.v1.DeleteRecordsResult;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 
 /** The audit step: one line in the node's log for each administrative change. Thread-safe. */
 public final class ChangeLog implements Audit {
+    private static final Logger LOG = LogManager.getLogger(ChangeLog.class);
+
     private final GroupChangeLog groups;
 
     public ChangeLog(MetadataView view) {
         this.groups = new GroupChangeLog(new GroupMessages(view::image));
+    }
+
+    @Override
+    public void onDenied(Caller caller, RequestKind kind, Resource resource) {
+        LOG.info(
+                "{} at {} was denied {} on {}",
+                caller.peer().principal(),
+                caller.peer().address(),
+                kind,
+                resource);
     }
 
     @Override

@@ -6,4 +6,7 @@ public interface Quotas {
 
     /** Counts a request with this many bytes of records. Returns false if the caller is over its quota. */
     boolean admit(Caller caller, RequestKind kind, long bytes);
+
+    /** Counts fetched bytes, which are known only after the request was admitted. */
+    default void onFetched(Caller caller, long bytes) {}
 }

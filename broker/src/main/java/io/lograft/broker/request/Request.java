@@ -10,23 +10,15 @@ public final class Request {
     private final Caller caller;
     private final RequestKind kind;
     private final EventLoop loop;
-    private final Authorizer authorizer;
-    private final RequestListener listener;
+    private final RequestChain chain;
     private final @Nullable Refusal refusal;
     private final long arrivedNs;
 
-    Request(
-            Caller caller,
-            RequestKind kind,
-            EventLoop loop,
-            Authorizer authorizer,
-            RequestListener listener,
-            @Nullable Refusal refusal) {
+    Request(Caller caller, RequestKind kind, EventLoop loop, RequestChain chain, @Nullable Refusal refusal) {
         this.caller = caller;
         this.kind = kind;
         this.loop = loop;
-        this.authorizer = authorizer;
-        this.listener = listener;
+        this.chain = chain;
         this.refusal = refusal;
         this.arrivedNs = loop.clock().monotonicNs();
     }
@@ -51,26 +43,20 @@ public final class Request {
 
     /** As {@link #refusal()}, for one partition of a request whose partitions succeed or fail separately. */
     public @Nullable Refusal refusal(TopicIdPartition partition) {
-        Refusal denied = authorize(authorizer, caller, kind, new Resource.TopicById(partition.topicId()));
+        Refusal denied = chain.authorize(caller, kind, new Resource.TopicById(partition.topicId()));
         return denied != null ? denied : refusal;
-    }
-
-    static @Nullable Refusal authorize(Authorizer authorizer, Caller caller, RequestKind kind, Resource resource) {
-        return authorizer.allows(caller, kind, resource)
-                ? null
-                : new Refusal(
-                        ErrorCode.NOT_ALLOWED,
-                        "principal '" + caller.peer().principal() + "' may not run " + kind + " on " + resource
-                                + "; use a principal with the required permission");
     }
 
     /** Counts bytes of record batches that were received or sent. */
     public void transferred(long bytes) {
-        listener.onBytes(kind, bytes);
+        chain.listener().onBytes(kind, bytes);
+        if (kind == RequestKind.FETCH) {
+            chain.quotas().onFetched(caller, bytes);
+        }
     }
 
     /** Records the outcome and the latency. */
     public void answered(ErrorCode outcome) {
-        listener.onAnswered(kind, loop.clock().monotonicNs() - arrivedNs, outcome);
+        chain.listener().onAnswered(kind, loop.clock().monotonicNs() - arrivedNs, outcome);
     }
 }

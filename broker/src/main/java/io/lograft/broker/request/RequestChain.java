@@ -23,12 +23,12 @@ public record RequestChain(
         Authorizer authorizer, Quotas quotas, NodeMemory memory, Audit audit, RequestListener listener) {
     /** Runs the first two steps. The caller must check {@link Request#refusal} before it executes. */
     public Request admit(Caller caller, RequestKind kind, List<Resource> resources, long recordBytes, EventLoop loop) {
-        return new Request(caller, kind, loop, authorizer, listener, check(caller, kind, resources, recordBytes));
+        return new Request(caller, kind, loop, this, check(caller, kind, resources, recordBytes));
     }
 
     private @Nullable Refusal check(Caller caller, RequestKind kind, List<Resource> resources, long recordBytes) {
         for (Resource resource : resources) {
-            Refusal denied = Request.authorize(authorizer, caller, kind, resource);
+            Refusal denied = authorize(caller, kind, resource);
             if (denied != null) {
                 return denied;
             }
@@ -39,6 +39,18 @@ public record RequestChain(
                         ErrorCode.THROTTLED,
                         "principal '" + caller.peer().principal() + "' is over its quota for " + kind
                                 + "; retry later");
+    }
+
+    @Nullable
+    Refusal authorize(Caller caller, RequestKind kind, Resource resource) {
+        if (authorizer.allows(caller, kind, resource)) {
+            return null;
+        }
+        audit.onDenied(caller, kind, resource);
+        return new Refusal(
+                ErrorCode.NOT_ALLOWED,
+                "principal '" + caller.peer().principal() + "' may not run " + kind + " on " + resource
+                        + "; use a principal with the required permission");
     }
 
     /** Runs all steps for a call with one response. On {@code loop}; the reply comes on any thread. */

@@ -48,7 +48,7 @@ final class PerfOptions {
             names = "--compression",
             paramLabel = "CODEC",
             defaultValue = "none",
-            description = "Output format: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
+            description = "Compression codec: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
     private ProduceOptions.Compression compression;
 
     @Option(

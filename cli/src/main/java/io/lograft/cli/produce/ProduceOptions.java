@@ -82,7 +82,7 @@ public final class ProduceOptions {
             names = "--compression",
             paramLabel = "CODEC",
             defaultValue = "none",
-            description = "Output format: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
+            description = "Compression codec: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
     private Compression compression;
 
     @Option(

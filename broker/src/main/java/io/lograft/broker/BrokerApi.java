@@ -12,6 +12,7 @@ import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.ImageHints;
 import io.lograft.broker.metadata.MetadataView;
+import io.lograft.broker.metadata.TopicCreation;
 import io.lograft.broker.partition.InitProducerService;
 import io.lograft.broker.partition.PartitionApi;
 import io.lograft.broker.request.Call;
@@ -34,6 +35,8 @@ public final class BrokerApi {
     private final MetadataView view;
     private final PartitionApi partitions;
     private final GroupApi groups;
+    private final Barrier barrier;
+    private final TopicCreation topicCreation;
     private final Map<CallType<?, ?>, Call<?, ?>> calls = new LinkedHashMap<>();
 
     /**
@@ -48,7 +51,8 @@ public final class BrokerApi {
         this.view = cluster.view();
         this.partitions = new PartitionApi(chain, dataPlane, new ImageHints(view::image));
         this.groups = new GroupApi(chain, dataPlane.groups(), view);
-        Barrier barrier = new Barrier(cluster.controller(), view);
+        this.topicCreation = new TopicCreation(cluster.topicDefaults(), view);
+        this.barrier = new Barrier(cluster.controller(), view);
         AdminCalls admin = new AdminCalls(
                 cluster.controller(),
                 view,
@@ -87,9 +91,29 @@ public final class BrokerApi {
         return groups;
     }
 
-    /** Admits a request for the routing metadata of these topics, or of all if none is named. */
+    public TopicCreation topicCreation() {
+        return topicCreation;
+    }
+
+    /** Admits a request for the brokers and these topics. The brokers alone need no permission. */
     public Request admitMetadata(Caller caller, Collection<String> topics, EventLoop loop) {
-        return chain.admit(caller, RequestKind.WATCH_METADATA, Resource.topics(topics), 0, loop);
+        return chain.admit(
+                caller, RequestKind.WATCH_METADATA, topics.isEmpty() ? List.of() : Resource.topics(topics), 0, loop);
+    }
+
+    /** Admits a request for the unfiltered metadata of all topics. */
+    public Request admitAllMetadata(Caller caller, EventLoop loop) {
+        return chain.admit(caller, RequestKind.WATCH_METADATA, Resource.cluster(), 0, loop);
+    }
+
+    /** Whether the chain would authorize the request; for filtering lists and reporting permissions. */
+    public boolean allows(Caller caller, RequestKind kind, Resource resource) {
+        return chain.authorizer().allows(caller, kind, resource);
+    }
+
+    /** Runs the task once {@link #metadata} holds all committed changes, or the time is up. On {@code loop}. */
+    public void whenMetadataIsCurrent(long timeoutMs, EventLoop loop, Runnable task) {
+        barrier.pass(timeoutMs, loop, task);
     }
 
     /** The metadata, for translating names and IDs and for requests that {@link #admitMetadata} has admitted. */

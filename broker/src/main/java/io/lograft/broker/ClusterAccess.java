@@ -4,6 +4,7 @@ import io.lograft.base.Net;
 import io.lograft.broker.metadata.ControllerAccess;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.metadata.balance.DiskSurvey;
+import io.lograft.metadata.op.TopicDefaults;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -14,6 +15,7 @@ import java.util.function.Supplier;
  * @param disks asks brokers for their disk use
  * @param voters the node IDs of the quorum's voters
  * @param expectedBrokers the IDs of brokers that belong to the cluster, even if they have never registered
+ * @param topicDefaults the node's options for topics that Kafka clients create
  */
 public record ClusterAccess(
         MetadataView view,
@@ -21,4 +23,16 @@ public record ClusterAccess(
         Net net,
         DiskSurvey disks,
         Supplier<List<Integer>> voters,
-        Supplier<List<Integer>> expectedBrokers) {}
+        Supplier<List<Integer>> expectedBrokers,
+        TopicDefaults topicDefaults) {
+    /** With the standard topic defaults. */
+    public ClusterAccess(
+            MetadataView view,
+            ControllerAccess controller,
+            Net net,
+            DiskSurvey disks,
+            Supplier<List<Integer>> voters,
+            Supplier<List<Integer>> expectedBrokers) {
+        this(view, controller, net, disks, voters, expectedBrokers, TopicDefaults.STANDARD);
+    }
+}

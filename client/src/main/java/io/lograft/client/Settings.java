@@ -104,7 +104,8 @@ final class Settings {
             case CONFIG_SOURCE_FILE -> ConfigSource.FILE;
             case CONFIG_SOURCE_DEFAULT -> ConfigSource.DEFAULT;
             // An older node does not say it.
-            case CONFIG_SOURCE_UNSPECIFIED, UNRECOGNIZED -> entry.getIsSet() ? ofResource : ConfigSource.DEFAULT;
+            case CONFIG_SOURCE_GROUP, CONFIG_SOURCE_UNSPECIFIED, UNRECOGNIZED ->
+                entry.getIsSet() ? ofResource : ConfigSource.DEFAULT;
         };
     }
 
@@ -112,7 +113,7 @@ final class Settings {
         return switch (resource.getResourceCase()) {
             case TOPIC -> ConfigSource.TOPIC;
             case BROKER -> ConfigSource.BROKER;
-            case CLUSTER, RESOURCE_NOT_SET -> ConfigSource.CLUSTER;
+            case CLUSTER, GROUP, RESOURCE_NOT_SET -> ConfigSource.CLUSTER;
         };
     }
 }

@@ -11,6 +11,6 @@ import io.lograft.base.TopicId;
 public record TopicSummary(String name, TopicId id, int partitions, int replicationFactor) {
     /** Whether the cluster keeps it for itself: its name begins with {@code __}. */
     public boolean isInternal() {
-        return name.startsWith("__");
+        return name.equals("__consumer_offsets");
     }
 }

@@ -1,5 +1,6 @@
 package io.lograft.kafka;
 
+import io.lograft.kafka.admin.AdminRoutes;
 import io.lograft.kafka.fetch.FetchSession;
 import io.lograft.kafka.metadata.MetadataRoutes;
 import io.lograft.kafka.offsets.OffsetRoutes;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The table of APIs. It is built when the first Kafka client connects, so other nodes never load these classes. */
 final class Routes {
     private static final Map<Short, Route<?>> BY_KEY = Stream.<List<Route<?>>>of(
+                    AdminRoutes.all(),
                     ProduceRoutes.all(),
                     List.of(FetchSession.route()),
                     OffsetRoutes.all(),

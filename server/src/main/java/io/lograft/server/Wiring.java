@@ -30,6 +30,7 @@ import io.lograft.server.metrics.NodeMetrics;
 import io.lograft.server.options.LimitOptions;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.ReplicationOptions;
+import io.lograft.server.options.TopicOptions;
 import io.lograft.server.store.NodeStore;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -114,7 +115,8 @@ final class Wiring {
                 parts.net().clients(),
                 new BrokerDisks(parts.net().clients()),
                 broker::voterIds,
-                parts.options().isController() ? broker::voterIds : List::of);
+                parts.options().isController() ? broker::voterIds : List::of,
+                TopicOptions.defaults(parts.options()));
         return new BrokerApi(
                 chain,
                 dataPlane,

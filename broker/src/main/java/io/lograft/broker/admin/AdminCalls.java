@@ -9,11 +9,13 @@ import io.lograft.broker.request.Handler;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
+import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.op.ListPartitionReassignments;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.internal.v1.ControlRequest;
 import io.lograft.proto.internal.v1.ControlResponse;
 import io.lograft.proto.v1.AddPartitionsResponse;
+import io.lograft.proto.v1.AlterConfigRequest;
 import io.lograft.proto.v1.AlterConfigResponse;
 import io.lograft.proto.v1.AlterLogLevelsRequest;
 import io.lograft.proto.v1.AlterLogLevelsResponse;
@@ -33,6 +35,7 @@ import io.lograft.proto.v1.DescribeTopicsResponse;
 import io.lograft.proto.v1.ElectLeadersResponse;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.ListPartitionReassignmentsResponse;
+import io.lograft.proto.v1.PartitionReassignmentChange;
 import io.lograft.proto.v1.PlanBalanceResponse;
 import io.lograft.proto.v1.PlanReassignmentResponse;
 import io.lograft.proto.v1.UnregisterBrokerResponse;
@@ -271,6 +274,9 @@ public final class AdminCalls {
     }
 
     private static List<Resource> resource(ConfigResource resource) {
+        if (resource.hasGroup()) {
+            return Resource.group(resource.getGroup());
+        }
         return resource.hasTopic() ? Resource.topic(resource.getTopic()) : Resource.cluster();
     }
 
@@ -288,6 +294,31 @@ public final class AdminCalls {
             BiFunction<ControlRequest.Builder, Q, ControlRequest.Builder> wrap,
             Function<ControlResponse, P> unwrap,
             Function<Error, P> refusal) {
-        return new AdminCall<>(controller, barrier, wrap, unwrap, refusal);
+        Handler<Q, P> call = new AdminCall<>(controller, barrier, wrap, unwrap, refusal);
+        return (message, request, reply) -> {
+            int level = view.image().level().number();
+            if (level < FeatureLevel.KAFKA_PROTOCOL
+                    && needsKafkaLevel(
+                            wrap.apply(ControlRequest.newBuilder(), message).build())) {
+                reply.reply(refusal.apply(Messages.error(
+                        ErrorCode.UNSUPPORTED_VERSION,
+                        "the request needs feature level " + FeatureLevel.KAFKA_PROTOCOL + ", and the cluster is at "
+                                + level + "; once all nodes are upgraded, run: lograft feature upgrade")));
+            } else {
+                call.handle(message, request, reply);
+            }
+        };
+    }
+
+    /** An older controller would silently ignore these fields. */
+    private static boolean needsKafkaLevel(ControlRequest request) {
+        AlterConfigRequest config = request.getAlterConfig();
+        return request.getCreateTopic().getAssignmentsCount() > 0
+                || request.getAddPartitions().getAssignmentsCount() > 0
+                || request.getElectLeaders().getUnclean()
+                || config.getReplace()
+                || config.getAppendCount() + config.getSubtractCount() > 0
+                || request.getAlterPartitionReassignments().getChangesList().stream()
+                        .anyMatch(PartitionReassignmentChange::getKeepReplicationFactor);
     }
 }

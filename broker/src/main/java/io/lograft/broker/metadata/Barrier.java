@@ -2,11 +2,14 @@ package io.lograft.broker.metadata;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
+import io.lograft.base.Timer;
 import io.lograft.metadata.session.ControlHandler;
 import io.lograft.proto.internal.v1.BarrierRequest;
 import io.lograft.proto.internal.v1.BarrierResponse;
 import io.lograft.proto.internal.v1.ControlRequest;
 import io.lograft.proto.internal.v1.ControlResponse;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -19,6 +22,11 @@ public final class Barrier {
     private final ControllerAccess controller;
     private final MetadataView view;
 
+    /** Callers that arrived after the running barrier was sent. Guarded by this, like {@link #running}. */
+    private final List<Waiter> next = new ArrayList<>();
+
+    private boolean running;
+
     public Barrier(ControllerAccess controller, MetadataView view) {
         this.controller = controller;
         this.view = view;
@@ -26,7 +34,35 @@ public final class Barrier {
 
     /** Runs the task on the loop once the image is current, or cannot be made so in time. */
     public void pass(EventLoop loop, Runnable then) {
-        pass(BarrierRequest.getDefaultInstance(), loop, nothingMore -> then.run());
+        pass(TIMEOUT_MS, loop, then);
+    }
+
+    /** As above, with the caller's time limit. On the loop. Concurrent callers share one request to the controller. */
+    public void pass(long timeoutMs, EventLoop loop, Runnable then) {
+        Waiter waiter = new Waiter(loop, timeoutMs, then);
+        synchronized (this) {
+            next.add(waiter);
+            if (running) {
+                return;
+            }
+            running = true;
+        }
+        sendNext(loop);
+    }
+
+    private void sendNext(EventLoop loop) {
+        List<Waiter> waiters;
+        synchronized (this) {
+            waiters = List.copyOf(next);
+            next.clear();
+            running = !waiters.isEmpty();
+        }
+        if (!waiters.isEmpty()) {
+            pass(BarrierRequest.getDefaultInstance(), loop, passed -> {
+                waiters.forEach(waiter -> waiter.loop.run(waiter::end));
+                sendNext(loop);
+            });
+        }
     }
 
     /** As {@link #pass}, and gives the task what only the controller knows; an empty answer if it cannot be asked. */
@@ -54,5 +90,25 @@ public final class Barrier {
     /** Runs the task on the loop once the image has this version, or the time has passed. */
     public void await(long version, EventLoop loop, Runnable then) {
         view.await(version, TIMEOUT_MS, loop, reached -> then.run());
+    }
+
+    /** A task that runs once, when its barrier has passed or its time is up. Owned by its loop. */
+    private static final class Waiter {
+        private final EventLoop loop;
+        private final Timer timer;
+        private Runnable task;
+
+        Waiter(EventLoop loop, long timeoutMs, Runnable task) {
+            this.loop = loop;
+            this.task = task;
+            this.timer = loop.schedule(timeoutMs, this::end);
+        }
+
+        void end() {
+            Runnable once = task;
+            task = () -> {};
+            timer.cancel();
+            once.run();
+        }
     }
 }

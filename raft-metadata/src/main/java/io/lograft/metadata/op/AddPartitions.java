@@ -40,12 +40,18 @@ public final class AddPartitions {
                             + ": partitions are never removed; ask for more than it has"));
         }
         int factor = topic.partitions().get(0).targetReplicas().size();
-        Outcome numbers = NewPartitions.check(image, topic.name(), wanted, existing, factor);
+        boolean assigned = request.getAssignmentsCount() > 0;
+        Outcome numbers = assigned
+                ? ReplicaAssignments.check(image, topic.name(), request.getAssignmentsList(), existing, wanted, factor)
+                : NewPartitions.check(image, topic.name(), wanted, existing, factor);
         if (!numbers.done()) {
             return refused(numbers);
         }
-        List<MetadataRecord> records =
-                List.of(NewPartitions.place(image, topic.id(), existing, (int) wanted - existing, factor, fullBrokers));
+        List<MetadataRecord> records = List.of(
+                assigned
+                        ? ReplicaAssignments.record(image, topic.id(), existing, request.getAssignmentsList())
+                        : NewPartitions.place(
+                                image, topic.id(), existing, (int) wanted - existing, factor, fullBrokers));
         ClusterImage after = image.apply(records, ClusterImage.UNCOMMITTED, image.term());
         AddPartitionsResponse reply = AddPartitionsResponse.newBuilder()
                 .setTopic(TopicDescription.topic(after.topic(topic.id())))

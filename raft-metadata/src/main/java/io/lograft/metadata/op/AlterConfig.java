@@ -91,7 +91,7 @@ public final class AlterConfig {
                 record.setTopicId(
                         RecordIds.bytes(image.topic(resource.getTopic()).id()));
             case BROKER -> record.setBrokerId(resource.getBroker());
-            case CLUSTER, RESOURCE_NOT_SET -> record.setCluster(true);
+            case CLUSTER, GROUP, RESOURCE_NOT_SET -> record.setCluster(true);
         };
     }
 

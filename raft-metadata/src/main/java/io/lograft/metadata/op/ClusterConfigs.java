@@ -5,6 +5,7 @@ import java.util.List;
 
 /** The settings of the cluster and of single brokers that the controller goes by. Pure. */
 final class ClusterConfigs {
+    static final String AUTO_CREATE_TOPICS = "auto.create.topics.enable";
     static final String NUM_PARTITIONS = "num.partitions";
     static final String DEFAULT_REPLICATION_FACTOR = "default.replication.factor";
     static final String OFFSETS_PARTITIONS = "offsets.topic.num.partitions";
@@ -24,6 +25,11 @@ final class ClusterConfigs {
     static final ConfigTable CLUSTER = new ConfigTable(
                     "cluster",
                     List.of(
+                            new ConfigKey(
+                                    AUTO_CREATE_TOPICS,
+                                    "true",
+                                    SWITCH,
+                                    "Create a topic when a Kafka client first uses it. Upgrading to feature level 5 sets this to false."),
                             new ConfigKey(
                                     NUM_PARTITIONS,
                                     "1",

@@ -32,7 +32,7 @@ record ConfigResources(Outcome outcome, ConfigTable table, Map<String, String> c
                         : new ConfigResources(Outcome.DONE, ClusterConfigs.BROKER, image.brokerConfigs(id), null);
             }
             case CLUSTER -> new ConfigResources(Outcome.DONE, ClusterConfigs.CLUSTER, image.clusterConfigs(), null);
-            case RESOURCE_NOT_SET ->
+            case GROUP, RESOURCE_NOT_SET ->
                 missing(Outcome.of(
                         ErrorCode.INVALID_REQUEST,
                         "resource names neither a topic nor a broker nor the cluster; name one"));

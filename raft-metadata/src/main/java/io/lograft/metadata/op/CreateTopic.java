@@ -11,6 +11,7 @@ import io.lograft.proto.metadata.v1.Setting;
 import io.lograft.proto.metadata.v1.TopicRecord;
 import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.CreateTopicResponse;
+import io.lograft.proto.v1.ReplicaAssignment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,10 @@ public final class CreateTopic {
         long factor = body.getReplicationFactor() == 0
                 ? ClusterConfigs.defaultReplicationFactor(image, inService)
                 : Integer.toUnsignedLong(body.getReplicationFactor());
+        if (body.getAssignmentsCount() > 0) {
+            partitions = body.getAssignmentsCount();
+            factor = body.getAssignments(0).getReplicasCount();
+        }
         Outcome refused = check(image, request, partitions, factor);
         if (!refused.done()) {
             return Decision.noChange(CreateTopicResponse.newBuilder()
@@ -51,7 +56,10 @@ public final class CreateTopic {
         }
         List<MetadataRecord> records = new ArrayList<>(begin(request.newId(), body));
         records.add(
-                NewPartitions.place(image, request.newId(), 0, (int) partitions, (int) factor, request.fullBrokers()));
+                body.getAssignmentsCount() > 0
+                        ? ReplicaAssignments.record(image, request.newId(), 0, body.getAssignmentsList())
+                        : NewPartitions.place(
+                                image, request.newId(), 0, (int) partitions, (int) factor, request.fullBrokers()));
         ClusterImage after = image.apply(records, ClusterImage.UNCOMMITTED, image.term());
         CreateTopicResponse reply = CreateTopicResponse.newBuilder()
                 .setTopic(TopicDescription.topic(after.topic(request.newId())))
@@ -88,7 +96,16 @@ public final class CreateTopic {
         if (image.topic(request.newId()) != null) {
             return Outcome.of(ErrorCode.UNKNOWN, "the random topic id " + request.newId() + " is taken; retry");
         }
-        Outcome numbers = NewPartitions.check(image, name, partitions, 0, factor);
+        List<ReplicaAssignment> assignments = request.body().getAssignmentsList();
+        if (!assignments.isEmpty()
+                && (request.body().getPartitions() != 0 || request.body().getReplicationFactor() != 0)) {
+            return Outcome.of(
+                    ErrorCode.INVALID_REQUEST,
+                    "replica assignments cannot be combined with a partition count or replication factor; give one or the other");
+        }
+        Outcome numbers = !assignments.isEmpty()
+                ? ReplicaAssignments.check(image, name, assignments, 0, partitions, factor)
+                : NewPartitions.check(image, name, partitions, 0, factor);
         return numbers.done()
                 ? TopicConfigs.TABLE.check(
                         TopicConfigs.TABLE.canonical(request.body().getConfigsMap()), List.of())

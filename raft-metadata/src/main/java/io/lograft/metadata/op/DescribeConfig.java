@@ -1,12 +1,12 @@
 package io.lograft.metadata.op;
 
 import io.lograft.metadata.image.ClusterImage;
-import io.lograft.metadata.image.PartitionImage;
 import io.lograft.proto.v1.ConfigEntry;
 import io.lograft.proto.v1.ConfigResource.ResourceCase;
 import io.lograft.proto.v1.ConfigSource;
 import io.lograft.proto.v1.DescribeConfigRequest;
 import io.lograft.proto.v1.DescribeConfigResponse;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -24,26 +24,41 @@ public final class DescribeConfig {
             return response.setError(Failures.error(resource.outcome())).build();
         }
         ResourceCase owner = request.getResource().getResourceCase();
+        int factor =
+                resource.topic() == null ? 0 : resource.topic().partition(0).replicationFactor();
         for (ConfigKey key : resource.table().keys()) {
-            String set = resource.configs().get(key.name());
-            ConfigEntry.Builder entry = ConfigEntry.newBuilder()
-                    .setName(key.name())
-                    .setDefaultValue(defaultValue(key, resource))
-                    .setDescription(key.description())
-                    .setIsSet(set != null);
-            String ofCluster = owner == ResourceCase.BROKER && NodeConfigs.ALL.contains(key)
-                    ? image.clusterConfigs().get(key.name())
-                    : null;
-            if (set != null) {
-                entry.setValue(set).setSource(source(owner));
-            } else if (ofCluster != null) {
+            ConfigEntry.Builder entry = entry(key, resource.configs(), owner, factor);
+            String ofCluster =
+                    owner == ResourceCase.BROKER ? image.clusterConfigs().get(key.name()) : null;
+            if (!entry.getIsSet() && ofCluster != null) {
                 entry.setValue(ofCluster).setSource(ConfigSource.CONFIG_SOURCE_CLUSTER);
-            } else {
-                entry.setValue(entry.getDefaultValue()).setSource(ConfigSource.CONFIG_SOURCE_DEFAULT);
             }
             response.addEntries(entry);
         }
         return response.build();
+    }
+
+    /** All settings of a topic with these overrides. */
+    public static List<ConfigEntry> ofTopic(Map<String, String> configs, int replicationFactor) {
+        return TopicConfigs.TABLE.keys().stream()
+                .map(key -> entry(key, configs, ResourceCase.TOPIC, replicationFactor)
+                        .build())
+                .toList();
+    }
+
+    private static ConfigEntry.Builder entry(
+            ConfigKey key, Map<String, String> configs, ResourceCase owner, int replicationFactor) {
+        String set = configs.get(key.name());
+        String byDefault = key.name().equals(TopicConfigs.MIN_INSYNC_REPLICAS)
+                ? Integer.toString(Math.min(TopicConfigs.minInsyncReplicas(Map.of()), replicationFactor))
+                : key.defaultValue();
+        return ConfigEntry.newBuilder()
+                .setName(key.name())
+                .setDefaultValue(byDefault)
+                .setDescription(key.description())
+                .setIsSet(set != null)
+                .setValue(set != null ? set : byDefault)
+                .setSource(set != null ? source(owner) : ConfigSource.CONFIG_SOURCE_DEFAULT);
     }
 
     private static ConfigSource source(ResourceCase owner) {
@@ -52,13 +67,5 @@ public final class DescribeConfig {
             case BROKER -> ConfigSource.CONFIG_SOURCE_BROKER;
             default -> ConfigSource.CONFIG_SOURCE_CLUSTER;
         };
-    }
-
-    private static String defaultValue(ConfigKey key, ConfigResources resource) {
-        if (resource.topic() == null || !key.name().equals(TopicConfigs.MIN_INSYNC_REPLICAS)) {
-            return key.defaultValue();
-        }
-        PartitionImage first = resource.topic().partitions().get(0);
-        return Integer.toString(TopicConfigs.minInsyncReplicas(Map.of(), first));
     }
 }

@@ -5,7 +5,9 @@ import io.lograft.base.ErrorCode;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.LevelRecords;
+import io.lograft.proto.metadata.v1.ConfigRecord;
 import io.lograft.proto.metadata.v1.MetadataRecord;
+import io.lograft.proto.metadata.v1.Setting;
 import io.lograft.proto.v1.DescribeFeaturesResponse;
 import io.lograft.proto.v1.NodeFeatures;
 import io.lograft.proto.v1.UpgradeFeaturesRequest;
@@ -63,14 +65,25 @@ public final class Features {
                     .build());
         }
         UpgradeFeaturesResponse raised = response.setLevel(target).build();
-        return request.body().getValidateOnly() ? Decision.noChange(raised) : new Decision<>(records(), raised);
+        return request.body().getValidateOnly() ? Decision.noChange(raised) : new Decision<>(records(before), raised);
     }
 
     /** The node that decides knows the target too, so it is the newest level of this release. */
-    private static List<MetadataRecord> records() {
-        return List.of(MetadataRecord.newBuilder()
+    private static List<MetadataRecord> records(int before) {
+        MetadataRecord level = MetadataRecord.newBuilder()
                 .setFeatureLevel(LevelRecords.record(FeatureLevel.NEWEST))
-                .build());
+                .build();
+        if (before >= FeatureLevel.KAFKA_PROTOCOL) {
+            return List.of(level);
+        }
+        // Operators of an existing cluster rely on topics being created explicitly.
+        ConfigRecord.Builder noAutoCreation = ConfigRecord.newBuilder()
+                .setCluster(true)
+                .addSet(Setting.newBuilder()
+                        .setKey(ClusterConfigs.AUTO_CREATE_TOPICS)
+                        .setValue("false"));
+        return List.of(
+                level, MetadataRecord.newBuilder().setConfig(noAutoCreation).build());
     }
 
     private static int newest(ClusterImage image, List<NodeFeatures> nodes) {

@@ -3,16 +3,18 @@ package io.lograft.metadata.op;
 import io.lograft.base.ErrorCode;
 import io.lograft.proto.v1.CreateTopicRequest;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The topics that the cluster keeps for itself. Clients may read them, and move their replicas; all else would break what
- * lives on them. Names that begin with {@code __} are reserved for them. Pure.
+ * lives on them. The names of Kafka's internal topics are reserved. Pure.
  */
 public final class InternalTopics {
     /** Members, assignments and committed offsets of consumer groups. */
     public static final String CONSUMER_OFFSETS = "__consumer_offsets";
 
-    private static final String PREFIX = "__";
+    private static final Set<String> RESERVED =
+            Set.of(CONSUMER_OFFSETS, "__transaction_state", "__share_group_state", "__cluster_metadata");
 
     /** A group's state is small; small segments let compaction keep the log close to it. */
     private static final CreateTopicRequest GROUPS = CreateTopicRequest.newBuilder()
@@ -43,11 +45,10 @@ public final class InternalTopics {
 
     /** {@code INVALID_TOPIC} if clients may not create a topic of this name. */
     static Outcome checkName(String name) {
-        return !name.startsWith(PREFIX)
+        return !RESERVED.contains(name)
                 ? Outcome.DONE
                 : Outcome.of(
                         ErrorCode.INVALID_TOPIC,
-                        "the topic name '" + name + "' is reserved: names that begin with " + PREFIX
-                                + " belong to the cluster; choose another");
+                        "the topic name '" + name + "' is reserved for an internal topic; choose another");
     }
 }

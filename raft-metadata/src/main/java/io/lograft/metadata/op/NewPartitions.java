@@ -17,8 +17,8 @@ import java.util.Set;
 final class NewPartitions {
     private NewPartitions() {}
 
-    /** Refuses numbers that do not fit the topic, the cluster or its brokers. */
-    static Outcome check(ClusterImage image, String name, long wanted, int existing, long replicationFactor) {
+    /** Refuses a partition count that does not fit the topic or the cluster. */
+    static Outcome checkCount(ClusterImage image, String name, long wanted, int existing) {
         if (wanted < 1 || wanted > Limits.TOPIC_PARTITIONS_MAX) {
             return Outcome.of(
                     ErrorCode.INVALID_PARTITIONS,
@@ -33,6 +33,15 @@ final class NewPartitions {
                             + " partitions: allowed are " + Limits.CLUSTER_PARTITIONS_MAX
                             + "; use fewer, or delete topics");
         }
+        return Outcome.DONE;
+    }
+
+    /** Refuses numbers that do not fit the topic, the cluster or its brokers. */
+    static Outcome check(ClusterImage image, String name, long wanted, int existing, long replicationFactor) {
+        Outcome count = checkCount(image, name, wanted, existing);
+        if (!count.done()) {
+            return count;
+        }
         int available = Placement.candidates(image).size();
         if (replicationFactor < 1 || replicationFactor > available) {
             return Outcome.of(
@@ -46,7 +55,7 @@ final class NewPartitions {
     }
 
     /** Each copy costs its broker memory, files and time, also if nobody uses it. */
-    private static Outcome checkBrokers(ClusterImage image, String name, long copies) {
+    static Outcome checkBrokers(ClusterImage image, String name, long copies) {
         int limit = ClusterConfigs.partitionsPerBroker(image);
         List<Integer> candidates =
                 Placement.candidates(image).stream().map(BrokerImage::id).toList();
@@ -105,9 +114,13 @@ final class NewPartitions {
             int first,
             int count,
             int replicationFactor) {
+        return record(image, topic, first, Placement.place(image, candidates, topic, count, replicationFactor));
+    }
+
+    static MetadataRecord record(ClusterImage image, TopicId topic, int first, List<List<Integer>> assignments) {
         PartitionsRecord.Builder record =
                 PartitionsRecord.newBuilder().setTopicId(RecordIds.bytes(topic)).setFirstPartition(first);
-        for (List<Integer> replicas : Placement.place(image, candidates, topic, count, replicationFactor)) {
+        for (List<Integer> replicas : assignments) {
             List<Integer> inService =
                     replicas.stream().filter(id -> image.broker(id).active()).toList();
             record.addPartitions(NewPartition.newBuilder()

@@ -21,6 +21,7 @@ public final class NodeOptions {
             NetworkOptions.SECTION,
             ReplicationOptions.SECTION,
             LimitOptions.SECTION,
+            TopicOptions.SECTION,
             GroupOptions.SECTION,
             MetricsOptions.SECTION));
 

@@ -14,12 +14,12 @@ import io.lograft.broker.metadata.MetadataWatcher;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Refusal;
+import io.lograft.broker.request.Request;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.ImageDelta;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.v1.WatchMetadataRequest;
 import io.lograft.proto.v1.WatchMetadataResponse;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -71,9 +71,10 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
                             + ", or all_topics");
             return;
         }
-        Refusal refusal = broker.admitMetadata(
-                        caller, request.getAllTopics() ? List.of() : request.getTopicsList(), loop)
-                .refusal();
+        Request admitted = request.getAllTopics()
+                ? broker.admitAllMetadata(caller, loop)
+                : broker.admitMetadata(caller, request.getTopicsList(), loop);
+        Refusal refusal = admitted.refusal();
         if (refusal != null) {
             close(refusal.code(), refusal.message());
             return;

@@ -1,0 +1,136 @@
+package io.lograft.kafka.admin;
+
+import io.lograft.base.TopicId;
+import io.lograft.kafka.config.ConfigValues;
+import io.lograft.kafka.request.AdminError;
+import io.lograft.kafka.request.AdminRequests;
+import io.lograft.kafka.request.KafkaHandler;
+import io.lograft.kafka.request.KafkaRequest;
+import io.lograft.kafka.request.TopicRef;
+import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.ConfigEntry;
+import io.lograft.proto.v1.CreateTopicRequest;
+import io.lograft.proto.v1.CreateTopicResponse;
+import io.lograft.proto.v1.ReplicaAssignment;
+import io.lograft.proto.v1.Topic;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicConfigs;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResultCollection;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Creates topics; each succeeds or fails separately. */
+final class CreateTopicsHandler implements KafkaHandler<CreateTopicsRequestData> {
+    @Override
+    public CompletableFuture<CreateTopicsResponseData> handle(CreateTopicsRequestData message, KafkaRequest request) {
+        return AdminRequests.each(
+                        request,
+                        AdminRequests.grouped(message.topics(), CreatableTopic::name),
+                        named -> create(named, message.validateOnly(), request))
+                .thenApply(results -> new CreateTopicsResponseData()
+                        .setTopics(new CreatableTopicResultCollection(results.iterator())));
+    }
+
+    private static CompletableFuture<CreatableTopicResult> create(
+            List<CreatableTopic> named, boolean validateOnly, KafkaRequest request) {
+        CreatableTopic topic = named.get(0);
+        AdminError refused =
+                named.size() > 1 ? AdminError.invalid("the request names the topic twice; name it once") : check(topic);
+        if (refused.failed()) {
+            return CompletableFuture.completedFuture(result(topic, refused, request));
+        }
+        return AdminRequests.call(
+                        request,
+                        Rpc.CREATE_TOPIC,
+                        translate(topic, request).setValidateOnly(validateOnly).build(),
+                        CreateTopicResponse.getDefaultInstance())
+                .thenApply(response -> {
+                    CreatableTopicResult result = result(topic, AdminError.ofTopic(response.getError()), request);
+                    return response.hasError() ? result : describe(result, response.getTopic(), request);
+                });
+    }
+
+    /** Refuses what the broker's request cannot express. */
+    private static AdminError check(CreatableTopic topic) {
+        for (CreatableTopicConfig config : topic.configs()) {
+            if (config.value() == null) {
+                return new AdminError(Errors.INVALID_CONFIG, config.name() + " is null; give a value or leave it out");
+            }
+        }
+        if (!topic.assignments().isEmpty()) {
+            return checkAssignments(topic);
+        }
+        if (topic.replicationFactor() == 0 || topic.replicationFactor() < -1) {
+            return new AdminError(
+                    Errors.INVALID_REPLICATION_FACTOR,
+                    "the replication factor is " + topic.replicationFactor()
+                            + "; use 1 or more, or -1 for the default");
+        }
+        if (topic.numPartitions() == 0 || topic.numPartitions() < -1) {
+            return new AdminError(
+                    Errors.INVALID_PARTITIONS,
+                    "the partition count is " + topic.numPartitions() + "; use 1 or more, or -1 for the default");
+        }
+        return AdminError.NONE;
+    }
+
+    private static AdminError checkAssignments(CreatableTopic topic) {
+        if (topic.numPartitions() != -1 || topic.replicationFactor() != -1) {
+            return AdminError.invalid(
+                    "with replica assignments, the partition count and replication factor must be -1");
+        }
+        for (int index = 0; index < topic.assignments().size(); index++) {
+            if (topic.assignments().find(index) == null) {
+                return new AdminError(
+                        Errors.INVALID_REPLICA_ASSIGNMENT,
+                        "partition " + index + " has no assignment; number partitions consecutively from 0");
+            }
+        }
+        return AdminError.NONE;
+    }
+
+    private static CreateTopicRequest.Builder translate(CreatableTopic topic, KafkaRequest request) {
+        CreateTopicRequest.Builder call = topic.assignments().isEmpty()
+                ? request.broker().topicCreation().request(topic.name())
+                : CreateTopicRequest.newBuilder().setName(topic.name());
+        if (topic.numPartitions() != -1) {
+            call.setPartitions(topic.numPartitions());
+        }
+        if (topic.replicationFactor() != -1) {
+            call.setReplicationFactor(topic.replicationFactor());
+        }
+        for (int index = 0; index < topic.assignments().size(); index++) {
+            call.addAssignments(ReplicaAssignment.newBuilder()
+                    .addAllReplicas(topic.assignments().find(index).brokerIds()));
+        }
+        topic.configs()
+                .forEach(config -> call.putConfigs(config.name(), ConfigValues.toStore(config.name(), config.value())));
+        return call;
+    }
+
+    private static CreatableTopicResult result(CreatableTopic topic, AdminError error, KafkaRequest request) {
+        return new CreatableTopicResult()
+                .setName(topic.name())
+                .setErrorCode(error.code(request))
+                .setErrorMessage(error.message());
+    }
+
+    private static CreatableTopicResult describe(CreatableTopicResult result, Topic topic, KafkaRequest request) {
+        for (ConfigEntry entry : request.broker().topicCreation().settingsOf(topic)) {
+            result.configs()
+                    .add(new CreatableTopicConfigs()
+                            .setName(entry.getName())
+                            .setValue(ConfigValues.value(entry))
+                            .setReadOnly(ConfigValues.isReadOnly(entry))
+                            .setConfigSource(ConfigValues.source(entry)));
+        }
+        return result.setTopicId(TopicRef.uuid(TopicId.fromBytes(topic.getId().toByteArray())))
+                .setNumPartitions(topic.getPartitionsCount())
+                .setReplicationFactor((short) topic.getPartitions(0).getReplicasCount());
+    }
+}

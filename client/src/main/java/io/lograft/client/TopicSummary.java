@@ -9,7 +9,7 @@ import io.lograft.base.TopicId;
  * @param replicationFactor of the first partition
  */
 public record TopicSummary(String name, TopicId id, int partitions, int replicationFactor) {
-    /** Whether the cluster keeps it for itself: its name begins with {@code __}. */
+    /** Whether the cluster keeps it for itself: {@code __consumer_offsets}. */
     public boolean isInternal() {
         return name.equals("__consumer_offsets");
     }

@@ -1,6 +1,7 @@
 package io.lograft.kafka;
 
 import io.lograft.kafka.admin.AdminRoutes;
+import io.lograft.kafka.config.ConfigRoutes;
 import io.lograft.kafka.fetch.FetchSession;
 import io.lograft.kafka.metadata.MetadataRoutes;
 import io.lograft.kafka.offsets.OffsetRoutes;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Routes {
     private static final Map<Short, Route<?>> BY_KEY = Stream.<List<Route<?>>>of(
                     AdminRoutes.all(),
+                    ConfigRoutes.all(),
                     ProduceRoutes.all(),
                     List.of(FetchSession.route()),
                     OffsetRoutes.all(),

@@ -173,7 +173,7 @@ final class Broker {
         TopicCatalogFeed topics = new TopicCatalogFeed(made.groups()::apply);
         view.watch(topics, topics::begin);
         view.watch(feed, feed::begin);
-        CatchUpFeed catchUp = new CatchUpFeed(made::throttleCatchUp);
+        CatchUpFeed catchUp = new CatchUpFeed(options.nodeId().value(), made::throttleCatchUp);
         view.watch(catchUp, catchUp::begin);
         return made;
     }

@@ -14,6 +14,7 @@ import io.lograft.proto.v1.ConfigEntry;
 import io.lograft.proto.v1.ConfigSource;
 import io.lograft.proto.v1.DescribeConfigRequest;
 import io.lograft.proto.v1.DescribeConfigResponse;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -53,7 +54,7 @@ public final class DescribeConfigService implements Handler<DescribeConfigReques
         brokers.ask(request.getResource().getBroker(), Rpc.DESCRIBE_CONFIG, request, loop, new CallHandler<>() {
             @Override
             public void onReply(DescribeConfigResponse started) {
-                then.accept(merged(started, live));
+                then.accept(merged(started, live, view.image().clusterConfigs()));
             }
 
             @Override
@@ -64,9 +65,17 @@ public final class DescribeConfigService implements Handler<DescribeConfigReques
     }
 
     /** What is set in the metadata goes before what the broker was started with. */
-    private static DescribeConfigResponse merged(DescribeConfigResponse started, DescribeConfigResponse live) {
+    private static DescribeConfigResponse merged(
+            DescribeConfigResponse started, DescribeConfigResponse live, Map<String, String> cluster) {
         TreeMap<String, ConfigEntry> entries = new TreeMap<>();
         started.getEntriesList().forEach(entry -> entries.put(entry.getName(), entry));
+        cluster.forEach((name, value) -> entries.computeIfPresent(
+                name,
+                (same, own) -> own.toBuilder()
+                        .setValue(value)
+                        .setSource(ConfigSource.CONFIG_SOURCE_CLUSTER)
+                        .clearSourceDetail()
+                        .build()));
         for (ConfigEntry entry : live.getEntriesList()) {
             boolean set = entry.getSource() != ConfigSource.CONFIG_SOURCE_DEFAULT;
             entries.merge(entry.getName(), entry, (own, ofCluster) -> set ? ofCluster : own);

@@ -1,5 +1,8 @@
 package io.lograft.dataplane.log;
 
+import io.lograft.proto.batch.Compression;
+import java.util.Optional;
+
 /**
  * Settings of a topic that its logs need.
  *
@@ -13,6 +16,7 @@ package io.lograft.dataplane.log;
  * @param delete {@code cleanup.policy} contains delete
  * @param compaction what compaction goes by; of no effect without {@code compact}
  * @param timestamps which record timestamps the leader accepts or assigns
+ * @param compression the codec to which the leader converts batches; empty keeps the producer's
  */
 public record LogConfig(
         int segmentBytes,
@@ -24,7 +28,8 @@ public record LogConfig(
         boolean compact,
         boolean delete,
         Compaction compaction,
-        Timestamps timestamps) {
+        Timestamps timestamps,
+        Optional<Compression> compression) {
     /**
      * The {@code message.timestamp.*} settings.
      *
@@ -79,7 +84,8 @@ public record LogConfig(
                 compact,
                 delete,
                 compaction,
-                Timestamps.DEFAULT);
+                Timestamps.DEFAULT,
+                Optional.empty());
     }
 
     /**

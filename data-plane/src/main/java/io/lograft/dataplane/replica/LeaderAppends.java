@@ -1,6 +1,7 @@
 package io.lograft.dataplane.replica;
 
 import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
 import io.lograft.base.Timer;
 import io.lograft.dataplane.api.Acks;
 import io.lograft.dataplane.api.LeaderHint;
@@ -70,6 +71,14 @@ final class LeaderAppends {
             check = context.recordValidator()
                     .check(batch, config, context.loop().clock().wallMs());
         }
+        ByteBuffer stored = batch;
+        if (check.good()) {
+            try {
+                stored = context.recordValidator().toStore(batch, config);
+            } catch (LograftException refused) {
+                check = new BatchCheck(refused.code(), refused.getMessage());
+            }
+        }
         if (!check.good()) {
             refuseUnlessWritten(new PendingProduce(acks, context.nowMs() + timeoutMs, batch, reply), check);
             return;
@@ -78,7 +87,7 @@ final class LeaderAppends {
             refuse(reply, ErrorCode.DISK_FULL, diskFull);
             return;
         }
-        PendingProduce produce = new PendingProduce(acks, context.nowMs() + timeoutMs, batch, reply);
+        PendingProduce produce = new PendingProduce(acks, context.nowMs() + timeoutMs, stored, reply);
         if (queue.isEmpty() && log.isWritable()) {
             append(produce);
             return;

@@ -5,6 +5,8 @@ import io.lograft.base.LograftException;
 import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.compaction.BoundedRecords;
 import io.lograft.proto.batch.BatchCheck;
+import io.lograft.proto.batch.Compression;
+import io.lograft.proto.batch.Recompression;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordDecompressor;
 import io.lograft.proto.batch.RecordScanner;
@@ -24,6 +26,9 @@ final class RecordValidator {
     /** What consumers and the gateway read by default. A larger batch would stop them. */
     private static final int DECOMPRESSED_BYTES_MAX = RecordDecompressor.DEFAULT_LIMIT_BYTES;
 
+    /** Bounds the memory of a conversion, which holds all records at once. */
+    private static final int CONVERTED_BYTES_MAX = 8 << 20;
+
     private final RecordBatch view = new RecordBatch();
     private final RecordScanner scanner = new RecordScanner();
     private long largestTimestampMs;
@@ -34,13 +39,10 @@ final class RecordValidator {
         view.wrap(batch, batch.position());
         largestTimestampMs = Long.MIN_VALUE;
         try {
-            scanner.scan(
-                    view,
-                    config.compact() ? BoundedRecords.BYTES_MAX : DECOMPRESSED_BYTES_MAX,
-                    (offset, timestampMs, hasKey) -> {
-                        checkRecord(offset, timestampMs, hasKey, config, nowMs);
-                        return true;
-                    });
+            scanner.scan(view, decompressedBytesMax(config), (offset, timestampMs, hasKey) -> {
+                checkRecord(offset, timestampMs, hasKey, config, nowMs);
+                return true;
+            });
         } catch (LograftException refused) {
             if (refused.code() != ErrorCode.UNSUPPORTED_COMPRESSION
                     || config.compact()
@@ -62,6 +64,35 @@ final class RecordValidator {
             view.setMaxTimestamp(largestTimestampMs);
         }
         return BatchCheck.GOOD;
+    }
+
+    /**
+     * A checked batch in the topic's {@code compression.type}: itself, or a copy.
+     *
+     * @throws LograftException if it cannot be converted, or becomes too large
+     */
+    ByteBuffer toStore(ByteBuffer batch, LogConfig config) {
+        view.wrap(batch, batch.position());
+        Compression target = config.compression().orElse(view.compression());
+        if (target == view.compression()) {
+            return batch;
+        }
+        ByteBuffer converted = Recompression.convert(view, target, CONVERTED_BYTES_MAX);
+        if (converted.remaining() > config.maxMessageBytes()) {
+            throw new LograftException(
+                    ErrorCode.BATCH_TOO_LARGE,
+                    "in the topic's compression.type the batch has " + converted.remaining()
+                            + " bytes, more than max.message.bytes=" + config.maxMessageBytes()
+                            + "; send smaller batches, or raise the setting");
+        }
+        return converted;
+    }
+
+    private long decompressedBytesMax(LogConfig config) {
+        long limit = config.compact() ? BoundedRecords.BYTES_MAX : DECOMPRESSED_BYTES_MAX;
+        return config.compression().orElse(view.compression()) == view.compression()
+                ? limit
+                : Math.min(limit, CONVERTED_BYTES_MAX);
     }
 
     private void checkRecord(long offset, long timestampMs, boolean hasKey, LogConfig config, long nowMs) {

@@ -19,6 +19,7 @@ import io.lograft.proto.batch.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,7 +111,17 @@ class RecordValidatorTest {
 
     private static LogConfig config(boolean compact, LogConfig.Timestamps timestamps) {
         return new LogConfig(
-                1 << 20, 1_000, -1, -1, 1 << 20, false, compact, !compact, LogConfig.Compaction.DEFAULT, timestamps);
+                1 << 20,
+                1_000,
+                -1,
+                -1,
+                1 << 20,
+                false,
+                compact,
+                !compact,
+                LogConfig.Compaction.DEFAULT,
+                timestamps,
+                Optional.empty());
     }
 
     private static List<Long> timestamps(ByteBuffer batch) {

@@ -2,6 +2,7 @@ package io.lograft.metadata.op;
 
 import io.lograft.base.Decision;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.GroupSettings;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.RecordIds;
 import io.lograft.metadata.image.TopicImage;
@@ -30,12 +31,8 @@ public final class AlterConfig {
     public static Decision<MetadataRecord, AlterConfigResponse> decide(
             ClusterImage image, AlterConfigRequest written, long nowMs) {
         ConfigResources resource = ConfigResources.find(image, written.getResource());
-        Outcome outcome = resource.outcome();
-        AlterConfigRequest request = outcome.done()
-                ? written.toBuilder()
-                        .putAllSet(resource.table().canonical(written.getSetMap()))
-                        .build()
-                : written;
+        Outcome outcome = resource.outcome().done() ? ConfigEdits.check(written, resource.table()) : resource.outcome();
+        AlterConfigRequest request = outcome.done() ? ConfigEdits.resolve(written, resource) : written;
         if (outcome.done() && resource.topic() != null) {
             outcome = InternalTopics.checkChange(resource.topic().name());
         }
@@ -44,6 +41,13 @@ public final class AlterConfig {
         }
         if (outcome.done() && request.getResource().hasBroker()) {
             outcome = MaintenanceChange.check(image, request.getResource().getBroker(), request.getSetMap());
+        }
+        if (outcome.done() && request.getResource().hasGroup() && request.getSetCount() > 0) {
+            outcome = GroupConfigs.check(image, request.getResource().getGroup());
+        }
+        if (outcome.done()) {
+            outcome = KafkaConfigs.checkLevel(
+                    image, resource.table(), request.getSetMap().keySet());
         }
         if (!outcome.done()) {
             return Decision.noChange(AlterConfigResponse.newBuilder()
@@ -63,19 +67,22 @@ public final class AlterConfig {
             return List.of();
         }
         ConfigRecord.Builder record = record(image, request.getResource());
+        String prefix = request.getResource().hasGroup()
+                ? GroupSettings.prefix(request.getResource().getGroup())
+                : "";
         after.forEach((key, value) -> {
             if (!value.equals(resource.configs().get(key))) {
-                record.addSet(Setting.newBuilder().setKey(key).setValue(value));
+                record.addSet(Setting.newBuilder().setKey(prefix + key).setValue(value));
             }
         });
         TreeSet<String> removed = new TreeSet<>(resource.configs().keySet());
         removed.removeAll(after.keySet());
-        record.addAllRemove(removed);
+        removed.forEach(key -> record.addRemove(prefix + key));
         List<MetadataRecord> records = new ArrayList<>();
         records.add(MetadataRecord.newBuilder().setConfig(record).build());
         if (request.getResource().getResourceCase() == ConfigResource.ResourceCase.TOPIC) {
             records.addAll(
-                    minimumChanges(image, image.topic(request.getResource().getTopic()), after));
+                    partitionChanges(image, image.topic(request.getResource().getTopic()), after));
         }
         if (request.getResource().hasBroker()) {
             records.addAll(
@@ -95,7 +102,7 @@ public final class AlterConfig {
         };
     }
 
-    private static List<MetadataRecord> minimumChanges(
+    private static List<MetadataRecord> partitionChanges(
             ClusterImage image, TopicImage topic, Map<String, String> after) {
         PartitionEdits edits = new PartitionEdits();
         Brokers brokers = Brokers.of(image);
@@ -107,9 +114,14 @@ public final class AlterConfig {
                 edits.add(
                         topic,
                         index,
-                        PartitionTransition.of(partition, TopicConfigs.minInsyncReplicas(after), brokers)
+                        PartitionTransition.of(partition, after, brokers)
                                 .touched()
                                 .next());
+            } else if (!partition.hasLeader() && TopicConfigs.allowsUncleanElection(after)) {
+                edits.add(
+                        topic,
+                        index,
+                        PartitionTransition.of(partition, after, brokers).next());
             }
         }
         return edits.records();

@@ -94,6 +94,16 @@ public final class AlterPartitionReassignments {
             Outcome refused = change.getCancel()
                     ? checkCancel(name, partition, change)
                     : checkTarget(name, partition, change.getReplicasList());
+            if (refused.done()
+                    && change.getKeepReplicationFactor()
+                    && !change.getCancel()
+                    && change.getReplicasCount() != partition.targetReplicas().size()) {
+                return Outcome.of(
+                        ErrorCode.INVALID_REPLICATION_FACTOR,
+                        name + " would go from " + partition.targetReplicas().size() + " to "
+                                + change.getReplicasCount()
+                                + " replicas; keep the number, or allow the replication factor to change");
+            }
             return refused.done() ? change(name, topic, index, change) : refused;
         }
 

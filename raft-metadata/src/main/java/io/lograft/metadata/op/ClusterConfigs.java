@@ -20,7 +20,7 @@ final class ClusterConfigs {
     static final String MAINTENANCE = "maintenance";
 
     private static final int AUTOMATIC_FACTOR_MAX = 3;
-    private static final ConfigType SWITCH = new ConfigType.Choice(List.of("true", "false"));
+    private static final ConfigType SWITCH = KafkaConfigs.SWITCH;
 
     static final ConfigTable CLUSTER = new ConfigTable(
                     "cluster",
@@ -87,11 +87,13 @@ final class ClusterConfigs {
                                     SWITCH,
                                     "Automatically balance replica counts and disk usage like `lograft cluster balance`, a few "
                                             + "replicas at a time.")))
-            .with(NodeConfigs.ALL);
+            .with(NodeConfigs.ALL)
+            .with(KafkaConfigs.BROKER);
 
     static final ConfigTable BROKER = new ConfigTable(
                     "broker",
                     List.of(
+                            CLUSTER.key(THROTTLED_RATE),
                             new ConfigKey(
                                     CORDONED,
                                     "false",
@@ -104,7 +106,8 @@ final class ClusterConfigs {
                                     "drained: the broker gets no new partitions and leads only those that no other broker can; "
                                             + "decommissioned: its replicas are also moved away. Set by `lograft broker drain`, "
                                             + "`decommission` and `resume`.")))
-            .with(NodeConfigs.ALL);
+            .with(NodeConfigs.ALL)
+            .with(KafkaConfigs.BROKER);
 
     private ClusterConfigs() {}
 

@@ -22,4 +22,10 @@ public record ClusterSettings(
                 MS_PER_SECOND * Long.parseLong(ClusterConfigs.value(image, ClusterConfigs.LEADER_CHECK_INTERVAL)),
                 Long.parseLong(ClusterConfigs.value(image, ClusterConfigs.THROTTLED_RATE)));
     }
+
+    /** The broker's own throttle, else the cluster's. */
+    public static long throttledRateOf(ClusterImage image, int broker) {
+        String own = image.brokerConfigs(broker).get(ClusterConfigs.THROTTLED_RATE);
+        return own != null ? Long.parseLong(own) : of(image).throttledRate();
+    }
 }

@@ -28,4 +28,18 @@ public record ConfigKey(String name, String defaultValue, ConfigType type, Strin
         }
         return Values.strip(value);
     }
+
+    /** The type as Kafka names it. */
+    String typeName() {
+        if (type instanceof ConfigType.Whole whole) {
+            return whole.max() <= Integer.MAX_VALUE ? "int" : "long";
+        }
+        if (type instanceof ConfigType.Choice choice) {
+            if (choice.values().contains("true")) {
+                return "boolean";
+            }
+            return choice.values().stream().anyMatch(value -> value.contains(",")) ? "list" : "string";
+        }
+        return type instanceof ConfigType.Matching matching ? matching.type() : "double";
+    }
 }

@@ -2,6 +2,7 @@ package io.lograft.metadata.op;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.GroupSettings;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.v1.ConfigResource;
 import java.util.Map;
@@ -32,7 +33,10 @@ record ConfigResources(Outcome outcome, ConfigTable table, Map<String, String> c
                         : new ConfigResources(Outcome.DONE, ClusterConfigs.BROKER, image.brokerConfigs(id), null);
             }
             case CLUSTER -> new ConfigResources(Outcome.DONE, ClusterConfigs.CLUSTER, image.clusterConfigs(), null);
-            case GROUP, RESOURCE_NOT_SET ->
+            case GROUP ->
+                new ConfigResources(
+                        Outcome.DONE, GroupConfigs.TABLE, GroupSettings.of(image, resource.getGroup()), null);
+            case RESOURCE_NOT_SET ->
                 missing(Outcome.of(
                         ErrorCode.INVALID_REQUEST,
                         "resource names neither a topic nor a broker nor the cluster; name one"));

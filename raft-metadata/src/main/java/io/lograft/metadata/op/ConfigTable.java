@@ -7,10 +7,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** All settings of one kind of resource: what is allowed, by default and at all. Immutable. */
 final class ConfigTable {
     private static final int SHOWN_MAX = 100;
+    private static final int CHANGES_MAX = 500;
 
     private final String owner;
     private final TreeMap<String, ConfigKey> keys = new TreeMap<>();
@@ -48,6 +50,12 @@ final class ConfigTable {
 
     /** INVALID_CONFIG with all mistakes at once: unknown keys with what was probably meant, and values out of range. */
     Outcome check(Map<String, String> set, Collection<String> remove) {
+        if (set.size() + remove.size() > CHANGES_MAX) {
+            return Outcome.of(
+                    ErrorCode.INVALID_CONFIG,
+                    "the request changes " + (set.size() + remove.size()) + " settings, but there are only "
+                            + keys.size() + "; correct it");
+        }
         List<String> problems = new ArrayList<>();
         new TreeMap<>(set).forEach((name, value) -> {
             ConfigKey key = keys.get(name);
@@ -81,7 +89,13 @@ final class ConfigTable {
     private String unknown(String name) {
         String meant = Spelling.closest(name, keys.keySet());
         return "there is no " + owner + " setting '" + shown(name) + "'"
-                + (meant == null ? ", known are " + String.join(", ", keys.keySet()) : ", did you mean " + meant + "?");
+                + (meant == null
+                        ? ", known are "
+                                + keys.values().stream()
+                                        .filter(key -> !KafkaConfigs.isWithoutEffect(key))
+                                        .map(ConfigKey::name)
+                                        .collect(Collectors.joining(", "))
+                        : ", did you mean " + meant + "?");
     }
 
     private static String shown(String text) {

@@ -57,4 +57,17 @@ public sealed interface ConfigType {
             }
         }
     }
+
+    /**
+     * Text of a given form.
+     *
+     * @param type as in {@link ConfigKey#typeName}
+     * @param otherwise the problem of any other value
+     */
+    record Matching(String type, String regex, String otherwise) implements ConfigType {
+        @Override
+        public String problem(String value) {
+            return value.length() <= Short.MAX_VALUE && value.matches(regex) ? null : otherwise;
+        }
+    }
 }

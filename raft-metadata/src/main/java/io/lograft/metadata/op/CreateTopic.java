@@ -106,10 +106,10 @@ public final class CreateTopic {
         Outcome numbers = !assignments.isEmpty()
                 ? ReplicaAssignments.check(image, name, assignments, 0, partitions, factor)
                 : NewPartitions.check(image, name, partitions, 0, factor);
-        return numbers.done()
-                ? TopicConfigs.TABLE.check(
-                        TopicConfigs.TABLE.canonical(request.body().getConfigsMap()), List.of())
-                : numbers;
+        Map<String, String> configs =
+                TopicConfigs.TABLE.canonical(request.body().getConfigsMap());
+        Outcome valid = numbers.done() ? TopicConfigs.TABLE.check(configs, List.of()) : numbers;
+        return valid.done() ? KafkaConfigs.checkLevel(image, TopicConfigs.TABLE, configs.keySet()) : valid;
     }
 
     private static MetadataRecord settings(TopicId topic, Map<String, String> configs) {

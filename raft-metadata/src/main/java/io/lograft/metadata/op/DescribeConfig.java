@@ -33,7 +33,9 @@ public final class DescribeConfig {
             if (!entry.getIsSet() && ofCluster != null) {
                 entry.setValue(ofCluster).setSource(ConfigSource.CONFIG_SOURCE_CLUSTER);
             }
-            response.addEntries(entry);
+            if (request.getIncludeWithoutEffect() || entry.getIsSet() || !KafkaConfigs.isWithoutEffect(key)) {
+                response.addEntries(entry);
+            }
         }
         return response.build();
     }
@@ -54,6 +56,7 @@ public final class DescribeConfig {
                 : key.defaultValue();
         return ConfigEntry.newBuilder()
                 .setName(key.name())
+                .setType(key.typeName())
                 .setDefaultValue(byDefault)
                 .setDescription(key.description())
                 .setIsSet(set != null)
@@ -65,6 +68,7 @@ public final class DescribeConfig {
         return switch (owner) {
             case TOPIC -> ConfigSource.CONFIG_SOURCE_TOPIC;
             case BROKER -> ConfigSource.CONFIG_SOURCE_BROKER;
+            case GROUP -> ConfigSource.CONFIG_SOURCE_GROUP;
             default -> ConfigSource.CONFIG_SOURCE_CLUSTER;
         };
     }

@@ -9,14 +9,14 @@ import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.v1.ElectLeadersRequest;
 import io.lograft.proto.v1.ElectLeadersResponse;
 
-/** Moves leaderships to preferred replicas that are in the ISR and active; others stay as they are. */
+/** Moves leaderships to preferred replicas that are in the ISR and active; or elects any live replica where there is no leader. */
 public final class ElectLeaders {
     private ElectLeaders() {}
 
     /** UNKNOWN_TOPIC, UNKNOWN_PARTITION, INVALID_REQUEST (partitions without a topic). */
     public static Decision<MetadataRecord, ElectLeadersResponse> decide(
             ClusterImage image, ElectLeadersRequest request, long nowMs) {
-        Election election = new Election(image);
+        Election election = new Election(image, request.getUnclean());
         Outcome outcome = Outcome.DONE;
         if (!request.getTopic().isEmpty()) {
             outcome = electOf(image.topic(request.getTopic()), request, election);
@@ -61,9 +61,11 @@ public final class ElectLeaders {
 
     private static final class Election {
         private final Brokers brokers;
+        private final boolean unclean;
         private final PartitionEdits edits = new PartitionEdits();
 
-        Election(ClusterImage image) {
+        Election(ClusterImage image, boolean unclean) {
+            this.unclean = unclean;
             brokers = Brokers.of(image);
         }
 
@@ -76,12 +78,8 @@ public final class ElectLeaders {
         void elect(TopicImage topic, int index) {
             PartitionImage partition = topic.partitions().get(index);
             int minIsr = TopicConfigs.minInsyncReplicas(topic.configs());
-            edits.add(
-                    topic,
-                    index,
-                    PartitionTransition.of(partition, minIsr, brokers)
-                            .preferredLeader()
-                            .next());
+            PartitionTransition transition = PartitionTransition.of(partition, minIsr, brokers);
+            edits.add(topic, index, (unclean ? transition.allowUnclean() : transition.preferredLeader()).next());
         }
     }
 }

@@ -24,11 +24,10 @@ public final class FenceBroker {
         Brokers brokers = Brokers.withFenced(image, broker.id());
         PartitionEdits edits = new PartitionEdits();
         PartitionEdits.forEachOn(image, broker.id(), (topic, index, partition) -> {
-            int minIsr = TopicConfigs.minInsyncReplicas(topic.configs());
             edits.add(
                     topic,
                     index,
-                    PartitionTransition.of(partition, minIsr, brokers)
+                    PartitionTransition.of(partition, topic.configs(), brokers)
                             .without(broker.id())
                             .next());
         });

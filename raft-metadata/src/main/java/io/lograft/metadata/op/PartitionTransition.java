@@ -9,8 +9,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The one place that changes ISR, ELR and leader of a partition. An operation says what happened; {@link #next} says what
@@ -51,6 +53,7 @@ final class PartitionTransition {
     private List<Integer> isr;
     private int leaving = PartitionImage.NO_LEADER;
     private boolean preferred;
+    private boolean uncleanAllowed;
     private boolean touched;
     private boolean recovering;
 
@@ -71,6 +74,18 @@ final class PartitionTransition {
      */
     static PartitionTransition of(PartitionImage before, int configuredMinIsr, Brokers brokers) {
         return new PartitionTransition(before, configuredMinIsr, brokers);
+    }
+
+    /** With the topic's minimum and its {@code unclean.leader.election.enable}. */
+    static PartitionTransition of(PartitionImage before, Map<String, String> configs, Brokers brokers) {
+        PartitionTransition transition = of(before, TopicConfigs.minInsyncReplicas(configs), brokers);
+        return TopicConfigs.allowsUncleanElection(configs) ? transition.allowUnclean() : transition;
+    }
+
+    /** If the rules find no leader, any live replica is elected, as recovering. */
+    PartitionTransition allowUnclean() {
+        uncleanAllowed = true;
+        return this;
     }
 
     /** The partition shall have these replicas instead of those that it had before any reassignment. */
@@ -190,6 +205,10 @@ final class PartitionTransition {
         boolean unclean = leader == PartitionImage.NO_LEADER && held.isEmpty();
         if (unclean) {
             leader = electUncleanly();
+        }
+        if (leader == PartitionImage.NO_LEADER && uncleanAllowed) {
+            unclean = true;
+            leader = electAnyLive(held);
         }
         completeReassignment(); // Whoever was elected from outside the ISR is all of it, and perhaps all of the target.
         int minIsr = Math.min(configuredMinIsr, replicationFactor());
@@ -349,6 +368,30 @@ final class PartitionTransition {
             recovering = true;
         }
         return furthest;
+    }
+
+    /** Prefers a truncated ISR or ELR member, then an intact replica, then one that lost data. */
+    private int electAnyLive(Set<Integer> held) {
+        int leader = furthest(liveWithFault(held));
+        if (leader == PartitionImage.NO_LEADER) {
+            leader = successor(replicas);
+        }
+        if (leader == PartitionImage.NO_LEADER) {
+            leader = furthest(liveWithFault(replicas));
+        }
+        if (leader != PartitionImage.NO_LEADER) {
+            isr = List.of(leader);
+            recovering = true;
+        }
+        return leader;
+    }
+
+    private Set<Integer> liveWithFault(Collection<Integer> among) {
+        return faults.stream()
+                .filter(fault -> fault.kind() != FaultKind.OFFLINE)
+                .map(ReplicaFault::brokerId)
+                .filter(broker -> among.contains(broker) && brokers.active(broker))
+                .collect(Collectors.toSet());
     }
 
     /** Whichever reaches furthest, the first in replica order among equals, if it is active; it is good from then on. */

@@ -199,9 +199,8 @@ public final class RegisterBroker {
         Brokers brokers = Brokers.withFenced(image, old.id());
         PartitionEdits edits = new PartitionEdits();
         PartitionEdits.forEachOn(image, old.id(), (topic, index, partition) -> {
-            int minIsr = TopicConfigs.minInsyncReplicas(topic.configs());
             PartitionTransition transition =
-                    PartitionTransition.of(partition, minIsr, brokers).without(old.id());
+                    PartitionTransition.of(partition, topic.configs(), brokers).without(old.id());
             ReplicaHealth report = reports.get(new TopicIdPartition(topic.id(), index));
             if (report != null && report.getState() != ReplicaState.REPLICA_STATE_GOOD) {
                 ReplicaStates.apply(transition, old.id(), report);

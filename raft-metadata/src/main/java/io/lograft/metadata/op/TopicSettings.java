@@ -1,6 +1,9 @@
 package io.lograft.metadata.op;
 
+import io.lograft.proto.batch.Compression;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The settings in force for a topic, typed: what is set, else the default.
@@ -20,6 +23,7 @@ import java.util.Map;
  * @param logAppendTime {@code message.timestamp.type} is LogAppendTime
  * @param timestampBeforeMaxMs how far a record's timestamp may be behind the leader's clock
  * @param timestampAfterMaxMs how far it may be ahead
+ * @param compression the codec of stored batches; empty keeps the producer's
  */
 public record TopicSettings(
         long retentionMs,
@@ -36,7 +40,8 @@ public record TopicSettings(
         long deleteRetentionMs,
         boolean logAppendTime,
         long timestampBeforeMaxMs,
-        long timestampAfterMaxMs) {
+        long timestampAfterMaxMs,
+        Optional<Compression> compression) {
     /** Of a topic with these settings set; they were checked when they were set. */
     public static TopicSettings of(Map<String, String> configs) {
         String policy = value(configs, TopicConfigs.CLEANUP_POLICY);
@@ -55,7 +60,16 @@ public record TopicSettings(
                 Long.parseLong(value(configs, TopicConfigs.DELETE_RETENTION_MS)),
                 value(configs, TopicConfigs.TIMESTAMP_TYPE).equals("LogAppendTime"),
                 Long.parseLong(value(configs, TopicConfigs.TIMESTAMP_BEFORE_MAX_MS)),
-                Long.parseLong(value(configs, TopicConfigs.TIMESTAMP_AFTER_MAX_MS)));
+                Long.parseLong(value(configs, TopicConfigs.TIMESTAMP_AFTER_MAX_MS)),
+                codec(value(configs, TopicConfigs.COMPRESSION_TYPE)));
+    }
+
+    private static Optional<Compression> codec(String type) {
+        return switch (type) {
+            case "producer" -> Optional.empty();
+            case "uncompressed" -> Optional.of(Compression.NONE);
+            default -> Optional.of(Compression.valueOf(type.toUpperCase(Locale.ROOT)));
+        };
     }
 
     private static String value(Map<String, String> configs, String key) {

@@ -25,11 +25,11 @@ public final class UnfenceBroker {
         PartitionEdits edits = new PartitionEdits();
         PartitionEdits.forEachOn(image, broker.id(), (topic, index, partition) -> {
             if (!partition.hasLeader()) {
-                int minIsr = TopicConfigs.minInsyncReplicas(topic.configs());
                 edits.add(
                         topic,
                         index,
-                        PartitionTransition.of(partition, minIsr, brokers).next());
+                        PartitionTransition.of(partition, topic.configs(), brokers)
+                                .next());
             }
         });
         List<MetadataRecord> records = new ArrayList<>();

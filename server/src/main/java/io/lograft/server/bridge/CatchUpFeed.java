@@ -10,17 +10,19 @@ import java.util.function.LongConsumer;
 public final class CatchUpFeed implements MetadataWatcher {
     private static final long UNLIMITED = -1;
 
+    private final int brokerId;
     private final LongConsumer dataPlane;
     private long told = UNLIMITED;
 
     /** @param dataPlane takes bytes a second, -1 for no limit; which is what it begins with */
-    public CatchUpFeed(LongConsumer dataPlane) {
+    public CatchUpFeed(int brokerId, LongConsumer dataPlane) {
+        this.brokerId = brokerId;
         this.dataPlane = dataPlane;
     }
 
     /** Takes the image that there is when the feed begins. */
     public void begin(ClusterImage image) {
-        long rate = ClusterSettings.of(image).throttledRate();
+        long rate = ClusterSettings.throttledRateOf(image, brokerId);
         if (rate != told) {
             told = rate;
             dataPlane.accept(rate);
@@ -29,8 +31,6 @@ public final class CatchUpFeed implements MetadataWatcher {
 
     @Override
     public void onImage(ImageDelta delta) {
-        if (delta.from().clusterConfigs() != delta.to().clusterConfigs()) {
-            begin(delta.to());
-        }
+        begin(delta.to());
     }
 }

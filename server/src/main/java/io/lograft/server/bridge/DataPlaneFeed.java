@@ -129,7 +129,8 @@ public final class DataPlaneFeed implements MetadataWatcher {
                         settings.maxCompactionLagMs(),
                         settings.deleteRetentionMs()),
                 new LogConfig.Timestamps(
-                        settings.logAppendTime(), settings.timestampBeforeMaxMs(), settings.timestampAfterMaxMs()));
+                        settings.logAppendTime(), settings.timestampBeforeMaxMs(), settings.timestampAfterMaxMs()),
+                settings.compression());
     }
 
     private static Map<Integer, BrokerPeer> peers(ClusterImage image) {

@@ -17,7 +17,7 @@ class CatchUpFeedTest {
 
     private final TestImages history = new TestImages();
     private final List<Long> told = new ArrayList<>();
-    private final CatchUpFeed feed = new CatchUpFeed(told::add);
+    private final CatchUpFeed feed = new CatchUpFeed(1, told::add);
 
     @Test
     void theDataPlaneHearsOfTheRateOnlyWhenItChanges() {

@@ -253,7 +253,7 @@ final class SimulatedNode {
         TopicCatalogFeed topics = new TopicCatalogFeed(made.groups()::apply);
         view.watch(topics, topics::begin);
         view.watch(feed, feed::begin);
-        CatchUpFeed catchUp = new CatchUpFeed(made::throttleCatchUp);
+        CatchUpFeed catchUp = new CatchUpFeed(id, made::throttleCatchUp);
         view.watch(catchUp, catchUp::begin);
         dataPlane = made;
         SimNetServer clientPort = cluster.network().server(node, clientAddress(), data);

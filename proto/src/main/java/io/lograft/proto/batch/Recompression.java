@@ -1,0 +1,59 @@
+package io.lograft.proto.batch;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.NullMarked;
+
+/** Converts a batch to another codec. Keeps no memory between calls. */
+@NullMarked
+public final class Recompression {
+    private Recompression() {}
+
+    /**
+     * Returns a copy with the same header fields and records.
+     *
+     * @throws LograftException as {@link RecordDecompressor#decompress}
+     */
+    public static ByteBuffer convert(RecordBatch batch, Compression target, int decompressedBytesMax) {
+        ByteBuffer records = batch.compression() == Compression.NONE
+                ? ByteBuffer.wrap(
+                        RecordDecompressor.source(batch),
+                        RecordDecompressor.from(batch),
+                        RecordDecompressor.length(batch))
+                : new RecordDecompressor(decompressedBytesMax).decompress(batch);
+        ByteBuffer body = target == Compression.NONE ? records : compress(records, target);
+        ByteBuffer converted = ByteBuffer.allocate(BatchLayout.RECORDS + body.remaining())
+                .put(batch.buffer().slice(batch.position(), BatchLayout.RECORDS))
+                .put(body)
+                .flip();
+        converted
+                .putInt(BatchLayout.LENGTH, converted.limit() - BatchLayout.LENGTH_OVERHEAD)
+                .putShort(BatchLayout.ATTRIBUTES, (short)
+                        ((batch.attributes() & ~BatchLayout.COMPRESSION_MASK) | target.number()));
+        // This also computes the CRC.
+        RecordBatch.of(converted).setProducer(batch.producerId(), batch.producerEpoch(), batch.baseSequence());
+        return converted;
+    }
+
+    private static ByteBuffer compress(ByteBuffer records, Compression target) {
+        try (Codec codec = Codecs.make(target, target.defaultLevel())) {
+            byte[] bytes = new byte[codec.compressedMax(records.remaining())];
+            return ByteBuffer.wrap(
+                    bytes,
+                    0,
+                    codec.compress(
+                            records.array(),
+                            records.arrayOffset() + records.position(),
+                            records.remaining(),
+                            bytes,
+                            0));
+        } catch (IOException failed) {
+            throw new LograftException(
+                    ErrorCode.UNSUPPORTED_COMPRESSION,
+                    target + " cannot compress the batch: " + failed.getMessage(),
+                    failed);
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.lograft.metadata.op;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.FeatureLevel;
+import io.lograft.metadata.image.GroupSettings;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Kafka's settings that are checked and stored so that its tools work, but that have no effect. Pure. */
+@NullMarked
+final class KafkaConfigs {
+    static final ConfigType SWITCH = new ConfigType.Choice(List.of("true", "false"));
+
+    private static final String UNLIMITED = Long.toString(Long.MAX_VALUE);
+    private static final String FLUSH = "the topic setting flush decides when records are synced";
+    private static final String INDEX = "indexes are sized automatically";
+    private static final String LEVEL = "the leader uses the codec's default level";
+    private static final String TIERS = "there is no tiered storage";
+    private static final String THROTTLE = "leader.replication.throttled.rate applies to all out-of-sync replicas";
+    private static final ConfigType REPLICAS = new ConfigType.Matching(
+            "list", "\\*|(?:\\s*+\\d++:\\d++\\s*+,?+)*+", "is neither * nor a list of partition:broker");
+
+    static final List<ConfigKey> TOPIC = List.of(
+            ignored("compression.gzip.level", "-1", new ConfigType.Whole(1, 9, true), LEVEL),
+            ignored("compression.lz4.level", "9", new ConfigType.Whole(1, 17, false), LEVEL),
+            ignored("compression.zstd.level", "3", new ConfigType.Whole(-131_072, 22, false), LEVEL),
+            ignored("file.delete.delay.ms", "60000", longFrom(0), "files are deleted in the background"),
+            ignored("flush.messages", UNLIMITED, longFrom(1), FLUSH),
+            ignored("flush.ms", UNLIMITED, longFrom(0), FLUSH),
+            ignored("follower.replication.throttled.replicas", "", REPLICAS, THROTTLE),
+            ignored("leader.replication.throttled.replicas", "", REPLICAS, THROTTLE),
+            ignored("index.interval.bytes", "4096", intFrom(0), INDEX),
+            ignored("segment.index.bytes", "10485760", intFrom(4), INDEX),
+            ignored("segment.jitter.ms", "0", longFrom(0), "segments roll at segment.ms"),
+            ignored("preallocate", "false", SWITCH, "file allocation is not configurable"),
+            ignored("local.retention.bytes", "-2", longFrom(-2), TIERS),
+            ignored("local.retention.ms", "-2", longFrom(-2), TIERS),
+            ignored("remote.log.copy.disable", "false", SWITCH, TIERS),
+            ignored("remote.log.delete.on.disable", "false", SWITCH, TIERS),
+            ignored(
+                    "remote.storage.enable",
+                    "false",
+                    new ConfigType.Matching("boolean", "(?i)false", "is refused because " + TIERS),
+                    "there is no tiered storage, and true is refused"));
+
+    /** For single brokers and for the cluster. */
+    static final List<ConfigKey> BROKER = List.of(
+            ignored("follower.replication.throttled.rate", UNLIMITED, longFrom(0), THROTTLE),
+            ignored(
+                    "replica.alter.log.dirs.io.max.bytes.per.second",
+                    UNLIMITED,
+                    longFrom(0),
+                    "replicas do not move between directories"),
+            ignored("background.threads", "10", intFrom(1), "background threads are sized automatically"),
+            ignored("sasl.kerberos.min.time.before.relogin", "60000", longFrom(0), "there is no Kerberos"),
+            ignored(
+                    "log.cleanup.policy",
+                    "delete",
+                    new ConfigType.Matching(
+                            "list",
+                            "(compact,)?delete(,compact)?",
+                            "is refused because topics would still delete records; set cleanup.policy on each topic"),
+                    "set cleanup.policy on each topic"));
+
+    private KafkaConfigs() {}
+
+    static boolean isWithoutEffect(ConfigKey key) {
+        return TOPIC.contains(key) || BROKER.contains(key);
+    }
+
+    /** Refuses settings that nodes of an older release would ignore, and could not remove. */
+    static Outcome checkLevel(ClusterImage image, ConfigTable table, Collection<String> names) {
+        for (String name : names) {
+            if (image.level().number() < FeatureLevel.KAFKA_PROTOCOL && needsLevel(table, name)) {
+                return Outcome.of(
+                        ErrorCode.UNSUPPORTED_VERSION,
+                        name + " needs feature level " + FeatureLevel.KAFKA_PROTOCOL + ", and the cluster is at "
+                                + image.level().number()
+                                + "; once all nodes are upgraded, run: lograft feature upgrade");
+            }
+        }
+        return Outcome.DONE;
+    }
+
+    private static boolean needsLevel(ConfigTable table, String name) {
+        return switch (name) {
+            case TopicConfigs.COMPRESSION_TYPE,
+                    TopicConfigs.UNCLEAN_ELECTION,
+                    ClusterConfigs.AUTO_CREATE_TOPICS,
+                    GroupSettings.SESSION_TIMEOUT,
+                    GroupSettings.HEARTBEAT_INTERVAL -> true;
+            case ClusterConfigs.THROTTLED_RATE -> table == ClusterConfigs.BROKER;
+            default -> isWithoutEffect(table.key(name));
+        };
+    }
+
+    private static ConfigKey ignored(String name, String defaultValue, ConfigType type, String reason) {
+        return new ConfigKey(name, defaultValue, type, "No effect: " + reason + ".");
+    }
+
+    private static ConfigType intFrom(int min) {
+        return new ConfigType.Whole(min, Integer.MAX_VALUE, false);
+    }
+
+    private static ConfigType longFrom(long min) {
+        return new ConfigType.Whole(min, Long.MAX_VALUE, false);
+    }
+}

@@ -3,6 +3,7 @@ package io.lograft.kafka;
 import io.lograft.kafka.admin.AdminRoutes;
 import io.lograft.kafka.config.ConfigRoutes;
 import io.lograft.kafka.fetch.FetchSession;
+import io.lograft.kafka.group.GroupRoutes;
 import io.lograft.kafka.metadata.MetadataRoutes;
 import io.lograft.kafka.offsets.OffsetRoutes;
 import io.lograft.kafka.produce.ProduceRoutes;
@@ -20,6 +21,7 @@ final class Routes {
                     AdminRoutes.all(),
                     ConfigRoutes.all(),
                     ProduceRoutes.all(),
+                    GroupRoutes.all(),
                     List.of(FetchSession.route()),
                     OffsetRoutes.all(),
                     MetadataRoutes.all(Routes::apis))

@@ -9,6 +9,7 @@ import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.NodeDataPlane;
 import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.group.GroupLimits;
+import io.lograft.dataplane.api.group.KafkaTimeouts;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.metadata.identity.Voter;
 import io.lograft.metadata.session.BrokerProfile;
@@ -178,12 +179,18 @@ final class Broker {
         return made;
     }
 
-    private static GroupLimits groupLimits(LiveOptions live) {
+    private GroupLimits groupLimits(LiveOptions live) {
         return new GroupLimits(
                 live.get(GroupOptions.MEMBERS_MAX),
                 GroupLimits.DEFAULTS.groups(),
                 live.get(GroupOptions.STATE_BYTES_MAX),
-                live.get(GroupOptions.OFFSETS_RETENTION));
+                live.get(GroupOptions.OFFSETS_RETENTION),
+                new KafkaTimeouts(
+                        options.get(GroupOptions.INITIAL_DELAY),
+                        options.get(GroupOptions.SESSION_MIN),
+                        options.get(GroupOptions.SESSION_MAX),
+                        options.get(GroupOptions.CONSUMER_SESSION),
+                        options.get(GroupOptions.CONSUMER_HEARTBEAT)));
     }
 
     /** Registers, and keeps the session from then on. */

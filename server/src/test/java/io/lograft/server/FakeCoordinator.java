@@ -8,11 +8,13 @@ import io.lograft.dataplane.api.group.GroupDescription;
 import io.lograft.dataplane.api.group.GroupMemberListener;
 import io.lograft.dataplane.api.group.GroupMembership;
 import io.lograft.dataplane.api.group.GroupOffset;
+import io.lograft.dataplane.api.group.GroupPhase;
 import io.lograft.dataplane.api.group.GroupReply;
-import io.lograft.dataplane.api.group.GroupState;
 import io.lograft.dataplane.api.group.GroupSubscription;
 import io.lograft.dataplane.api.group.GroupSummary;
 import io.lograft.dataplane.api.group.GroupType;
+import io.lograft.dataplane.api.group.MemberRequest;
+import io.lograft.dataplane.api.group.MemberResult;
 import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.dataplane.api.group.TopicCatalog;
@@ -63,13 +65,18 @@ public final class FakeCoordinator implements GroupCoordinator {
     }
 
     @Override
+    public <T> void serve(MemberRequest<T> request, GroupReply<MemberResult<T>> reply) {
+        throw new AssertionError("unexpected Kafka request: " + request);
+    }
+
+    @Override
     public void list(GroupReply<List<GroupSummary>> reply) {
         if (groups.isEmpty()) {
             reply.onError(ErrorCode.NOT_READY, "taking over", LeaderHint.UNKNOWN);
             return;
         }
         reply.onReply(groups.stream()
-                .map(group -> new GroupSummary(group, GroupState.STABLE, GroupType.CONSUMER, 1))
+                .map(group -> new GroupSummary(group, GroupPhase.STABLE, GroupType.CONSUMER, "consumer", 1))
                 .toList());
     }
 

@@ -58,7 +58,7 @@ final class FindCoordinatorService implements Handler<FindCoordinatorRequest, Fi
     public void handle(FindCoordinatorRequest request, Request context, CallReply<FindCoordinatorResponse> reply) {
         EventLoop loop = context.loop();
         Answer answer = new Answer(request.getGroup(), context, reply);
-        String invalid = GroupNames.refusal(request.getGroup());
+        String invalid = request.getAnyName() ? null : GroupNames.refusal(request.getGroup());
         if (invalid != null) {
             answer.refuse(ErrorCode.INVALID_GROUP, invalid);
         } else if (hints.home(request.getGroup()) == null) {

@@ -14,16 +14,21 @@ import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.dataplane.api.group.GroupDescription;
 import io.lograft.dataplane.api.group.GroupMemberListener;
 import io.lograft.dataplane.api.group.GroupMembership;
 import io.lograft.dataplane.api.group.GroupReply;
+import io.lograft.dataplane.api.group.GroupSummary;
 import io.lograft.dataplane.api.group.MemberAssignment;
+import io.lograft.dataplane.api.group.MemberRequest;
+import io.lograft.dataplane.api.group.MemberResult;
 import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.FindCoordinatorResponse;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -83,13 +88,57 @@ public final class GroupApi {
             String group,
             Consumer<GroupReply<List<RefusedOffset>>> commit,
             GroupReply<List<RefusedOffset>> reply) {
-        Request request = chain.admit(caller, RequestKind.COMMIT_OFFSETS, Resource.group(group), 0, loop);
-        GroupReply<List<RefusedOffset>> counted = new GroupReply<>() {
+        run(
+                chain.admit(caller, RequestKind.COMMIT_OFFSETS, Resource.group(group), 0, loop),
+                commit,
+                refused -> refused.isEmpty() ? ErrorCode.NONE : refused.get(0).error(),
+                reply);
+    }
+
+    /** As {@link GroupCoordinator#serve}. The errors of Kafka's protocols are counted by its front end. */
+    public <T> void serve(
+            Caller caller,
+            EventLoop loop,
+            RequestKind kind,
+            MemberRequest<T> request,
+            GroupReply<MemberResult<T>> reply) {
+        run(
+                chain.admit(caller, kind, Resource.group(request.group()), 0, loop),
+                counted -> coordinator.serve(request, counted),
+                result -> ErrorCode.NONE,
+                reply);
+    }
+
+    /** As {@link GroupCoordinator#list}. */
+    public void list(Caller caller, EventLoop loop, GroupReply<List<GroupSummary>> reply) {
+        run(
+                chain.admit(caller, RequestKind.LIST_GROUPS, Resource.cluster(), 0, loop),
+                coordinator::list,
+                groups -> ErrorCode.NONE,
+                reply);
+    }
+
+    /** As {@link GroupCoordinator#describe}. */
+    public void describe(Caller caller, EventLoop loop, String group, GroupReply<GroupDescription> reply) {
+        run(
+                chain.admit(caller, RequestKind.DESCRIBE_GROUP, Resource.group(group), 0, loop),
+                counted -> coordinator.describe(group, counted),
+                found -> ErrorCode.NONE,
+                reply);
+    }
+
+    public boolean allows(Caller caller, RequestKind kind, String group) {
+        return Resource.group(group).stream()
+                .allMatch(resource -> chain.authorizer().allows(caller, kind, resource));
+    }
+
+    private static <T> void run(
+            Request request, Consumer<GroupReply<T>> execute, Function<T, ErrorCode> outcome, GroupReply<T> reply) {
+        GroupReply<T> counted = new GroupReply<>() {
             @Override
-            public void onReply(List<RefusedOffset> refused) {
-                request.answered(
-                        refused.isEmpty() ? ErrorCode.NONE : refused.get(0).error());
-                reply.onReply(refused);
+            public void onReply(T answer) {
+                request.answered(outcome.apply(answer));
+                reply.onReply(answer);
             }
 
             @Override
@@ -103,7 +152,7 @@ public final class GroupApi {
             counted.onError(refusal.code(), refusal.message(), LeaderHint.UNKNOWN);
             return;
         }
-        commit.accept(counted);
+        execute.accept(counted);
     }
 
     /** Counts a join once the member is in its group or refused. */

@@ -31,8 +31,10 @@ public final class GroupCalls {
      * {@link ErrorCode#INVALID_GROUP}, {@link ErrorCode#TIMED_OUT}.
      */
     public CompletableFuture<Address> findCoordinator(String group, long timeoutMs) {
-        FindCoordinatorRequest request =
-                FindCoordinatorRequest.newBuilder().setGroup(group).build();
+        FindCoordinatorRequest request = FindCoordinatorRequest.newBuilder()
+                .setGroup(group)
+                .setAnyName(true)
+                .build();
         return calls.call(Rpc.FIND_COORDINATOR, request, FindCoordinatorResponse::getError, false, timeoutMs)
                 .thenApply(answer -> {
                     if (Failures.code(answer.reply().getError()) != ErrorCode.NONE) {

@@ -254,7 +254,7 @@ final class FakeGroup {
         for (Topic topic : groups.topics()) {
             String pattern = member.subscription.getPattern();
             boolean matches = !pattern.isEmpty()
-                    && !topic.getName().startsWith("__")
+                    && !topic.getName().equals("__consumer_offsets")
                     && topic.getName().matches(pattern);
             if (matches || member.subscription.getTopicsList().contains(topic.getName())) {
                 TopicId id = TopicId.fromBytes(topic.getId().toByteArray());

@@ -79,7 +79,7 @@ final class Deadlines {
             session.checkAt(Long.MAX_VALUE);
             if (session.endMs() <= nowMs) {
                 over.add(session);
-            } else {
+            } else if (session.endMs() != Long.MAX_VALUE) {
                 session.checkAt(session.endMs());
                 queue.add(session);
             }

@@ -15,8 +15,10 @@ import io.lograft.dataplane.coordinator.Shard;
 import io.lograft.dataplane.group.image.Assignment;
 import io.lograft.dataplane.group.image.GroupImage;
 import io.lograft.dataplane.group.image.GroupsImage;
+import io.lograft.dataplane.group.image.Member;
 import io.lograft.dataplane.group.image.Offsets;
 import io.lograft.dataplane.group.image.PartitionSet;
+import io.lograft.dataplane.group.kafka.ConsumerProtocol;
 import io.lograft.dataplane.group.op.CommitReply;
 import io.lograft.dataplane.group.op.DeleteGroup;
 import io.lograft.dataplane.group.op.DeleteOffsets;
@@ -43,7 +45,11 @@ final class GroupRequests {
         shard.committed().groups().forEach((name, group) -> {
             if (group.exists()) {
                 all.add(new GroupSummary(
-                        name, group.state(), group.type(), group.members().size()));
+                        name,
+                        group.phase(),
+                        group.type(),
+                        group.protocolType(),
+                        group.members().size()));
             }
         });
         return all;
@@ -55,20 +61,37 @@ final class GroupRequests {
             reply.onError(ErrorCode.UNKNOWN_GROUP, GroupErrors.unknownGroup(name), LeaderHint.UNKNOWN);
             return;
         }
-        List<GroupDescription.Member> members = new ArrayList<>();
-        group.members().all().forEach(member -> {
-            Assignment assignment = group.assignments().of(member.id());
-            members.add(new GroupDescription.Member(
-                    member.start(), List.copyOf(assignment.assigned()), List.copyOf(assignment.target())));
-        });
         reply.onReply(new GroupDescription(
                 name,
-                group.state(),
+                group.phase(),
                 group.type(),
+                group.protocolType(),
                 group.record().getEpoch(),
-                group.record().getAssignor(),
-                members,
+                group.generation(),
+                group.isClassic()
+                        ? group.record().getClassic().getProtocol()
+                        : group.record().getAssignor(),
+                group.members().all().stream()
+                        .map(member -> describe(group, member))
+                        .toList(),
                 offsets(name, List.of())));
+    }
+
+    private GroupDescription.Member describe(GroupImage group, Member member) {
+        Assignment assignment = group.assignments().of(member.id());
+        if (group.isClassic() && group.protocolType().equals(GroupImage.CONSUMER_TYPE)) {
+            ConsumerProtocol.Assigned parsed = ConsumerProtocol.assignment(
+                    assignment.classic(), owner.subscribedTopics().catalog());
+            assignment = parsed == null ? assignment : assignment.with(parsed.partitions(), parsed.partitions());
+        }
+        return new GroupDescription.Member(
+                member.start(),
+                List.copyOf(assignment.assigned()),
+                List.copyOf(assignment.target()),
+                member.protocol(),
+                group.epochOf(member),
+                member.metadata(group.record().getClassic().getProtocol()),
+                assignment.classic());
     }
 
     List<GroupOffset> offsets(String group, List<TopicIdPartition> partitions) {
@@ -97,11 +120,27 @@ final class GroupRequests {
     }
 
     void deleteOffsets(String group, List<TopicIdPartition> partitions, GroupReply<Void> reply) {
-        shard.submit(new DeleteOffsets(group, PartitionSet.of(partitions)), new OutcomeReply(reply));
+        TopicCatalog topics = owner.subscribedTopics().catalog();
+        // A PartitionSet takes memory in proportion to its highest index.
+        List<TopicIdPartition> existing = partitions.stream()
+                .filter(id -> topics.topic(id.topicId()) != null
+                        && id.partition() < topics.topic(id.topicId()).partitions())
+                .toList();
+        int offsetsMax = GroupLimits.scaled(GroupLimits.OFFSETS, group);
+        if (existing.size() > offsetsMax) {
+            reply.onError(
+                    ErrorCode.INVALID_REQUEST,
+                    "the request deletes " + existing.size() + " offsets, and the limit is " + offsetsMax
+                            + "; split it",
+                    LeaderHint.UNKNOWN);
+            return;
+        }
+        shard.submit(new DeleteOffsets(group, PartitionSet.of(existing), topics), new OutcomeReply(reply));
     }
 
     void setOffsets(String group, List<GroupOffset> offsets, GroupReply<List<RefusedOffset>> reply) {
         commit(
+                group,
                 offsets,
                 reply,
                 topics -> owner.budget().externalCommit(new SetOffsets(group, offsets, topics, owner.limits())));
@@ -109,16 +148,18 @@ final class GroupRequests {
 
     /** Commits as the operation says that is made for the topics of now. */
     void commit(
+            String group,
             List<GroupOffset> offsets,
             GroupReply<List<RefusedOffset>> reply,
             Function<TopicCatalog, Operation<GroupsImage, CommitReply>> operation) {
         TopicCatalog topics = owner.subscribedTopics().catalog();
+        int offsetsMax = GroupLimits.scaled(GroupLimits.OFFSETS, group);
         if (topics == null) {
             reply.onError(ErrorCode.NOT_READY, "the node has no metadata yet; retry", LeaderHint.UNKNOWN);
-        } else if (offsets.size() > GroupLimits.OFFSETS) {
+        } else if (offsets.size() > offsetsMax) {
             reply.onError(
                     ErrorCode.INVALID_REQUEST,
-                    offsets.size() + " offsets in one commit, at most " + GroupLimits.OFFSETS + " are taken; split it",
+                    offsets.size() + " offsets in one commit, at most " + offsetsMax + " are taken; split it",
                     LeaderHint.UNKNOWN);
         } else {
             shard.submit(operation.apply(topics), new CommitAnswer(owner, reply));

@@ -7,11 +7,14 @@ import io.lograft.base.TopicId;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.GroupReply;
+import io.lograft.dataplane.api.group.MemberRequest;
+import io.lograft.dataplane.api.group.MemberResult;
 import io.lograft.dataplane.api.group.TopicCatalog;
 import io.lograft.dataplane.coordinator.Operation;
 import io.lograft.dataplane.coordinator.Shard;
 import io.lograft.dataplane.coordinator.ShardHost;
 import io.lograft.dataplane.group.image.GroupsImage;
+import io.lograft.dataplane.group.kafka.GroupDraft;
 import io.lograft.dataplane.group.op.ExpireGroups;
 import io.lograft.dataplane.group.op.ForgetTopic;
 import java.util.HashMap;
@@ -23,12 +26,16 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 
 /**
  * The groups of one partition of the internal topic, while this node leads it. Every member of a group has a session, also one
  * that has not come back since the coordinator changed. Owned by the partition's loop.
  */
 final class GroupShard implements ShardHost.Tenant {
+    private static final Logger LOG = LogManager.getLogger(GroupShard.class);
+    private static final long WARN_EVERY_MS = 60_000;
     private static final long EXPIRE_EVERY_MS = 600_000;
     private static final long RETRY_MS = 1_000;
 
@@ -45,6 +52,11 @@ final class GroupShard implements ShardHost.Tenant {
     private final Map<String, LiveGroup> live = new HashMap<>();
     private final Set<String> doubtful = new LinkedHashSet<>();
 
+    /** Groups with a change that timed out, and that may still be committed without a reply. */
+    private final Set<String> unconfirmed = new LinkedHashSet<>();
+
+    private long pendingBytes;
+    private long nextWarningMs = Long.MIN_VALUE;
     private long newestNumber;
     private boolean ended;
 
@@ -125,6 +137,23 @@ final class GroupShard implements ShardHost.Tenant {
         return requests;
     }
 
+    GroupDraft draft(GroupsImage image, String group, long nowMs) {
+        return new GroupDraft(image, group, subscribedTopics.catalog(), limits(), nowMs);
+    }
+
+    void chargePending(long bytes) {
+        pendingBytes += bytes;
+        recount();
+    }
+
+    /** Most of Kafka's group responses have no room for a reason. */
+    void warnThrottled(String reason) {
+        if (loop.clock().monotonicMs() >= nextWarningMs) {
+            nextWarningMs = loop.clock().monotonicMs() + WARN_EVERY_MS;
+            LOG.warn("Refusing group requests of Kafka clients: {}", reason);
+        }
+    }
+
     long nextNumber() {
         return ++newestNumber;
     }
@@ -143,6 +172,13 @@ final class GroupShard implements ShardHost.Tenant {
 
     /** Lets a group go by the image alone, once whoever is being told of a failure has been. */
     void startOver(String group) {
+        if (shard.committed().group(group) != shard.speculative().group(group)) {
+            unconfirmed.add(group);
+        }
+        reconsider(group);
+    }
+
+    private void reconsider(String group) {
         recount();
         if (doubtful.isEmpty()) {
             loop.execute(() -> {
@@ -168,10 +204,24 @@ final class GroupShard implements ShardHost.Tenant {
         group(connection.start().group()).join(connection);
     }
 
+    <T> void serve(MemberRequest<T> request, GroupReply<MemberResult<T>> reply) {
+        MemberResult<T> checked = KafkaChecks.check(request, limits().kafka());
+        if (checked.failed()) {
+            reply.onReply(checked);
+        } else if (subscribedTopics.catalog() == null) {
+            reply.onError(ErrorCode.NOT_READY, "the node has no metadata yet; retry", LeaderHint.UNKNOWN);
+        } else {
+            LiveGroup group = group(request.group());
+            request.dispatch(group.kafka(), reply);
+            dropIfEmpty(group);
+        }
+    }
+
     /** Updates the node's total, which includes changes in flight. */
     void recount() {
         if (!ended) {
-            counters.setStateBytes(shard.partition(), shard.speculative().bytes() + subscribedTopics.bytes());
+            counters.setStateBytes(
+                    shard.partition(), shard.speculative().bytes() + subscribedTopics.bytes() + pendingBytes);
         }
     }
 
@@ -234,6 +284,8 @@ final class GroupShard implements ShardHost.Tenant {
 
     @Override
     public void onCommitted() {
+        unconfirmed.forEach(this::reconsider);
+        unconfirmed.clear();
         recount();
     }
 

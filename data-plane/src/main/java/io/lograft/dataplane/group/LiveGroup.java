@@ -1,11 +1,13 @@
 package io.lograft.dataplane.group;
 
+import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.GroupReply;
 import io.lograft.dataplane.api.group.GroupSubscription;
+import io.lograft.dataplane.api.group.MemberProtocol;
 import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.dataplane.coordinator.Operation;
@@ -15,8 +17,12 @@ import io.lograft.dataplane.group.image.GroupImage;
 import io.lograft.dataplane.group.image.GroupsImage;
 import io.lograft.dataplane.group.image.Member;
 import io.lograft.dataplane.group.image.PartitionSet;
+import io.lograft.dataplane.group.kafka.ConsumerHeartbeats;
+import io.lograft.dataplane.group.kafka.GroupDraft;
+import io.lograft.dataplane.group.kafka.Migration;
 import io.lograft.dataplane.group.op.ChangeSubscription;
 import io.lograft.dataplane.group.op.CommitOffsets;
+import io.lograft.dataplane.group.op.GroupErrors;
 import io.lograft.dataplane.group.op.JoinGroup;
 import io.lograft.dataplane.group.op.Outcome;
 import io.lograft.dataplane.group.op.ReleasePartitions;
@@ -30,6 +36,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /**
  * A group with members, while this node coordinates it: turns what they say into operations, and tells them what is committed.
@@ -45,6 +52,9 @@ final class LiveGroup {
     private final Rebalancing rebalancing;
     private final Map<String, MemberSession> sessions = new TreeMap<>();
 
+    /** Null until a Kafka client uses the group. */
+    private KafkaMembers kafka;
+
     LiveGroup(String name, GroupShard owner) {
         this.name = name;
         this.owner = owner;
@@ -58,7 +68,45 @@ final class LiveGroup {
     }
 
     boolean isEmpty() {
-        return sessions.isEmpty();
+        return sessions.isEmpty() && (kafka == null || kafka.rebalance().isIdle());
+    }
+
+    KafkaMembers kafka() {
+        if (kafka == null) {
+            kafka = new KafkaMembers(this, owner);
+        }
+        return kafka;
+    }
+
+    private void advanceClassic() {
+        if (kafka != null) {
+            kafka.rebalance().advanceSoon();
+        }
+    }
+
+    /** Changes the member's session, if it has one, given the time. */
+    void withSession(String member, ObjLongConsumer<MemberSession> change) {
+        MemberSession session = sessions.get(member);
+        if (session != null) {
+            change.accept(session, now());
+            owner.deadlines().watch(session);
+        }
+    }
+
+    /** Opens, updates or closes a session after a Kafka request has changed its member. */
+    void syncSession(String id) {
+        Member member = speculative().members().get(id);
+        MemberSession session = sessions.get(id);
+        if (member == null) {
+            if (session != null && closeIfOut(session) && session.connection() != null) {
+                session.connection()
+                        .end(ErrorCode.UNKNOWN_MEMBER, GroupErrors.unknownMember(name, id), LeaderHint.UNKNOWN);
+            }
+        } else if (session == null) {
+            sessions.put(id, open(member));
+        } else if (member.protocol() != MemberProtocol.GRPC) {
+            withSession(id, (known, nowMs) -> known.update(member.start()));
+        }
     }
 
     private GroupImage speculative() {
@@ -93,9 +141,26 @@ final class LiveGroup {
             return returning(known, start, new ResumeMember(start));
         }
         Member holder = group.members().ofInstance(start.instanceId());
-        return holder != null && !start.resuming() && !isConnected(holder.id())
+        boolean replaces = holder != null
+                && !start.resuming()
+                && !isConnected(holder.id())
+                && !ConsumerHeartbeats.isActive(group, holder);
+        JoinGroup join = new JoinGroup(start, owner.limits());
+        if (group.isClassic()) {
+            return owner.budget().membership(name, upgrading(replaces ? new ReplaceInstance(start) : join, join));
+        }
+        return replaces
                 ? returning(holder, start, new ReplaceInstance(start))
-                : owner.budget().membership(name, new JoinGroup(start, owner.limits()));
+                : owner.budget().membership(name, join);
+    }
+
+    /** Migrates a classic group and runs the operation, or neither. */
+    private Operation<GroupsImage, Outcome> upgrading(Operation<GroupsImage, Outcome> operation, JoinGroup refusing) {
+        return (image, nowMs) -> {
+            GroupDraft draft = owner.draft(image, name, nowMs);
+            Outcome outcome = draft.run(Migration.upgrade(draft) ? operation : refusing);
+            return outcome.done() ? draft.decision() : Decision.noChange(outcome);
+        };
     }
 
     /** A member that returns with the same subscription is always admitted, even from a longer address. */
@@ -106,7 +171,7 @@ final class LiveGroup {
                 : owner.budget().membership(name, operation);
     }
 
-    private boolean isConnected(String member) {
+    boolean isConnected(String member) {
         MemberSession session = sessions.get(member);
         return session != null && session.connection() != null;
     }
@@ -202,6 +267,7 @@ final class LiveGroup {
         }
         owner.requests()
                 .commit(
+                        name,
                         offsets,
                         reply,
                         known -> owner.budget()
@@ -292,7 +358,9 @@ final class LiveGroup {
 
     /** Makes targets anew, soon: what changes until then counts. */
     void rebalanceSoon() {
-        rebalancing.soon();
+        if (!speculative().isClassic()) {
+            rebalancing.soon();
+        }
     }
 
     /** New members hear their first assignment, also if it is empty. */
@@ -378,6 +446,7 @@ final class LiveGroup {
                     public void onReply(Outcome outcome) {
                         onReply.accept(outcome);
                         outcome.members().forEach(LiveGroup.this::tellMember);
+                        advanceClassic();
                     }
 
                     @Override
@@ -407,13 +476,17 @@ final class LiveGroup {
         for (Member member : speculative().members().all()) {
             sessions.computeIfAbsent(member.id(), id -> open(member));
         }
-        sessions.values().forEach(this::tell);
+        List.copyOf(sessions.values()).forEach(this::tell);
+        advanceClassic();
         if (speculative().needsTargets()) {
             rebalanceSoon();
         }
     }
 
     private MemberSession open(Member member) {
+        if (member.protocol() == MemberProtocol.CLASSIC) {
+            kafka().rebalance().advanceSoon();
+        }
         MemberSession session = new MemberSession(this, member.start(), owner.nextNumber(), now());
         owner.deadlines().watch(session);
         return session;
@@ -426,6 +499,9 @@ final class LiveGroup {
             }
         }
         sessions.clear();
+        if (kafka != null) {
+            kafka.rebalance().end(error, message, leader);
+        }
     }
 
     private long now() {

@@ -20,6 +20,7 @@ final class MemberSession {
     private boolean hasInstance;
 
     private MemberConnection connection;
+    private boolean suspended;
     private long heardMs;
     private long silenceMaxMs;
     private long releaseDueMs = NEVER;
@@ -86,6 +87,24 @@ final class MemberSession {
         heardMs = nowMs;
     }
 
+    /** A classic member cannot send heartbeats while it waits for a response, so it does not expire. */
+    void suspend() {
+        suspended = true;
+    }
+
+    /** Restarts the session timeout and cancels the rebalance timeout. */
+    void resume(long nowMs) {
+        suspended = false;
+        heardMs = nowMs;
+        releaseDueMs = NEVER;
+    }
+
+    /** A classic member has joined, and must sync within its rebalance timeout. */
+    void awaitSync(long nowMs) {
+        resume(nowMs);
+        owesRelease(true, nowMs);
+    }
+
     /** The member has yet to release something, or not. */
     void owesRelease(boolean owes, long nowMs) {
         if (!owes) {
@@ -97,7 +116,7 @@ final class MemberSession {
 
     /** When the member is out, as it stands. */
     long endMs() {
-        return Math.min(heardMs + silenceMaxMs, releaseDueMs);
+        return suspended ? NEVER : Math.min(heardMs + silenceMaxMs, releaseDueMs);
     }
 
     /** Why it is out. */

@@ -14,6 +14,8 @@ import io.lograft.dataplane.api.group.GroupNames;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.GroupReply;
 import io.lograft.dataplane.api.group.GroupSummary;
+import io.lograft.dataplane.api.group.MemberRequest;
+import io.lograft.dataplane.api.group.MemberResult;
 import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.dataplane.api.group.TopicCatalog;
@@ -152,17 +154,29 @@ public final class NodeGroups implements GroupCoordinator, ShardHost<GroupsImage
                 : new TopicIdPartition(topic.id(), GroupCoordinator.partitionOf(group, topic.partitions()));
     }
 
+    /** Kafka clients can create groups with any name, and those can be administered like all others. */
     private <T> void ask(String group, GroupReply<T> reply, Consumer<GroupShard> action) {
-        TopicIdPartition partition = partitionOf(group);
         String problem = GroupNames.refusal(group);
-        if (problem == null) {
-            on(partition, group, action, reply::onError);
-        } else {
-            loopOf.apply(partition).execute(() -> reply.onError(ErrorCode.INVALID_GROUP, problem, LeaderHint.UNKNOWN));
-        }
+        on(
+                partitionOf(group),
+                group,
+                shard -> {
+                    if (problem == null
+                            || shard.shard().committed().group(group).exists()) {
+                        action.accept(shard);
+                    } else {
+                        reply.onError(ErrorCode.INVALID_GROUP, problem, LeaderHint.UNKNOWN);
+                    }
+                },
+                reply::onError);
     }
 
     // -- members
+
+    @Override
+    public <T> void serve(MemberRequest<T> request, GroupReply<MemberResult<T>> reply) {
+        on(partitionOf(request.group()), request.group(), shard -> shard.serve(request, reply), reply::onError);
+    }
 
     @Override
     public GroupMembership join(MemberStart start, GroupMemberListener listener) {

@@ -1,6 +1,7 @@
 package io.lograft.dataplane.group;
 
 import com.google.re2j.Pattern;
+import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.group.TopicCatalog;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -10,7 +11,7 @@ import java.util.TreeSet;
 
 /** The topics whose names match a pattern, as far as they have been looked at. Owned by the partition's loop. */
 final class PatternTopics {
-    private static final String INTERNAL_PREFIX = "__";
+
     private static final int OVERHEAD_BYTES = 1_000;
     private static final int INSTRUCTION_BYTES = 120;
     private static final int NAME_BYTES = 48;
@@ -51,7 +52,7 @@ final class PatternTopics {
             // An ArrayDeque never shrinks.
             unmatched = new ArrayDeque<>();
         }
-        if (name.startsWith(INTERNAL_PREFIX)) {
+        if (name.equals(GroupCoordinator.TOPIC)) {
             return;
         }
         if (catalog.topic(name) == null) {

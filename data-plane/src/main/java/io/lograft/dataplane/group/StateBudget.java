@@ -35,6 +35,21 @@ record StateBudget(long usedBytes, long limitBytes) {
     private static final double ASSIGNMENT_SHARE = 1;
     private static final GroupStateMachine MACHINE = new GroupStateMachine();
 
+    /** How much of the limit a change may use. */
+    enum Priority {
+        /** New groups, members and offsets. */
+        ADMISSION,
+        /** What admitted members need to keep working. */
+        ASSIGNMENT
+    }
+
+    /** Bounds a change whose growth is known. */
+    Outcome admit(Priority priority, boolean groupExists, long bytes) {
+        double admissionShare = groupExists ? EXISTING_GROUP_SHARE : NEW_GROUP_SHARE;
+        double share = priority == Priority.ASSIGNMENT ? ASSIGNMENT_SHARE : admissionShare;
+        return fits(bytes, share) ? Outcome.DONE : throttled(refusal(share));
+    }
+
     /** Bounds a join or a change of subscription. */
     Operation<GroupsImage, Outcome> membership(String group, Operation<GroupsImage, Outcome> operation) {
         return bounded(group, operation, StateBudget::throttled);

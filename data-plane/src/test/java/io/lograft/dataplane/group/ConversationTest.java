@@ -231,7 +231,7 @@ class ConversationTest {
         talk.world.groups.delete("orders", talk.answer("delete"));
         assertEquals(
                 List.of(
-                        "list: [GroupSummary[group=orders, state=EMPTY, type=CONSUMER, members=0]]",
+                        "list: [GroupSummary[group=orders, phase=EMPTY, type=CONSUMER, protocolType=consumer, members=0]]",
                         "anna: joined",
                         "delete: GROUP_NOT_EMPTY, group 'orders' has 1 members; stop them first",
                         "anna: #1 orders 0,1,2,3, from 5"),

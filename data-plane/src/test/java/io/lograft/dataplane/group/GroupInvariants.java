@@ -2,6 +2,7 @@ package io.lograft.dataplane.group;
 
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.GroupSubscription;
 import io.lograft.dataplane.api.group.TopicCatalog;
@@ -82,7 +83,7 @@ final class GroupInvariants {
     static boolean wants(GroupSubscription subscription, String topic) {
         return subscription.topics().contains(topic)
                 || !subscription.pattern().isEmpty()
-                        && !topic.startsWith("__")
+                        && !topic.equals(GroupCoordinator.TOPIC)
                         && Pattern.matches(subscription.pattern(), topic);
     }
 

@@ -4,6 +4,7 @@ import static io.lograft.server.options.Option.fixed;
 import static io.lograft.server.options.Option.liveInteger;
 import static io.lograft.server.options.Option.liveMillis;
 
+import io.lograft.dataplane.api.group.KafkaTimeouts;
 import io.lograft.metadata.op.NodeConfigs;
 import java.util.List;
 
@@ -17,10 +18,46 @@ public final class GroupOptions {
             "group.lag.partitions",
             OptionTypes.bool(),
             "false",
-            "Export consumer group lag per partition as well as per topic.");
+            "Export consumer group lag per partition instead of per topic.");
+    public static final Option<Long> INITIAL_DELAY = fixed(
+            "group.initial.rebalance.delay.ms",
+            OptionTypes.millis(0, 3_600_000),
+            Long.toString(KafkaTimeouts.DEFAULTS.initialDelayMs()),
+            "How long the first rebalance of a classic Kafka group waits for more members.");
+    public static final Option<Long> SESSION_MIN = fixed(
+            "group.min.session.timeout.ms",
+            OptionTypes.millis(1, Integer.MAX_VALUE),
+            Long.toString(KafkaTimeouts.DEFAULTS.sessionMinMs()),
+            "Lowest session timeout that a classic Kafka member may request.");
+    public static final Option<Long> SESSION_MAX = fixed(
+            "group.max.session.timeout.ms",
+            OptionTypes.millis(1, Integer.MAX_VALUE),
+            Long.toString(KafkaTimeouts.DEFAULTS.sessionMaxMs()),
+            "Highest session timeout that a classic Kafka member may request.");
+    public static final Option<Long> CONSUMER_SESSION = fixed(
+            "group.consumer.session.timeout.ms",
+            OptionTypes.millis(1_000, 3_600_000),
+            Long.toString(KafkaTimeouts.DEFAULTS.consumerSessionMs()),
+            "Session timeout of Kafka consumers with group.protocol=consumer.");
+    public static final Option<Long> CONSUMER_HEARTBEAT = fixed(
+            "group.consumer.heartbeat.interval.ms",
+            OptionTypes.millis(10, 3_600_000),
+            Long.toString(KafkaTimeouts.DEFAULTS.consumerHeartbeatMs()),
+            "Heartbeat interval of Kafka consumers with group.protocol=consumer; capped at a third of their session timeout.");
 
     static final OptionSection SECTION = new OptionSection(
-            "Consumer groups", List.of(OFFSETS_RETENTION, MEMBERS_MAX, STATE_BYTES_MAX, LAGS_MAX, LAG_OF_PARTITIONS));
+            "Consumer groups",
+            List.of(
+                    OFFSETS_RETENTION,
+                    MEMBERS_MAX,
+                    STATE_BYTES_MAX,
+                    LAGS_MAX,
+                    LAG_OF_PARTITIONS,
+                    INITIAL_DELAY,
+                    SESSION_MIN,
+                    SESSION_MAX,
+                    CONSUMER_SESSION,
+                    CONSUMER_HEARTBEAT));
 
     private GroupOptions() {}
 }

@@ -21,9 +21,10 @@ import io.lograft.broker.request.RequestKind;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.group.GroupDescription;
-import io.lograft.dataplane.api.group.GroupState;
+import io.lograft.dataplane.api.group.GroupPhase;
 import io.lograft.dataplane.api.group.GroupType;
 import io.lograft.dataplane.api.group.MemberAssignment;
+import io.lograft.dataplane.api.group.MemberProtocol;
 import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.metadata.op.InternalTopics;
 import io.lograft.proto.Rpc;
@@ -256,11 +257,20 @@ class GroupServicesTest {
         TopicIdPartition gone = new TopicIdPartition(new TopicId(9, 9), 1);
         coordinator.described = new GroupDescription(
                 "readers",
-                GroupState.RECONCILING,
+                GroupPhase.RECONCILING,
                 GroupType.CONSUMER,
+                "consumer",
+                5,
                 5,
                 "range",
-                List.of(new GroupDescription.Member(coordinator.last().start, List.of(first, gone), List.of(first))),
+                List.of(new GroupDescription.Member(
+                        coordinator.last().start,
+                        List.of(first, gone),
+                        List.of(first),
+                        MemberProtocol.GRPC,
+                        5,
+                        ByteString.EMPTY,
+                        ByteString.EMPTY)),
                 List.of());
         DescribeGroupResponse response = describe("readers");
         assertEquals("member-1", response.getMembers(0).getMemberId());

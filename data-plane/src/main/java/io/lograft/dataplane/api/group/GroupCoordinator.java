@@ -29,6 +29,9 @@ public interface GroupCoordinator {
     /** Begins or resumes a membership. The listener hears of it, also if it is refused. */
     GroupMembership join(MemberStart start, GroupMemberListener listener);
 
+    /** Serves a Kafka client. A join or sync is answered when its step of the rebalance completes. */
+    <T> void serve(MemberRequest<T> request, GroupReply<MemberResult<T>> reply);
+
     /** Times that this node shared out partitions otherwise than before. */
     long rebalances();
 

@@ -1,5 +1,6 @@
 package io.lograft.dataplane.api.group;
 
+import com.google.protobuf.ByteString;
 import io.lograft.base.TopicIdPartition;
 import java.util.List;
 
@@ -7,21 +8,26 @@ import java.util.List;
  * A group as it is committed.
  *
  * @param group its name
- * @param state how it stands
+ * @param phase how it stands
  * @param type who makes its assignments
  * @param groupEpoch grows with each change of members, subscriptions or topics
- * @param assignor name of its assignor
+ * @param assignor name of its assignor, or of a classic group's protocol
  * @param members by member id
  * @param offsets all committed offsets
  */
 public record GroupDescription(
         String group,
-        GroupState state,
+        GroupPhase phase,
         GroupType type,
+        String protocolType,
         int groupEpoch,
+        int targetEpoch,
         String assignor,
         List<Member> members,
         List<GroupOffset> offsets) {
+    public GroupState state() {
+        return phase.state();
+    }
 
     /**
      * One member.
@@ -29,6 +35,15 @@ public record GroupDescription(
      * @param start how it presented itself
      * @param assigned what it may read, and has yet to release
      * @param target what it shall have
+     * @param metadata in a classic group, what it sent for the chosen protocol
+     * @param assignment in a classic group, what the leader sent for it
      */
-    public record Member(MemberStart start, List<TopicIdPartition> assigned, List<TopicIdPartition> target) {}
+    public record Member(
+            MemberStart start,
+            List<TopicIdPartition> assigned,
+            List<TopicIdPartition> target,
+            MemberProtocol protocol,
+            int epoch,
+            ByteString metadata,
+            ByteString assignment) {}
 }

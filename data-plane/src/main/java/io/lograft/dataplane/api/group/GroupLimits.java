@@ -8,7 +8,7 @@ package io.lograft.dataplane.api.group;
  * @param stateBytes estimated heap use of the groups that this node coordinates or replicates
  * @param offsetsRetentionMs for how long a group without members keeps its offsets
  */
-public record GroupLimits(int members, int groups, long stateBytes, long offsetsRetentionMs) {
+public record GroupLimits(int members, int groups, long stateBytes, long offsetsRetentionMs, KafkaTimeouts kafka) {
     /** Topics that a member may name. */
     public static final int TOPICS = 10_000;
 
@@ -32,4 +32,14 @@ public record GroupLimits(int members, int groups, long stateBytes, long offsets
      * needs more readers than that needs more groups, since a partition has one reader.
      */
     public static final GroupLimits DEFAULTS = new GroupLimits(5_000, 20_000, 128L << 20, 7L * 24 * 60 * 60 * 1_000);
+
+    /** With Kafka's default timeouts. */
+    public GroupLimits(int members, int groups, long stateBytes, long offsetsRetentionMs) {
+        this(members, groups, stateBytes, offsetsRetentionMs, KafkaTimeouts.DEFAULTS);
+    }
+
+    /** Every record's key repeats the group's name, so a limit on records per batch is lower for the long names that Kafka allows. */
+    public static int scaled(int records, String group) {
+        return (int) Math.max(1, (long) records * NAME_CHARACTERS / Math.max(NAME_CHARACTERS, group.length()));
+    }
 }

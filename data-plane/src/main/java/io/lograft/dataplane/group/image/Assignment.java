@@ -9,13 +9,27 @@ import com.google.protobuf.ByteString;
  * @param target what it shall have; no two members of a group have the same
  * @param classic in a classic group instead of both: what the leader assigned
  */
-public record Assignment(PartitionSet assigned, PartitionSet target, ByteString classic) {
+public record Assignment(
+        PartitionSet assigned, PartitionSet target, ByteString classic, Reconciliation reconciliation) {
     /** Nothing. */
     public static final Assignment NONE = new Assignment(PartitionSet.EMPTY, PartitionSet.EMPTY);
 
     /** The assignment of a member that the coordinator assigns to. */
     public Assignment(PartitionSet assigned, PartitionSet target) {
-        this(assigned, target, ByteString.EMPTY);
+        this(assigned, target, ByteString.EMPTY, Reconciliation.NONE);
+    }
+
+    /** The assignment of a member of a classic group. */
+    public Assignment(ByteString classic) {
+        this(PartitionSet.EMPTY, PartitionSet.EMPTY, classic, Reconciliation.NONE);
+    }
+
+    public Assignment with(PartitionSet newAssigned, PartitionSet newTarget) {
+        return new Assignment(newAssigned, newTarget, classic, reconciliation);
+    }
+
+    public Assignment with(Reconciliation changed) {
+        return new Assignment(assigned, target, classic, changed);
     }
 
     /** Whether the member has what it shall have. */
@@ -35,11 +49,11 @@ public record Assignment(PartitionSet assigned, PartitionSet target, ByteString 
 
     /** With more that it may read. */
     public Assignment plus(PartitionSet given) {
-        return new Assignment(assigned.plus(given), target);
+        return with(assigned.plus(given), target);
     }
 
     /** Counts the target as assigned already, so that handing partitions over never grows the state. */
     long bytes() {
-        return 2 * target.bytes() + revoked().bytes() + classic.size();
+        return 2 * target.bytes() + revoked().bytes() + classic.size() + reconciliation.bytes();
     }
 }

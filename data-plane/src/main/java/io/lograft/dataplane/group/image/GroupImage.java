@@ -1,7 +1,9 @@
 package io.lograft.dataplane.group.image;
 
+import io.lograft.dataplane.api.group.GroupPhase;
 import io.lograft.dataplane.api.group.GroupState;
 import io.lograft.dataplane.api.group.GroupType;
+import io.lograft.dataplane.api.group.MemberProtocol;
 import io.lograft.proto.group.v1.GroupRecord;
 
 /**
@@ -17,6 +19,9 @@ public record GroupImage(GroupRecord record, Members members, Assignments assign
     /** A group that does not exist. */
     public static final GroupImage NONE =
             new GroupImage(GroupRecord.getDefaultInstance(), Members.NONE, Assignments.NONE, Offsets.NONE);
+
+    /** The protocol type of consumers. */
+    public static final String CONSUMER_TYPE = "consumer";
 
     private static final int OVERHEAD_BYTES = 260;
     private static final int LIVE_BYTES = 480;
@@ -35,10 +40,57 @@ public record GroupImage(GroupRecord record, Members members, Assignments assign
 
     /** How it stands. */
     public GroupState state() {
+        return phase().state();
+    }
+
+    public GroupPhase phase() {
         if (members.isEmpty()) {
-            return GroupState.EMPTY;
+            return GroupPhase.EMPTY;
         }
-        return needsTargets() || !assignments.unsettled().isEmpty() ? GroupState.RECONCILING : GroupState.STABLE;
+        if (needsTargets()) {
+            return isClassic() ? GroupPhase.PREPARING_REBALANCE : GroupPhase.ASSIGNING;
+        }
+        if (isClassic()) {
+            return record.getClassic().getAssignedGeneration() < generation()
+                    ? GroupPhase.COMPLETING_REBALANCE
+                    : GroupPhase.STABLE;
+        }
+        return members.all().stream().allMatch(this::isReconciled) ? GroupPhase.STABLE : GroupPhase.RECONCILING;
+    }
+
+    private boolean isReconciled(Member member) {
+        return assignments.of(member.id()).settled()
+                && (member.protocol() == MemberProtocol.GRPC || !isBehind(member.id()));
+    }
+
+    /** Whether a Kafka member has a newer epoch or assignment to learn, or partitions to release. */
+    public boolean isBehind(String member) {
+        Assignment assignment = assignments.of(member);
+        Reconciliation told = assignment.reconciliation();
+        return told.epoch() < generation()
+                || !assignment.revoked().isEmpty()
+                || !told.granted().equals(assignment.assigned());
+    }
+
+    public boolean isClassic() {
+        return type() == GroupType.CLASSIC;
+    }
+
+    /** The generation of a classic group; otherwise the epoch of the targets. */
+    public int generation() {
+        return record.getTargetEpoch();
+    }
+
+    /** The generation or member epoch that the member's requests must carry. */
+    public int epochOf(Member member) {
+        return isClassic() || member.protocol() == MemberProtocol.GRPC
+                ? generation()
+                : assignments.of(member.id()).reconciliation().epoch();
+    }
+
+    /** Empty for a classic group that has only been used to store offsets. */
+    public String protocolType() {
+        return isClassic() ? record.getClassic().getProtocolType() : CONSUMER_TYPE;
     }
 
     /** Members, subscriptions or topics changed since the targets were made. */
@@ -57,6 +109,7 @@ public record GroupImage(GroupRecord record, Members members, Assignments assign
                 ? 0
                 : OVERHEAD_BYTES
                         + HeapBytes.of(name) * (2 + offsets.topics().size())
+                        + HeapBytes.of(record.getClassic().getProtocolType())
                         + membershipBytes()
                         + offsets.bytes();
     }

@@ -14,6 +14,7 @@ import io.lograft.proto.group.v1.GroupRecordKey;
 import io.lograft.proto.group.v1.GroupRecordKind;
 import io.lograft.proto.group.v1.MemberRecord;
 import io.lograft.proto.group.v1.OffsetRecord;
+import io.lograft.proto.group.v1.ReconciliationRecord;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,6 +40,7 @@ public final class GroupRecords {
                 .setClientId(start.clientId())
                 .setClientHost(start.clientHost())
                 .setRack(start.rack())
+                .setConsumerProtocol(member.consumerProtocol())
                 .addAllTopics(start.subscription().topics())
                 .setPattern(start.subscription().pattern())
                 .setAssignor(start.assignor())
@@ -61,13 +63,27 @@ public final class GroupRecords {
 
     /** What a member has. */
     public static StateRecord assignment(String group, String member, Assignment assignment) {
-        AssignmentRecord value = AssignmentRecord.newBuilder()
+        AssignmentRecord.Builder value = AssignmentRecord.newBuilder()
                 .addAllAssigned(topics(assignment.assigned()))
                 .addAllTarget(topics(assignment.target()))
-                .setClassic(assignment.classic())
-                .build();
+                .setClassic(assignment.classic());
+        if (!assignment.reconciliation().equals(Reconciliation.NONE)) {
+            value.setReconciliation(reconciliation(assignment.reconciliation()));
+        }
         return new StateRecord(
-                memberKey(group, member, GroupRecordKind.GROUP_RECORD_KIND_ASSIGNMENT), value.toByteArray());
+                memberKey(group, member, GroupRecordKind.GROUP_RECORD_KIND_ASSIGNMENT),
+                value.build().toByteArray());
+    }
+
+    private static ReconciliationRecord reconciliation(Reconciliation told) {
+        ReconciliationRecord.Builder value = ReconciliationRecord.newBuilder()
+                .setEpoch(told.epoch())
+                .setPreviousEpoch(told.previousEpoch())
+                .addAllRevoking(topics(told.revoking()));
+        told.ownedSince()
+                .forEach((epoch, partitions) ->
+                        value.addOwnedBuilder().setEpoch(epoch).addAllTopics(topics(partitions)));
+        return value.build();
     }
 
     /** A committed offset; its time is that of the record. */

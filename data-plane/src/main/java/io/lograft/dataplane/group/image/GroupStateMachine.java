@@ -14,8 +14,11 @@ import io.lograft.proto.group.v1.GroupRecordKey;
 import io.lograft.proto.group.v1.GroupType;
 import io.lograft.proto.group.v1.MemberRecord;
 import io.lograft.proto.group.v1.OffsetRecord;
+import io.lograft.proto.group.v1.ReconciliationRecord;
 import java.util.ArrayList;
 import java.util.List;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /** Applies the records of groups; the only writer of their images. Pure. */
 public final class GroupStateMachine implements StateMachine<GroupsImage> {
@@ -81,7 +84,7 @@ public final class GroupStateMachine implements StateMachine<GroupsImage> {
                 record.getAssignor(),
                 record.getSessionTimeoutMs(),
                 record.getRebalanceTimeoutMs());
-        return group.members().with(new Member(start, record.getClassic()));
+        return group.members().with(new Member(start, record.getClassic(), record.getConsumerProtocol()));
     }
 
     private static Assignments assignments(GroupImage group, GroupRecordKey key, byte[] value)
@@ -93,8 +96,21 @@ public final class GroupStateMachine implements StateMachine<GroupsImage> {
         PartitionSet assigned = partitions(record.getAssignedList());
         PartitionSet target =
                 record.getTargetList().equals(record.getAssignedList()) ? assigned : partitions(record.getTargetList());
-        Assignment assignment = new Assignment(assigned, target, record.getClassic());
+        Assignment assignment = new Assignment(
+                assigned,
+                target,
+                record.getClassic(),
+                record.hasReconciliation() ? reconciliation(record.getReconciliation()) : Reconciliation.NONE);
         return group.assignments().with(key.getMemberId(), assignment);
+    }
+
+    private static Reconciliation reconciliation(ReconciliationRecord record) {
+        PSortedMap<Integer, PartitionSet> owned = TreePMap.empty();
+        for (var ofEpoch : record.getOwnedList()) {
+            owned = owned.plus(ofEpoch.getEpoch(), partitions(ofEpoch.getTopicsList()));
+        }
+        return new Reconciliation(
+                record.getEpoch(), record.getPreviousEpoch(), owned, partitions(record.getRevokingList()));
     }
 
     private static PartitionSet partitions(List<AssignedTopic> topics) {

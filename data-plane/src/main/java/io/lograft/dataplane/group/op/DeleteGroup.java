@@ -2,6 +2,7 @@ package io.lograft.dataplane.group.op;
 
 import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
+import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.coordinator.Operation;
 import io.lograft.dataplane.coordinator.StateRecord;
@@ -35,7 +36,7 @@ public record DeleteGroup(String group) implements Operation<GroupsImage, Outcom
     static List<StateRecord> everything(String name, GroupImage group) {
         List<StateRecord> records = new ArrayList<>();
         for (GroupOffset offset : group.offsets().all()) {
-            if (records.size() == ForgetTopic.OFFSETS_MAX) {
+            if (records.size() == GroupLimits.scaled(ForgetTopic.OFFSETS_MAX, name)) {
                 return records;
             }
             records.add(GroupRecords.noOffset(name, offset.id()));

@@ -3,6 +3,7 @@ package io.lograft.dataplane.group.op;
 import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.dataplane.api.group.TopicCatalog;
 import io.lograft.dataplane.coordinator.Operation;
 import io.lograft.dataplane.coordinator.StateRecord;
 import io.lograft.dataplane.group.image.Assignment;
@@ -11,9 +12,11 @@ import io.lograft.dataplane.group.image.GroupRecords;
 import io.lograft.dataplane.group.image.GroupsImage;
 import io.lograft.dataplane.group.image.PartitionSet;
 import java.util.List;
+import java.util.Objects;
 
 /** Forgets offsets of partitions that no member reads or shall read: all of them, or none. */
-public record DeleteOffsets(String group, PartitionSet partitions) implements Operation<GroupsImage, Outcome> {
+public record DeleteOffsets(String group, PartitionSet partitions, TopicCatalog topics)
+        implements Operation<GroupsImage, Outcome> {
     /** UNKNOWN_GROUP, GROUP_NOT_EMPTY. */
     @Override
     public Decision<StateRecord, Outcome> decide(GroupsImage image, long nowMs) {
@@ -23,7 +26,9 @@ public record DeleteOffsets(String group, PartitionSet partitions) implements Op
         }
         for (String member : before.members().ids()) {
             Assignment assignment = before.assignments().of(member);
-            PartitionSet read = partitions.and(assignment.assigned().plus(assignment.target()));
+            PartitionSet read = before.isClassic()
+                    ? subscribed(before, member)
+                    : partitions.and(assignment.assigned().plus(assignment.target()));
             if (!read.isEmpty()) {
                 return Outcome.refused(
                         ErrorCode.GROUP_NOT_EMPTY,
@@ -35,6 +40,17 @@ public record DeleteOffsets(String group, PartitionSet partitions) implements Op
                 .map(id -> GroupRecords.noOffset(group, id))
                 .toList();
         return new Decision<>(records, Outcome.DONE);
+    }
+
+    /** Members that are not consumers may use any offset. */
+    private PartitionSet subscribed(GroupImage classic, String member) {
+        if (!classic.protocolType().equals(GroupImage.CONSUMER_TYPE)) {
+            return partitions;
+        }
+        return partitions.and(PartitionSet.allOf(classic.members().get(member).start().subscription().topics().stream()
+                .map(topics::topic)
+                .filter(Objects::nonNull)
+                .toList()));
     }
 
     private String stillRead(String member, TopicIdPartition id) {

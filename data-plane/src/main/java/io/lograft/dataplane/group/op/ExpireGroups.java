@@ -1,6 +1,7 @@
 package io.lograft.dataplane.group.op;
 
 import io.lograft.base.Decision;
+import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.coordinator.Operation;
 import io.lograft.dataplane.coordinator.StateRecord;
 import io.lograft.dataplane.group.image.GroupImage;
@@ -16,10 +17,12 @@ public record ExpireGroups(long retentionMs) implements Operation<GroupsImage, B
     @Override
     public Decision<StateRecord, Boolean> decide(GroupsImage image, long nowMs) {
         List<StateRecord> records = new ArrayList<>();
+        int recordsMax = ForgetTopic.OFFSETS_MAX;
         for (Map.Entry<String, GroupImage> entry : image.groups().entrySet()) {
             if (isExpired(entry.getValue(), nowMs)) {
                 records.addAll(DeleteGroup.everything(entry.getKey(), entry.getValue()));
-                if (records.size() >= ForgetTopic.OFFSETS_MAX) {
+                recordsMax = Math.min(recordsMax, GroupLimits.scaled(ForgetTopic.OFFSETS_MAX, entry.getKey()));
+                if (records.size() >= recordsMax) {
                     return new Decision<>(records, false);
                 }
             }

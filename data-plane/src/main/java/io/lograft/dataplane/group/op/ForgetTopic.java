@@ -2,6 +2,7 @@ package io.lograft.dataplane.group.op;
 
 import io.lograft.base.Decision;
 import io.lograft.base.TopicId;
+import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.coordinator.Operation;
 import io.lograft.dataplane.coordinator.StateRecord;
@@ -18,9 +19,11 @@ public record ForgetTopic(TopicId topic) implements Operation<GroupsImage, Boole
     @Override
     public Decision<StateRecord, Boolean> decide(GroupsImage image, long nowMs) {
         List<StateRecord> records = new ArrayList<>();
+        int recordsMax = OFFSETS_MAX;
         for (String group : image.groupsOf(topic)) {
+            recordsMax = Math.min(recordsMax, GroupLimits.scaled(OFFSETS_MAX, group));
             for (GroupOffset offset : image.group(group).offsets().of(topic)) {
-                if (records.size() == OFFSETS_MAX) {
+                if (records.size() >= recordsMax) {
                     return new Decision<>(records, false);
                 }
                 records.add(GroupRecords.noOffset(group, offset.id()));

@@ -6,11 +6,11 @@ import io.lograft.proto.group.v1.GroupRecord;
 import io.lograft.proto.group.v1.GroupType;
 
 /** Changes of a group's own record that several operations make. Pure. */
-final class GroupEdits {
+public final class GroupEdits {
     private GroupEdits() {}
 
     /** One epoch on, for a new member that the coordinator assigns to. */
-    static GroupRecord joined(GroupImage group) {
+    public static GroupRecord joined(GroupImage group) {
         GroupRecord.Builder next = next(group).toBuilder()
                 .setType(GroupType.GROUP_TYPE_CONSUMER)
                 .clearClassic()
@@ -22,19 +22,25 @@ final class GroupEdits {
     }
 
     /** One epoch on, with members: targets are to be made again. */
-    static GroupRecord next(GroupImage group) {
-        return group.record().toBuilder()
-                .setEpoch(group.record().getEpoch() + 1)
-                .build();
+    public static GroupRecord next(GroupImage group) {
+        return group.record().toBuilder().setEpoch(nextEpoch(group)).build();
     }
 
     /** One epoch on, without members: there is nothing to assign. */
-    static GroupRecord emptied(GroupImage group, long nowMs) {
-        int epoch = group.record().getEpoch() + 1;
-        return group.record().toBuilder()
-                .setEpoch(epoch)
+    public static GroupRecord emptied(GroupImage group, long nowMs) {
+        int epoch = nextEpoch(group);
+        GroupRecord.Builder emptied = group.record().toBuilder();
+        if (group.isClassic()) {
+            emptied.getClassicBuilder().clearProtocol().clearLeader();
+        }
+        return emptied.setEpoch(epoch)
                 .setTargetEpoch(epoch)
                 .setEmptySinceMs(nowMs)
                 .build();
+    }
+
+    /** All changes during a classic rebalance lead to the same generation. */
+    private static int nextEpoch(GroupImage group) {
+        return (group.isClassic() ? group.generation() : group.record().getEpoch()) + 1;
     }
 }

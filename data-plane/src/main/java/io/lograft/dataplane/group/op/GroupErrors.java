@@ -33,17 +33,18 @@ public final class GroupErrors {
     }
 
     /** Null if there is room for one more member. */
-    static String full(GroupsImage image, GroupImage group, String name, GroupLimits limits) {
-        if (group.members().size() >= limits.members()) {
+    public static String full(GroupsImage image, GroupImage group, String name, GroupLimits limits) {
+        int membersMax = GroupLimits.scaled(limits.members(), name);
+        if (group.members().size() >= membersMax) {
             return "group '" + name + "' has " + group.members().size() + " members, and no more than "
-                    + limits.members()
+                    + membersMax
                     + " are allowed (group.members.max); use fewer members, each reads many partitions";
         }
         return noRoomForGroup(image, group, name, limits);
     }
 
     /** Null if the group exists, or may be made. */
-    static String noRoomForGroup(GroupsImage image, GroupImage group, String name, GroupLimits limits) {
+    public static String noRoomForGroup(GroupsImage image, GroupImage group, String name, GroupLimits limits) {
         if (group.exists() || image.groups().size() < limits.groups()) {
             return null;
         }

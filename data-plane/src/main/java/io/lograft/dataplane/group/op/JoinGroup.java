@@ -35,7 +35,8 @@ public record JoinGroup(MemberStart start, GroupLimits limits) implements Operat
         if (group.type() == GroupType.CLASSIC && !group.members().isEmpty()) {
             return Outcome.refused(
                     ErrorCode.INVALID_REQUEST,
-                    "group '" + start.group() + "' has members of Kafka's classic protocol;"
+                    "group '" + start.group()
+                            + "' has members of Kafka's classic protocol that are not consumers, or whose assignor sends its own data;"
                             + " stop them first, or take another group");
         }
         String full = GroupErrors.full(image, group, start.group(), limits);

@@ -50,7 +50,7 @@ public record Rebalance(String group, Map<GroupSubscription, List<TopicCatalog.E
             if (had.settled() && had.target().equals(target)) {
                 return;
             }
-            Assignment has = new Assignment(had.assigned().plus(target.minus(taken)), target);
+            Assignment has = had.with(had.assigned().plus(target.minus(taken)), target);
             if (!has.equals(had)) {
                 records.add(GroupRecords.assignment(group, member, has));
             }

@@ -30,7 +30,7 @@ public record ReleasePartitions(String group, String member, PartitionSet releas
         }
         List<StateRecord> records = new ArrayList<>();
         records.add(GroupRecords.assignment(
-                group, member, new Assignment(before.assigned().minus(free), before.target())));
+                group, member, before.with(before.assigned().minus(free), before.target())));
         Map<String, Assignment> given = Handover.give(assignments, free);
         given.forEach((receiver, assignment) -> records.add(GroupRecords.assignment(group, receiver, assignment)));
         return new Decision<>(records, Outcome.done(given.keySet()));

@@ -2,6 +2,7 @@ package io.lograft.dataplane.group.op;
 
 import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
+import io.lograft.dataplane.api.group.MemberProtocol;
 import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.dataplane.coordinator.Operation;
 import io.lograft.dataplane.coordinator.StateRecord;
@@ -23,7 +24,7 @@ public record ResumeMember(MemberStart start) implements Operation<GroupsImage, 
     public Decision<StateRecord, Outcome> decide(GroupsImage image, long nowMs) {
         GroupImage group = image.group(start.group());
         Member before = group.members().get(start.memberId());
-        if (before == null) {
+        if (before == null || before.protocol() != MemberProtocol.GRPC) {
             return Outcome.refused(
                     ErrorCode.UNKNOWN_MEMBER, GroupErrors.unknownMember(start.group(), start.memberId()));
         }

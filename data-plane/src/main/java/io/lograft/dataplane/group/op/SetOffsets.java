@@ -19,7 +19,7 @@ import java.util.List;
 public record SetOffsets(String group, List<GroupOffset> offsets, TopicCatalog topics, GroupLimits limits)
         implements Operation<GroupsImage, CommitReply> {
     /** How old the group's record of its last use may be: so that not every commit writes two records. */
-    private static final long EMPTY_SINCE_PRECISION_MS = 60_000;
+    public static final long EMPTY_SINCE_PRECISION_MS = 60_000;
 
     /** GROUP_NOT_EMPTY, THROTTLED (a limit); and for single offsets UNKNOWN_TOPIC, INVALID_REQUEST. */
     @Override

@@ -1,0 +1,121 @@
+package io.lograft.dataplane.group.kafka;
+
+import static io.lograft.proto.group.v1.GroupType.GROUP_TYPE_CLASSIC;
+
+import io.lograft.base.TopicIdPartition;
+import io.lograft.dataplane.api.group.GroupLimits;
+import io.lograft.dataplane.api.group.GroupOffset;
+import io.lograft.dataplane.api.group.GroupPhase;
+import io.lograft.dataplane.api.group.MemberError;
+import io.lograft.dataplane.api.group.MemberProtocol;
+import io.lograft.dataplane.api.group.MemberRequest.Commit;
+import io.lograft.dataplane.api.group.MemberRequest.FetchOffsets;
+import io.lograft.dataplane.api.group.MemberResult;
+import io.lograft.dataplane.api.group.RefusedOffset;
+import io.lograft.dataplane.group.image.GroupImage;
+import io.lograft.dataplane.group.image.GroupRecords;
+import io.lograft.dataplane.group.image.Member;
+import io.lograft.dataplane.group.image.Reconciliation;
+import io.lograft.dataplane.group.op.CheckedOffsets;
+import io.lograft.dataplane.group.op.SetOffsets;
+import io.lograft.proto.group.v1.GroupRecord;
+import java.util.List;
+import java.util.Objects;
+
+/** Commits and fetches offsets under Kafka's rules, which fence by generation or member epoch instead of by ownership. */
+public final class KafkaOffsets {
+    private KafkaOffsets() {}
+
+    /** A negative offset deletes the committed one: clients read both as "no offset". */
+    public static MemberResult<List<RefusedOffset>> commit(GroupDraft draft, Commit request) {
+        GroupImage group = draft.group();
+        MemberError error = checkCommit(group, request);
+        if (error != MemberError.NONE) {
+            return MemberResult.status(error);
+        }
+        if (request.offsets().size() > GroupLimits.scaled(GroupLimits.OFFSETS, draft.name())) {
+            return MemberResult.status(MemberError.INVALID_COMMIT_OFFSET_SIZE);
+        }
+        if (group.members().isEmpty() && draft.full() != null) {
+            return MemberResult.status(MemberError.GROUP_MAX_SIZE_REACHED);
+        }
+        CheckedOffsets checked = CheckedOffsets.of(
+                draft.name(),
+                request.offsets().stream()
+                        .filter(offset -> offset.offset() >= 0)
+                        .toList(),
+                draft.topics(),
+                group.offsets());
+        for (GroupOffset offset : request.offsets()) {
+            if (offset.offset() < 0 && group.offsets().get(offset.id()) != null) {
+                draft.add(GroupRecords.noOffset(draft.name(), offset.id()));
+            }
+        }
+        checked.records().forEach(draft::add);
+        if (!group.exists()) {
+            draft.put(GroupRecord.newBuilder()
+                    .setType(GROUP_TYPE_CLASSIC)
+                    .setEmptySinceMs(draft.nowMs())
+                    .build());
+        } else if (group.members().isEmpty()
+                && draft.nowMs() - group.record().getEmptySinceMs() > SetOffsets.EMPTY_SINCE_PRECISION_MS) {
+            draft.put(group.record().toBuilder().setEmptySinceMs(draft.nowMs()).build());
+        }
+        return MemberResult.of(checked.refused());
+    }
+
+    private static MemberError checkCommit(GroupImage group, Commit request) {
+        if (request.epoch() < 0 && group.members().isEmpty()) {
+            return MemberError.NONE;
+        }
+        if (!group.exists()) {
+            return request.supportsMemberEpochs() ? MemberError.GROUP_ID_NOT_FOUND : MemberError.ILLEGAL_GENERATION;
+        }
+        if (group.isClassic()) {
+            MemberError error = Fencing.generation(group, request.member(), request.epoch());
+            return error == MemberError.NONE && group.phase() == GroupPhase.COMPLETING_REBALANCE
+                    ? MemberError.REBALANCE_IN_PROGRESS
+                    : error;
+        }
+        Member member = group.members().get(request.member().memberId());
+        if (member == null || member.protocol() == MemberProtocol.GRPC) {
+            return MemberError.UNKNOWN_MEMBER_ID;
+        }
+        if (member.consumerProtocol() && !request.supportsMemberEpochs()) {
+            return MemberError.UNSUPPORTED_VERSION;
+        }
+        Reconciliation told = group.assignments().of(member.id()).reconciliation();
+        boolean current = request.epoch() == told.epoch()
+                || (request.epoch() < told.epoch()
+                        && request.offsets().stream()
+                                .map(GroupOffset::id)
+                                .allMatch(told.ownedAt(request.epoch())::contains));
+        return current ? MemberError.NONE : stale(member);
+    }
+
+    /** Added partitions get no implied start offset: Kafka clients apply {@code auto.offset.reset} to them. */
+    public static MemberResult<List<GroupOffset>> fetch(GroupImage group, FetchOffsets request) {
+        String id = request.memberId();
+        if (group.exists() && !group.isClassic() && (id != null || request.epoch() >= 0)) {
+            Member member = id == null ? null : group.members().get(id);
+            if (member == null) {
+                return MemberResult.status(MemberError.UNKNOWN_MEMBER_ID);
+            }
+            if (group.epochOf(member) != request.epoch()) {
+                return MemberResult.status(stale(member));
+            }
+        }
+        List<TopicIdPartition> partitions = request.partitions();
+        return MemberResult.of(
+                partitions == null
+                        ? group.offsets().all()
+                        : partitions.stream()
+                                .map(group.offsets()::get)
+                                .filter(Objects::nonNull)
+                                .toList());
+    }
+
+    private static MemberError stale(Member member) {
+        return member.consumerProtocol() ? MemberError.STALE_MEMBER_EPOCH : MemberError.ILLEGAL_GENERATION;
+    }
+}

@@ -1,0 +1,232 @@
+package io.lograft.kafka.group;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.dataplane.api.group.GroupDescription;
+import io.lograft.dataplane.api.group.GroupPhase;
+import io.lograft.dataplane.api.group.GroupSummary;
+import io.lograft.dataplane.api.group.GroupType;
+import io.lograft.dataplane.api.group.MemberProtocol;
+import io.lograft.dataplane.api.group.MemberStart;
+import io.lograft.kafka.request.KafkaRequest;
+import io.lograft.kafka.request.TopicRef;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.TopicImage;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeGroupsResponseData;
+import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ListGroupsResponseData;
+import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Lists and describes groups. As in Kafka, each of the two describe APIs finds only groups of its own type. */
+final class DescribeHandlers {
+    private static final Map<AclOperation, RequestKind> OPERATIONS = Map.of(
+            AclOperation.READ,
+            RequestKind.JOIN_GROUP,
+            AclOperation.DELETE,
+            RequestKind.DELETE_GROUP,
+            AclOperation.DESCRIBE,
+            RequestKind.DESCRIBE_GROUP,
+            AclOperation.DESCRIBE_CONFIGS,
+            RequestKind.DESCRIBE_CONFIG,
+            AclOperation.ALTER_CONFIGS,
+            RequestKind.ALTER_CONFIG);
+
+    private DescribeHandlers() {}
+
+    static CompletableFuture<ListGroupsResponseData> list(ListGroupsRequestData message, KafkaRequest request) {
+        Predicate<String> states = filter(message.statesFilter());
+        Predicate<String> types = filter(message.typesFilter());
+        return CoordinatorCalls.list(request).thenApply(answer -> {
+            ListGroupsResponseData response = new ListGroupsResponseData().setErrorCode(request.error(answer.error()));
+            List<GroupSummary> groups = answer.value();
+            return groups == null
+                    ? response
+                    : response.setGroups(groups.stream()
+                            .map(DescribeHandlers::listed)
+                            .filter(group -> states.test(group.groupState()) && types.test(group.groupType()))
+                            .toList());
+        });
+    }
+
+    private static ListedGroup listed(GroupSummary group) {
+        return new ListedGroup()
+                .setGroupId(group.group())
+                .setProtocolType(group.protocolType())
+                .setGroupState(state(group.phase()))
+                .setGroupType(name(group.type()));
+    }
+
+    private static Predicate<String> filter(List<String> names) {
+        Set<String> wanted = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        names.forEach(name -> wanted.add(name.trim()));
+        return name -> wanted.isEmpty() || wanted.contains(name);
+    }
+
+    static CompletableFuture<DescribeGroupsResponseData> classicGroups(
+            DescribeGroupsRequestData message, KafkaRequest request) {
+        DescribeGroupsResponseData response = new DescribeGroupsResponseData();
+        ResponseBudget budget = new ResponseBudget(request);
+        return CoordinatorCalls.forEach(
+                request,
+                message.groups(),
+                response,
+                id -> describe(id, GroupType.CLASSIC, request).thenAccept(answer -> {
+                    var entry = classicGroup(answer, request).setGroupId(id);
+                    if (!budget.admits(entry)) {
+                        entry.setMembers(List.of()).setErrorCode(request.error(Errors.COORDINATOR_LOAD_IN_PROGRESS));
+                    }
+                    if (message.includeAuthorizedOperations() && entry.errorCode() == Errors.NONE.code()) {
+                        entry.setAuthorizedOperations(operations(id, request));
+                    }
+                    response.groups().add(entry);
+                }));
+    }
+
+    private static DescribeGroupsResponseData.DescribedGroup classicGroup(
+            GroupAnswer<GroupDescription> answer, KafkaRequest request) {
+        var entry = new DescribeGroupsResponseData.DescribedGroup();
+        GroupDescription group = answer.value();
+        if (group == null) {
+            boolean dead = answer.error() == Errors.GROUP_ID_NOT_FOUND;
+            return entry.setGroupState(dead ? "Dead" : "")
+                    .setErrorCode(request.error(dead && request.version() < 6 ? Errors.NONE : answer.error()))
+                    .setErrorMessage(request.version() < 6 ? null : answer.message());
+        }
+        boolean stable = group.phase() == GroupPhase.STABLE;
+        for (GroupDescription.Member member : group.members()) {
+            MemberStart start = member.start();
+            var described = new DescribedGroupMember()
+                    .setMemberId(start.memberId())
+                    .setGroupInstanceId(CoordinatorCalls.emptyToNull(start.instanceId()))
+                    .setClientId(start.clientId())
+                    .setClientHost(start.clientHost());
+            if (stable) {
+                described
+                        .setMemberMetadata(member.metadata().toByteArray())
+                        .setMemberAssignment(member.assignment().toByteArray());
+            }
+            entry.members().add(described);
+        }
+        return entry.setGroupState(state(group.phase()))
+                .setProtocolType(group.protocolType())
+                .setProtocolData(stable ? group.assignor() : "");
+    }
+
+    static CompletableFuture<ConsumerGroupDescribeResponseData> consumerGroups(
+            ConsumerGroupDescribeRequestData message, KafkaRequest request) {
+        var response = new ConsumerGroupDescribeResponseData();
+        ResponseBudget budget = new ResponseBudget(request);
+        return CoordinatorCalls.forEach(
+                request,
+                message.groupIds(),
+                response,
+                id -> describe(id, GroupType.CONSUMER, request).thenAccept(answer -> {
+                    var entry = consumerGroup(id, answer, request);
+                    if (!budget.admits(entry)) {
+                        entry.setMembers(List.of()).setErrorCode(request.error(Errors.COORDINATOR_LOAD_IN_PROGRESS));
+                    }
+                    if (message.includeAuthorizedOperations() && entry.errorCode() == Errors.NONE.code()) {
+                        entry.setAuthorizedOperations(operations(id, request));
+                    }
+                    response.groups().add(entry);
+                }));
+    }
+
+    private static ConsumerGroupDescribeResponseData.DescribedGroup consumerGroup(
+            String id, GroupAnswer<GroupDescription> answer, KafkaRequest request) {
+        var entry = new ConsumerGroupDescribeResponseData.DescribedGroup().setGroupId(id);
+        GroupDescription group = answer.value();
+        if (group == null) {
+            return entry.setErrorCode(request.error(id.isEmpty() ? Errors.INVALID_GROUP_ID : answer.error()))
+                    .setErrorMessage(answer.message());
+        }
+        return entry.setGroupState(state(group.phase()))
+                .setGroupEpoch(group.groupEpoch())
+                .setAssignmentEpoch(group.targetEpoch())
+                .setAssignorName(ConsumerHeartbeatHandler.kafkaAssignor(group.assignor()))
+                .setMembers(group.members().stream()
+                        .map(member -> consumer(member, request.image()))
+                        .toList());
+    }
+
+    private static ConsumerGroupDescribeResponseData.Member consumer(
+            GroupDescription.Member member, ClusterImage image) {
+        MemberStart start = member.start();
+        return new ConsumerGroupDescribeResponseData.Member()
+                .setMemberId(start.memberId())
+                .setInstanceId(CoordinatorCalls.emptyToNull(start.instanceId()))
+                .setRackId(CoordinatorCalls.emptyToNull(start.rack()))
+                .setMemberEpoch(member.epoch())
+                .setClientId(start.clientId())
+                .setClientHost(start.clientHost())
+                .setSubscribedTopicNames(start.subscription().topics())
+                .setSubscribedTopicRegex(start.subscription().pattern())
+                .setAssignment(assignment(member.assigned(), image))
+                .setTargetAssignment(assignment(member.target(), image))
+                .setMemberType((byte) (member.protocol() == MemberProtocol.CLASSIC ? 0 : 1));
+    }
+
+    private static ConsumerGroupDescribeResponseData.Assignment assignment(
+            List<TopicIdPartition> partitions, ClusterImage image) {
+        var assignment = new ConsumerGroupDescribeResponseData.Assignment();
+        CoordinatorCalls.byTopic(partitions).forEach((id, indexes) -> {
+            TopicImage topic = image.topic(id);
+            if (topic != null) {
+                assignment
+                        .topicPartitions()
+                        .add(new ConsumerGroupDescribeResponseData.TopicPartitions()
+                                .setTopicId(TopicRef.uuid(id))
+                                .setTopicName(topic.name())
+                                .setPartitions(indexes));
+            }
+        });
+        return assignment;
+    }
+
+    private static CompletableFuture<GroupAnswer<GroupDescription>> describe(
+            String id, GroupType type, KafkaRequest request) {
+        return CoordinatorCalls.describe(request, id).thenApply(answer -> {
+            GroupDescription group = answer.value();
+            return group == null || group.type() == type
+                    ? answer
+                    : GroupAnswer.refused(
+                            ErrorCode.UNKNOWN_GROUP, "group '" + id + "' is not a " + name(type) + " group");
+        });
+    }
+
+    /** The caller's permitted operations, one bit each. */
+    private static int operations(String group, KafkaRequest request) {
+        return OPERATIONS.entrySet().stream()
+                .filter(entry -> request.broker().groups().allows(request.caller(), entry.getValue(), group))
+                .mapToInt(entry -> 1 << entry.getKey().code())
+                .sum();
+    }
+
+    private static String name(GroupType type) {
+        return type == GroupType.CLASSIC ? "classic" : "consumer";
+    }
+
+    private static String state(GroupPhase phase) {
+        return switch (phase) {
+            case EMPTY -> "Empty";
+            case PREPARING_REBALANCE -> "PreparingRebalance";
+            case COMPLETING_REBALANCE -> "CompletingRebalance";
+            case ASSIGNING -> "Assigning";
+            case RECONCILING -> "Reconciling";
+            case STABLE -> "Stable";
+        };
+    }
+}

@@ -1,0 +1,36 @@
+package io.lograft.kafka.group;
+
+import io.lograft.broker.memory.InFlightBudget;
+import io.lograft.kafka.request.KafkaRequest;
+import org.apache.kafka.common.protocol.Message;
+import org.apache.kafka.common.protocol.ObjectSerializationCache;
+
+/** Charges a response that collects many groups to the node's memory until it is sent. Owned by the connection's loop. */
+final class ResponseBudget {
+    private static final int HEAP_BYTES_PER_WIRE_BYTE = 3;
+
+    private final InFlightBudget pool;
+    private final short version;
+    private long bytes;
+    private boolean first = true;
+    private boolean finished;
+
+    ResponseBudget(KafkaRequest request) {
+        this.pool = request.broker().memory().connections();
+        this.version = request.version();
+        request.whenFinished(() -> {
+            finished = true;
+            pool.release(bytes);
+        });
+    }
+
+    /** Whether the group's entry fits. The first always does, so a client that retries the others makes progress. */
+    boolean admits(Message entry) {
+        long more = (long) HEAP_BYTES_PER_WIRE_BYTE * entry.size(new ObjectSerializationCache(), version);
+        boolean taken = !finished && pool.tryTake(more);
+        boolean admitted = taken || first;
+        bytes += taken ? more : 0;
+        first = false;
+        return admitted;
+    }
+}

@@ -1,6 +1,6 @@
 # Three nodes and a Prometheus that watches them, on one machine. From the unpacked distribution:
 #   docker compose -f docker/compose.yaml up --build --wait
-# Clients on this machine need the nodes' names: 127.0.0.1 lograft-1 lograft-2 lograft-3 in /etc/hosts.
+# gRPC and Kafka clients connect to localhost:9092 on this machine, and to lograft-1:9092 in other containers.
 name: lograft
 
 x-node: &node
@@ -19,6 +19,9 @@ x-node: &node
 
 x-options: &options
   LOGRAFT_QUORUM_VOTERS: 1@lograft-1:9094,2@lograft-2:9094,3@lograft-3:9094
+  LOGRAFT_NODE_PORT: "9093"
+  LOGRAFT_RAFT_PORT: "9094"
+  LOGRAFT_HTTP_PORT: "9095"
   # There is no TLS yet. What the nodes say to each other stays in the network of this file, and the ports below are open to this
   # machine only: keep it so.
   LOGRAFT_ALLOW_PLAINTEXT: "true"
@@ -34,8 +37,9 @@ services:
       <<: *options
       LOGRAFT_NODE_ID: "1"
       LOGRAFT_ADVERTISED_HOST: lograft-1
-      LOGRAFT_CLIENT_PORT: "9092"
-    ports: ["127.0.0.1:9092:9092"]
+      LOGRAFT_LISTENERS: INTERNAL://:9092,HOST://:19092
+      LOGRAFT_ADVERTISED_LISTENERS: HOST://127.0.0.1:9092
+    ports: ["127.0.0.1:9092:19092"]
     volumes: ["data-1:/var/lib/lograft"]
 
   lograft-2:
@@ -45,8 +49,9 @@ services:
       <<: *options
       LOGRAFT_NODE_ID: "2"
       LOGRAFT_ADVERTISED_HOST: lograft-2
-      LOGRAFT_CLIENT_PORT: "9102"
-    ports: ["127.0.0.1:9102:9102"]
+      LOGRAFT_LISTENERS: INTERNAL://:9102,HOST://:19092
+      LOGRAFT_ADVERTISED_LISTENERS: HOST://127.0.0.1:9102
+    ports: ["127.0.0.1:9102:19092"]
     volumes: ["data-2:/var/lib/lograft"]
 
   lograft-3:
@@ -56,8 +61,9 @@ services:
       <<: *options
       LOGRAFT_NODE_ID: "3"
       LOGRAFT_ADVERTISED_HOST: lograft-3
-      LOGRAFT_CLIENT_PORT: "9112"
-    ports: ["127.0.0.1:9112:9112"]
+      LOGRAFT_LISTENERS: INTERNAL://:9112,HOST://:19092
+      LOGRAFT_ADVERTISED_LISTENERS: HOST://127.0.0.1:9112
+    ports: ["127.0.0.1:9112:19092"]
     volumes: ["data-3:/var/lib/lograft"]
 
   prometheus:

@@ -105,6 +105,11 @@ spec:
                   fieldPath: metadata.namespace
             - name: LOGRAFT_ADVERTISED_HOST
               value: $(POD_NAME).lograft-nodes.$(POD_NAMESPACE).svc
+            # For clients outside the cluster: kubectl port-forward lograft-N 19092 --address 127.0.N.1, for each pod N.
+            - name: LOGRAFT_LISTENERS
+              value: INTERNAL://:9092,EXTERNAL://127.0.0.1:19092
+            - name: LOGRAFT_ADVERTISED_LISTENERS
+              value: EXTERNAL://127.0.$(LOGRAFT_NODE_ID).1:19092
           ports:
             - {name: client, containerPort: 9092}
             - {name: node, containerPort: 9093}

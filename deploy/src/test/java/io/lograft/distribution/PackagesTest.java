@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
+import io.lograft.server.options.NamedListener;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.OptionsException;
 import java.io.IOException;
@@ -78,7 +79,10 @@ final class PackagesTest {
             NodeOptions options = options(null, environment);
             int port = options.clientPort();
             assertEquals(name, options.clientAddress().host());
-            assertEquals(List.of("127.0.0.1:" + port + ":" + port), service.get("ports"));
+            NamedListener host = options.namedListeners().get(0);
+            assertEquals("127.0.0.1:" + port, host.advertised().toString());
+            assertEquals("0.0.0.0", host.bind().host());
+            assertEquals(List.of(host.advertised() + ":" + host.bind().port()), service.get("ports"));
             assertEquals(9095, options.httpPort(), "where prometheus.yml looks");
             assertEquals(name.equals(NODES.get(0)), service.containsKey("build"), "one builds the image for all");
         }

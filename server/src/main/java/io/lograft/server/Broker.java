@@ -21,12 +21,14 @@ import io.lograft.server.bridge.CatchUpFeed;
 import io.lograft.server.bridge.ControllerMailbox;
 import io.lograft.server.bridge.DataPlaneFeed;
 import io.lograft.server.bridge.DeferredServices;
+import io.lograft.server.bridge.ListenerPublisher;
 import io.lograft.server.bridge.RecoveredReplicas;
 import io.lograft.server.bridge.TopicCatalogFeed;
 import io.lograft.server.dir.DataDirectories;
 import io.lograft.server.dir.DirectoryRefusedException;
 import io.lograft.server.options.GroupOptions;
 import io.lograft.server.options.LiveOptions;
+import io.lograft.server.options.NamedListener;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.ReplicationOptions;
 import java.io.IOException;
@@ -38,6 +40,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -176,6 +179,13 @@ final class Broker {
         view.watch(feed, feed::begin);
         CatchUpFeed catchUp = new CatchUpFeed(options.nodeId().value(), made::throttleCatchUp);
         view.watch(catchUp, catchUp::begin);
+        ListenerPublisher listeners = new ListenerPublisher(
+                options.nodeId().value(),
+                options.namedListeners().stream()
+                        .collect(Collectors.toMap(NamedListener::name, NamedListener::advertised)),
+                session::control,
+                threads.intake());
+        view.watch(listeners, listeners::check);
         return made;
     }
 

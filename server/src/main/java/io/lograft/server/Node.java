@@ -16,6 +16,7 @@ import io.lograft.proto.v1.DescribeConfigResponse;
 import io.lograft.proto.v1.DescribeLogLevelsResponse;
 import io.lograft.server.gateway.Gateway;
 import io.lograft.server.grpc.GrpcServer;
+import io.lograft.server.grpc.PortName;
 import io.lograft.server.grpc.PortUnavailableException;
 import io.lograft.server.http.HttpAnswer;
 import io.lograft.server.http.HttpEndpoint;
@@ -29,6 +30,7 @@ import io.lograft.server.options.GroupOptions;
 import io.lograft.server.options.LimitOptions;
 import io.lograft.server.options.LiveOptions;
 import io.lograft.server.options.MetricsOptions;
+import io.lograft.server.options.NamedListener;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.ReplicationOptions;
 import io.lograft.server.rehearsal.Rehearsal;
@@ -37,9 +39,11 @@ import io.lograft.server.store.NodeStore;
 import io.lograft.server.store.StorageService;
 import io.lograft.server.store.StoreOptions;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -63,6 +67,7 @@ final class Node {
     private final CompletableFuture<Void> inService = new CompletableFuture<>();
     private final Object stopping = new Object();
 
+    private final List<GrpcServer> namedPorts = new CopyOnWriteArrayList<>();
     private NodeStore store;
     private GrpcServer clientPort;
     private ClientServices clientServices;
@@ -238,6 +243,9 @@ final class Node {
         broker.view().watch(delta -> live.apply(delta.to()), live::apply);
         try {
             clientPort.start();
+            for (NamedListener listener : options.namedListeners()) {
+                open(listener);
+            }
         } catch (PortUnavailableException taken) {
             throw new NodeFailure(taken.getMessage(), taken);
         }
@@ -252,6 +260,16 @@ final class Node {
                         >= options.dataDirs().size());
             }
         }
+    }
+
+    private void open(NamedListener listener) throws PortUnavailableException {
+        GrpcServer port = clientPort.sibling(
+                new PortName("listener " + listener.name(), "listeners"),
+                new InetSocketAddress(listener.bind().host(), listener.bind().port()));
+        clientServices.serve(port, new Listener(listener.name()));
+        namedPorts.add(port);
+        port.start();
+        LOG.info("Listener {} on {}, advertised as {}.", listener.name(), listener.bind(), listener.advertised());
     }
 
     /** Has the JVM made ready for a change of leaders at the start; before it. For a process that is a node and nothing else. */
@@ -374,6 +392,7 @@ final class Node {
                 broker.leave();
             });
             parts.gateway().ifPresent(Gateway::close);
+            namedPorts.forEach(Node::stopPort);
             stopPort(clientPort);
             if (store != null) {
                 store.close();

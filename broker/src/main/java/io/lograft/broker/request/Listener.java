@@ -11,7 +11,8 @@ public record Listener(String name) {
     /** The node port, on which gateways forward their callers' requests. */
     public static final Listener NODE = new Listener("node");
 
+    /** A broker that has not published this listener is named by its default address. */
     public Address addressOf(BrokerImage broker) {
-        return equals(NODE) ? broker.nodeAddress() : broker.clientAddress();
+        return equals(NODE) ? broker.nodeAddress() : broker.listeners().getOrDefault(name, broker.clientAddress());
     }
 }

@@ -26,6 +26,9 @@ class DifferentialIT {
     private static List<Operations> areas() {
         List<Operations> areas = new ArrayList<>();
         areas.add(new PartitionOperations());
+        areas.add(new TopicOperations());
+        areas.add(new ConfigOperations());
+        areas.add(new ClusterOperations());
         return areas;
     }
 

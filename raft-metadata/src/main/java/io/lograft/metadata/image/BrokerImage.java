@@ -2,6 +2,7 @@ package io.lograft.metadata.image;
 
 import io.lograft.base.Address;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A registered broker.
@@ -16,6 +17,7 @@ import java.util.List;
  * @param registeredAtMs when it registered, ms since 1970-01-01 UTC; 0 if that is not known
  * @param fenced out of service: leads nothing, is in no ISR, gets no partitions
  * @param shuttingDown about to leave in good order: gets no leaderships and no partitions
+ * @param listeners the advertised addresses of its additional client listeners, by name
  */
 public record BrokerImage(
         int id,
@@ -27,9 +29,11 @@ public record BrokerImage(
         List<String> directories,
         long registeredAtMs,
         boolean fenced,
-        boolean shuttingDown) {
+        boolean shuttingDown,
+        Map<String, Address> listeners) {
     public BrokerImage {
         directories = List.copyOf(directories);
+        listeners = Map.copyOf(listeners);
     }
 
     /** In service and staying: may get partitions, leaderships and places in ISRs. */
@@ -48,6 +52,22 @@ public record BrokerImage(
                 directories,
                 registeredAtMs,
                 nowFenced,
-                nowShuttingDown);
+                nowShuttingDown,
+                listeners);
+    }
+
+    BrokerImage withListeners(Map<String, Address> named) {
+        return new BrokerImage(
+                id,
+                incarnation,
+                epoch,
+                clientAddress,
+                nodeAddress,
+                rack,
+                directories,
+                registeredAtMs,
+                fenced,
+                shuttingDown,
+                named);
     }
 }

@@ -3,6 +3,7 @@ package io.lograft.metadata.image;
 import io.lograft.base.Address;
 import io.lograft.base.TopicId;
 import io.lograft.proto.metadata.v1.BrokerChangeRecord;
+import io.lograft.proto.metadata.v1.BrokerListenersRecord;
 import io.lograft.proto.metadata.v1.BrokerRegistrationRecord;
 import io.lograft.proto.metadata.v1.ConfigRecord;
 import io.lograft.proto.metadata.v1.Endpoint;
@@ -90,6 +91,7 @@ final class ImageBuilder {
             case CONTROLLER -> controller(record.getController().getNodeId());
             case BROKER_REGISTRATION -> registerBroker(record.getBrokerRegistration());
             case BROKER_CHANGE -> changeBroker(record.getBrokerChange());
+            case BROKER_LISTENERS -> changeListeners(record.getBrokerListeners());
             case REMOVE_BROKER -> removeBroker(record.getRemoveBroker().getBrokerId());
             case TOPIC -> addTopic(record.getTopic());
             case PARTITIONS -> addPartitions(record.getPartitions());
@@ -129,7 +131,8 @@ final class ImageBuilder {
                 List.copyOf(record.getDirectoriesList()),
                 record.getRegisteredAtMs(),
                 true,
-                false);
+                false,
+                brokers.containsKey(id) ? brokers.get(id).listeners() : Map.of());
         brokers = brokers.plus(id, broker);
         touchedBrokers.add(id);
     }
@@ -144,6 +147,15 @@ final class ImageBuilder {
         BrokerImage broker = brokers.get(record.getBrokerId());
         check(broker != null, "change of unknown broker " + record.getBrokerId());
         brokers = brokers.plus(broker.id(), broker.with(record.getFenced(), record.getShuttingDown()));
+        touchedBrokers.add(broker.id());
+    }
+
+    private void changeListeners(BrokerListenersRecord record) {
+        BrokerImage broker = brokers.get(record.getBrokerId());
+        check(broker != null, "listeners of unknown broker " + record.getBrokerId());
+        brokers = brokers.plus(
+                broker.id(),
+                broker.withListeners(ListenerRecords.addresses(record.getListenersList(), ImageBuilder::address)));
         touchedBrokers.add(broker.id());
     }
 

@@ -91,7 +91,8 @@ final class SnapshotAssembly {
                         registration.getDirectoriesList(),
                         registration.getRegisteredAtMs(),
                         broker.getFenced(),
-                        broker.getShuttingDown()));
+                        broker.getShuttingDown(),
+                        ListenerRecords.addresses(broker.getListenersList(), SnapshotAssembly::address)));
     }
 
     private static Address address(Endpoint endpoint) {

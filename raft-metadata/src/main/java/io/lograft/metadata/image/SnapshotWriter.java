@@ -107,6 +107,7 @@ public final class SnapshotWriter {
                         .addAllDirectories(broker.directories())
                         .setRegisteredAtMs(broker.registeredAtMs()))
                 .setEpoch(broker.epoch())
+                .addAllListeners(ListenerRecords.endpoints(broker.listeners()))
                 .setFenced(broker.fenced())
                 .setShuttingDown(broker.shuttingDown())
                 .build();

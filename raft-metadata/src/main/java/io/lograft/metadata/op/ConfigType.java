@@ -62,12 +62,14 @@ public sealed interface ConfigType {
      * Text of a given form.
      *
      * @param type as in {@link ConfigKey#typeName}
-     * @param otherwise the problem of any other value
+     * @param allowed the form in words
      */
-    record Matching(String type, String regex, String otherwise) implements ConfigType {
+    record Matching(String type, String regex, String allowed) implements ConfigType {
         @Override
         public String problem(String value) {
-            return value.length() <= Short.MAX_VALUE && value.matches(regex) ? null : otherwise;
+            return value.length() <= Short.MAX_VALUE && value.matches(regex)
+                    ? null
+                    : "is refused, allowed is " + allowed;
         }
     }
 }

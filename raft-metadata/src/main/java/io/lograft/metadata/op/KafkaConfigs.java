@@ -19,8 +19,8 @@ final class KafkaConfigs {
     private static final String LEVEL = "the leader uses the codec's default level";
     private static final String TIERS = "there is no tiered storage";
     private static final String THROTTLE = "leader.replication.throttled.rate applies to all out-of-sync replicas";
-    private static final ConfigType REPLICAS = new ConfigType.Matching(
-            "list", "\\*|(?:\\s*+\\d++:\\d++\\s*+,?+)*+", "is neither * nor a list of partition:broker");
+    private static final ConfigType REPLICAS =
+            new ConfigType.Matching("list", "\\*|(?:\\s*+\\d++:\\d++\\s*+,?+)*+", "* or a list of partition:broker");
 
     static final List<ConfigKey> TOPIC = List.of(
             ignored("compression.gzip.level", "-1", new ConfigType.Whole(1, 9, true), LEVEL),
@@ -42,8 +42,8 @@ final class KafkaConfigs {
             ignored(
                     "remote.storage.enable",
                     "false",
-                    new ConfigType.Matching("boolean", "(?i)false", "is refused because " + TIERS),
-                    "there is no tiered storage, and true is refused"));
+                    new ConfigType.Matching("boolean", "(?i)false", "only false, because " + TIERS),
+                    TIERS));
 
     /** For single brokers and for the cluster. */
     static final List<ConfigKey> BROKER = List.of(
@@ -61,7 +61,7 @@ final class KafkaConfigs {
                     new ConfigType.Matching(
                             "list",
                             "(compact,)?delete(,compact)?",
-                            "is refused because topics would still delete records; set cleanup.policy on each topic"),
+                            "a list with delete, because topics keep deleting records"),
                     "set cleanup.policy on each topic"));
 
     private KafkaConfigs() {}

@@ -139,7 +139,7 @@ public final class RegisterBroker {
                 ErrorCode.INVALID_REQUEST, "the registration was refused: " + problem + "; correct the node's options");
     }
 
-    private static boolean valid(Address address) {
+    static boolean valid(Address address) {
         return !address.getHost().isBlank()
                 && address.getHost().length() <= TEXT_MAX
                 && address.getPort() >= 1

@@ -25,6 +25,7 @@ import io.lograft.metadata.op.ElectLeaders;
 import io.lograft.metadata.op.Features;
 import io.lograft.metadata.op.Operation;
 import io.lograft.metadata.op.Outcome;
+import io.lograft.metadata.op.PublishListeners;
 import io.lograft.metadata.op.RecreatedTopics;
 import io.lograft.metadata.op.ReportReplicas;
 import io.lograft.metadata.op.UnregisterBroker;
@@ -130,6 +131,11 @@ final class ControlCalls {
                                     .setAllocateProducerIds(AllocateProducerIdsResponse.newBuilder()
                                             .setFirst(result.first())
                                             .setCount(result.count())));
+                case PUBLISH_LISTENERS ->
+                    run(
+                            (image, asked, nowMs) -> PublishListeners.decide(image, broker, asked),
+                            request.getPublishListeners(),
+                            ControlCalls::outcome);
                 case BARRIER ->
                     active.barrier(handler((answer, result) -> answer.setBarrier(
                             request.getBarrier().getDescribe()

@@ -52,6 +52,7 @@ final class ControlClient {
                     REPORT_REPLICAS,
                     ALLOCATE_PRODUCER_IDS,
                     BARRIER,
+                    PUBLISH_LISTENERS,
                     CREATE_INTERNAL_TOPIC,
                     ALTER_CONFIG,
                     DESCRIBE_FEATURES,

@@ -29,7 +29,11 @@ class ConfigReferenceTest {
         page.append("| setting | default | allowed | meaning |\n|---|---|---|---|\n");
         for (ConfigKey key : table.keys()) {
             page.append("| `%s` | `%s` | %s | %s |\n"
-                    .formatted(key.name(), key.defaultValue(), allowed(key.type()), key.description()));
+                    .formatted(
+                            key.name(),
+                            key.defaultValue().isEmpty() ? "\"\"" : key.defaultValue(),
+                            allowed(key.type()),
+                            key.description()));
         }
     }
 
@@ -37,6 +41,9 @@ class ConfigReferenceTest {
         if (type instanceof ConfigType.Whole whole) {
             String most = whole.max() == Long.MAX_VALUE ? " or more" : ".." + whole.max();
             return whole.min() + most + (whole.unlimited() ? ", or -1" : "");
+        }
+        if (type instanceof ConfigType.Matching matching) {
+            return matching.allowed();
         }
         if (type instanceof ConfigType.Fraction fraction) {
             return fraction.min() + ".." + fraction.max();

@@ -96,6 +96,24 @@ public final class GrpcServer implements NetServer {
         this.memory = new MemoryGate(limits.memory(), peers, this.loops, limits.messageBytesMax());
     }
 
+    private GrpcServer(PortName name, InetSocketAddress address, GrpcServer first) {
+        this.name = name;
+        this.address = address;
+        this.otherChannels = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE, true);
+        this.control = first.control;
+        this.peers = first.peers;
+        this.loops = first.loops;
+        this.methods = first.methods;
+        this.limits = first.limits;
+        this.gate = first.gate;
+        this.memory = first.memory;
+    }
+
+    /** Another port that shares this one's connection limits and counters. */
+    public GrpcServer sibling(PortName siblingName, InetSocketAddress siblingAddress) {
+        return new GrpcServer(siblingName, siblingAddress, this);
+    }
+
     @Override
     public <Q, P> void serve(StreamType<Q, P> type, StreamAcceptor<Q, P> acceptor) {
         add(methods.stream(type), new GrpcStreams<>(loops, acceptor, peers));

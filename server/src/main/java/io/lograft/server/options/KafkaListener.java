@@ -1,6 +1,7 @@
 package io.lograft.server.options;
 
 import io.lograft.base.text.Values;
+import io.lograft.metadata.op.PublishListeners;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -54,7 +55,33 @@ record KafkaListener(String name, String host, int port) {
         return Arrays.stream(names.split(",")).map(String::strip).anyMatch(name::equalsIgnoreCase);
     }
 
+    /** Throws an {@link IllegalArgumentException} if the name, host or port is invalid. */
+    void check() {
+        if (name.length() > PublishListeners.NAME_LENGTH_MAX) {
+            throw new IllegalArgumentException("the name " + Values.shown(name) + " is too long; use at most "
+                    + PublishListeners.NAME_LENGTH_MAX + " characters");
+        }
+        if (port < 1 || port > 65_535) {
+            throw new IllegalArgumentException(name + " has port " + port + "; use 1..65535");
+        }
+        try {
+            if (!host.isEmpty()) {
+                OptionTypes.host().parse(host);
+            }
+        } catch (IllegalArgumentException invalid) {
+            throw new IllegalArgumentException(Values.shown(host) + " " + invalid.getMessage(), invalid);
+        }
+    }
+
+    boolean isWildcard() {
+        return host.equals("0.0.0.0") || host.equals("::");
+    }
+
     boolean isLoopback() {
+        return isLoopback(host);
+    }
+
+    static boolean isLoopback(String host) {
         return host.equals("localhost") || host.equals("::1") || host.startsWith("127.");
     }
 }

@@ -45,19 +45,26 @@ final class KafkaNames {
     private final Map<String, OptionSource> written;
     private final Map<String, OptionSource> options;
     private final List<String> withoutEffect = new ArrayList<>();
+    private final ClientListeners listeners;
     private final Set<String> remarks = new LinkedHashSet<>();
 
     private KafkaNames(Map<String, OptionSource> options) {
         this.written = new LinkedHashMap<>(options);
         this.options = options;
+        this.listeners = new ClientListeners(
+                listenersOf("listeners"),
+                listenersOf("advertised.listeners"),
+                text("inter.broker.listener.name", "PLAINTEXT"));
     }
 
-    /** Replaces Kafka's keys in the sources by options, and returns the notice about those without effect. */
-    static Optional<String> translate(OptionTable table, Map<String, OptionSource> sources, List<String> problems) {
+    /** Replaces Kafka's keys in the sources by options. */
+    static KafkaNames translate(OptionTable table, Map<String, OptionSource> sources, List<String> problems) {
         KafkaNames names = new KafkaNames(sources);
         names.written.forEach((key, source) -> {
             try {
-                if (table.find(key).isEmpty() && names.translate(key, source)) {
+                if (key.equals("listeners") || key.equals("advertised.listeners")) {
+                    names.translateListeners(key, source);
+                } else if (table.find(key).isEmpty() && names.translate(key, source)) {
                     sources.remove(key);
                 }
             } catch (IllegalArgumentException refused) {
@@ -65,15 +72,12 @@ final class KafkaNames {
                 problems.add(source.where() + ": " + key + ": " + refused.getMessage());
             }
         });
-        return names.notice();
+        return names;
     }
 
     /** False if the key is not Kafka's. */
     private boolean translate(String key, OptionSource source) {
         switch (key) {
-            case "listeners" -> clientListener(key, source).ifPresent(listener -> listen(listener, source));
-            case "advertised.listeners" ->
-                clientListener(key, source).ifPresent(listener -> advertise(listener, source));
             case "log.dir", "log.dirs" -> directories(key, source);
             case "controller.quorum.voters", "controller.quorum.bootstrap.servers" -> quorum(key, source);
             default -> {
@@ -98,20 +102,30 @@ final class KafkaNames {
         return (security || WITHOUT_EFFECT.matcher(key).matches()) && withoutEffect.add(key);
     }
 
-    private Optional<KafkaListener> clientListener(String key, OptionSource source) {
+    ClientListeners listeners() {
+        return listeners;
+    }
+
+    private void translateListeners(String key, OptionSource source) {
         List<KafkaListener> all = KafkaListener.parseAll(source.text());
         if (all.stream().anyMatch(listener -> listener.isSecured(text("listener.security.protocol.map", "")))) {
             throw unprotected();
         }
         List<KafkaListener> clients = forClients(all);
-        if (clients.size() > 1) {
-            throw new IllegalArgumentException(
-                    "has " + clients.size() + " listeners for clients, but a node has one client port; keep one");
-        }
+        listeners.check(clients);
         all.stream()
                 .filter(listener -> !clients.contains(listener))
                 .forEach(listener -> withoutEffect.add(key + " (only " + listener.name() + ")"));
-        return clients.stream().findFirst();
+        if (key.equals("listeners") || !written.containsKey("listeners")) {
+            listeners.defaultBound().ifPresent(listener -> listen(listener, source));
+        }
+        if (key.equals("advertised.listeners")) {
+            if (clients.stream().anyMatch(KafkaListener::isWildcard)) {
+                throw new IllegalArgumentException(
+                        "clients cannot connect to a wildcard address; write a host that they can reach");
+            }
+            listeners.defaultAdvertised().ifPresent(listener -> advertise(listener, source));
+        }
     }
 
     private List<KafkaListener> forClients(List<KafkaListener> all) {
@@ -120,7 +134,7 @@ final class KafkaNames {
                 .toList();
     }
 
-    /** The client listeners of another key. If it is malformed, that is reported on its own line. */
+    /** The client listeners of a key. If it is malformed, that is reported on its own line. */
     private List<KafkaListener> listenersOf(String key) {
         try {
             return forClients(KafkaListener.parseAll(text(key, "")));
@@ -133,7 +147,10 @@ final class KafkaNames {
         set("client.port", Integer.toString(listener.port()), source);
         int port = listener.port();
         for (String following : List.of("node.port", "raft.port", "http.port")) {
-            setDefault(following, Integer.toString(++port), source);
+            do {
+                port++;
+            } while (listeners.binds(port));
+            setDefault(following, Integer.toString(port), source);
         }
         if (!listener.host().isEmpty()) {
             set("bind.address", listener.host(), source);
@@ -145,7 +162,7 @@ final class KafkaNames {
     }
 
     private void advertise(KafkaListener listener, OptionSource source) {
-        List<KafkaListener> bound = listenersOf("listeners");
+        Optional<KafkaListener> bound = listeners.defaultBound();
         if (!listener.host().isEmpty()) {
             set("advertised.host", listener.host(), source);
             if (!listener.isLoopback()
@@ -222,7 +239,8 @@ final class KafkaNames {
                 "Lograft has no TLS, SASL or ACLs yet; remove the setting if the network is trusted");
     }
 
-    private Optional<String> notice() {
+    /** Lists the keys without effect. */
+    Optional<String> notice() {
         List<String> sentences = new ArrayList<>(remarks);
         if (!withoutEffect.isEmpty()) {
             sentences.add(
@@ -232,5 +250,10 @@ final class KafkaNames {
                             + " `lograft config set --cluster` for cluster settings (docs/coming-from-kafka.md).");
         }
         return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
+    }
+
+    /** {@code bind.address} as the user set it, not as the default listener implies it. */
+    boolean setsBindAddress() {
+        return written.containsKey("bind.address");
     }
 }

@@ -32,7 +32,19 @@ public final class NetworkOptions {
             "false",
             "Allow unencrypted, unauthenticated listeners on non-loopback addresses.");
     public static final Option<Integer> CLIENT_PORT =
-            fixed("client.port", PORT, "9092", "Port for clients (gRPC, package lograft.v1).");
+            fixed("client.port", PORT, "9092", "Port for clients (gRPC and the Kafka protocol).");
+    private static final Option<String> LISTENERS = derived(
+            "listeners",
+            OptionTypes.listeners(),
+            "one listener on bind.address and client.port",
+            "Named listeners for clients. The one named PLAINTEXT, else the first, sets bind.address and client.port, and the other three ports default to the next unused ones.");
+
+    private static final Option<String> ADVERTISED_LISTENERS = derived(
+            "advertised.listeners",
+            OptionTypes.listeners(),
+            "the addresses in listeners, with advertised.host for a wildcard",
+            "The address that clients of each listener are told to connect to.");
+
     public static final Option<Integer> NODE_PORT =
             fixed("node.port", PORT, "9093", "Port for other nodes: sessions, metadata, replication.");
     public static final Option<Integer> RAFT_PORT =
@@ -53,6 +65,8 @@ public final class NetworkOptions {
                     BIND_ADDRESS,
                     ALLOW_PLAINTEXT,
                     CLIENT_PORT,
+                    LISTENERS,
+                    ADVERTISED_LISTENERS,
                     NODE_PORT,
                     RAFT_PORT,
                     HTTP_PORT,

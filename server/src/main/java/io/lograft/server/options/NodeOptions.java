@@ -87,9 +87,23 @@ public final class NodeOptions {
                         port.name() + "=" + values.get(port) + " is also the " + other + "; give each its own port");
             }
         }
+        for (NamedListener listener : namedListeners()) {
+            String other = names.putIfAbsent(listener.bind().port(), "port of " + listener.name());
+            if (other != null) {
+                problems.add("listeners: port " + listener.bind().port() + " of " + listener.name() + " is also the "
+                        + other + "; give each its own port");
+            }
+        }
     }
 
     private void checkPlaintext(List<String> problems) {
+        for (NamedListener listener : namedListeners()) {
+            if (!KafkaListener.isLoopback(listener.bind().host()) && !values.get(NetworkOptions.ALLOW_PLAINTEXT)) {
+                problems.add(
+                        "listeners: " + listener.name() + " listens on " + listener.bind()
+                                + " without encryption or authentication; set allow.plaintext=true if the network is trusted, or bind to 127.0.0.1");
+            }
+        }
         if (!isLoopback() && !values.get(NetworkOptions.ALLOW_PLAINTEXT)) {
             problems.add("bind.address=" + bindAddress() + " listens beyond loopback, where traffic is neither"
                     + " encrypted nor authenticated; set allow.plaintext=true if the network is trusted, or bind to"
@@ -226,8 +240,14 @@ public final class NodeOptions {
 
     /** Whether nobody outside this machine can reach the ports. */
     public boolean isLoopback() {
-        String address = bindAddress();
-        return address.equals("localhost") || address.equals("::1") || address.startsWith("127.");
+        return KafkaListener.isLoopback(bindAddress());
+    }
+
+    /** The client listeners beside the default one. */
+    public List<NamedListener> namedListeners() {
+        boolean allInterfaces = values.get(NetworkOptions.ALLOW_PLAINTEXT)
+                && !values.kafkaNames().setsBindAddress();
+        return values.kafkaNames().listeners().named(allInterfaces ? "0.0.0.0" : bindAddress(), advertisedHost);
     }
 
     public Address clientAddress() {

@@ -119,6 +119,11 @@ public final class OptionTypes {
         });
     }
 
+    /** Listeners in Kafka's notation, which {@link KafkaNames} checks and interprets. */
+    static OptionType<String> listeners() {
+        return of("list", "NAME://host:port, separated by commas", "", Function.identity());
+    }
+
     /** The voters of the metadata quorum: {@code id@host:raftPort[/nodePort]}, separated by commas. */
     public static OptionType<QuorumVoters> voters() {
         return of("list", "1 to 9 of id@host:raftPort[/nodePort], separated by commas", "", text -> {

@@ -17,14 +17,14 @@ public final class OptionValues {
     private final Map<Option<?>, Object> values;
     private final Map<String, OptionSource> sources;
     private final List<String> ignoredVariables;
-    private final Optional<String> notice;
+    private final KafkaNames kafkaNames;
 
     private OptionValues(
             Map<Option<?>, Object> values,
             Map<String, OptionSource> sources,
             List<String> ignoredVariables,
-            Optional<String> notice) {
-        this.notice = notice;
+            KafkaNames kafkaNames) {
+        this.kafkaNames = kafkaNames;
         this.values = values;
         this.sources = sources;
         this.ignoredVariables = ignoredVariables;
@@ -49,8 +49,9 @@ public final class OptionValues {
         }
         fromEnvironment(table, environment, sources, problems, ignored);
         fromOverrides(overrides, sources, problems);
-        Optional<String> notice = KafkaNames.translate(table, sources, problems);
-        OptionValues values = new OptionValues(parse(table, sources, problems), sources, List.copyOf(ignored), notice);
+        KafkaNames kafkaNames = KafkaNames.translate(table, sources, problems);
+        OptionValues values =
+                new OptionValues(parse(table, sources, problems), sources, List.copyOf(ignored), kafkaNames);
         if (!problems.isEmpty()) {
             throw new OptionsException(problems);
         }
@@ -161,6 +162,10 @@ public final class OptionValues {
 
     /** One message that lists the Kafka settings without effect; empty if there are none. */
     public Optional<String> notice() {
-        return notice;
+        return kafkaNames.notice();
+    }
+
+    KafkaNames kafkaNames() {
+        return kafkaNames;
     }
 }

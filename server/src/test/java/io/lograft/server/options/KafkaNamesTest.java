@@ -50,6 +50,35 @@ final class KafkaNamesTest {
     }
 
     @Test
+    void furtherListenersHaveTheirOwnAddressesAndKeepTheirPorts() throws Exception {
+        NodeOptions options = read(
+                "listeners=HOST://:9094,IN://10.0.0.1:9092,CONTROLLER://:9093 advertised.listeners=IN://kafka:9092,HOST://localhost:19092 inter.broker.listener.name=IN allow.plaintext=true");
+
+        assertEquals(new Address("kafka", 9092), options.clientAddress());
+        assertEquals(
+                List.of(new NamedListener("HOST", new Address("0.0.0.0", 9094), new Address("localhost", 19092))),
+                options.namedListeners());
+        assertEquals(List.of(9093, 9095, 9096), List.of(options.nodePort(), options.raftPort(), options.httpPort()));
+    }
+
+    @Test
+    void advertisedListenersInTheEnvironmentImplyTheListeners() throws Exception {
+        NodeOptions options = NodeOptions.read(
+                null,
+                Map.of(
+                        "LOGRAFT_ADVERTISED_LISTENERS",
+                        "PLAINTEXT_HOST://localhost:9092, PLAINTEXT://kafka:29092",
+                        "LOGRAFT_ALLOW_PLAINTEXT",
+                        "true"),
+                List.of(),
+                directory);
+
+        assertEquals(29092, options.clientPort());
+        assertEquals(
+                new Address("0.0.0.0", 9092), options.namedListeners().get(0).bind());
+    }
+
+    @Test
     void anOverrideWinsUnderEitherName() throws Exception {
         assertEquals(2, read("broker.id=1", "node.id=2").nodeId().value());
         assertEquals(2, read("node.id=1", "broker.id=2").nodeId().value());
@@ -78,7 +107,12 @@ final class KafkaNamesTest {
                 "listeners=OUT://:9092 listener.security.protocol.map=OUT:SASL_SSL | no TLS",
                 "ssl.keystore.password=secret | no TLS",
                 "authorizer.class.name=Acl | ACLs",
-                "listeners=A://:1,B://:2 | one client port",
+                "listeners=A://:1,a://:2 | names A twice",
+                "listeners=A://:1,B://:1 | is also the client.port",
+                "listeners=A://:1,B://:70000 | B has port 70000",
+                "listeners=A://:1,B://0.0.0.0:2 | allow.plaintext=true",
+                "listeners=A://:1,B://:2 advertised.listeners=C://c:3 | C is not in listeners",
+                "advertised.listeners=A://0.0.0.0:1 | wildcard",
                 "advertised.listeners=PLAINTEXT://a.example:9092 | allow.plaintext=true",
                 "controller.quorum.voters=1@a:9093,2@b:9093 | write quorum.voters",
                 "broker.id=1 node.id=2 | keep one",

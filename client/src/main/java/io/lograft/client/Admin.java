@@ -233,7 +233,17 @@ public final class Admin {
      * @return how many partitions have a new leader
      */
     public CompletableFuture<Integer> electLeaders(String topic, Collection<Integer> partitions) {
+        return elect(topic, partitions, false);
+    }
+
+    /** As {@link #electLeaders}, but gives partitions without a leader any live replica. This can lose acknowledged records. */
+    public CompletableFuture<Integer> electUncleanLeaders(String topic, Collection<Integer> partitions) {
+        return elect(topic, partitions, true);
+    }
+
+    private CompletableFuture<Integer> elect(String topic, Collection<Integer> partitions, boolean unclean) {
         ElectLeadersRequest request = ElectLeadersRequest.newBuilder()
+                .setUnclean(unclean)
                 .setTopic(topic)
                 .addAllPartitions(partitions)
                 .build();

@@ -218,7 +218,7 @@ class AdminIT {
 
     @Test
     void replicasConvergeAfterUncleanElections() throws Exception {
-        List<String> topics = List.of("automatic", "requested", "enabled-later");
+        List<String> topics = List.of("automatic", "requested", "over-grpc", "enabled-later");
         for (String topic : topics) {
             create(
                     topic,
@@ -242,6 +242,8 @@ class AdminIT {
         await().atMost(LIMIT).until(() -> partitions("requested").get(0).isr().isEmpty());
         assertFails(PreferredLeaderNotAvailableException.class, () -> elect(ElectionType.PREFERRED, "requested"));
         elect(ElectionType.UNCLEAN, "requested");
+        assertEquals(
+                1, cluster.admin().electUncleanLeaders("over-grpc", List.of()).get());
         alter(
                 new ConfigResource(ConfigResource.Type.TOPIC, "enabled-later"),
                 OpType.SET,

@@ -80,7 +80,7 @@ public final class TopicConfigs {
                             new ConfigKey(
                                     MAX_MESSAGE_BYTES,
                                     "1048588",
-                                    new ConfigType.Whole(1024, 8 << 20, false),
+                                    new ConfigType.Whole(100, 8 << 20, false),
                                     "Maximum stored size of a record batch, in bytes."),
                             new ConfigKey(
                                     TIMESTAMP_TYPE,

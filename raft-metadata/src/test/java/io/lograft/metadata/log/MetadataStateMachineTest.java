@@ -8,12 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.lograft.base.Address;
 import io.lograft.base.TopicId;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.ListenerRecords;
 import io.lograft.metadata.image.MetadataFormatException;
 import io.lograft.metadata.image.RecordIds;
 import io.lograft.metadata.sim.Golden;
 import io.lograft.proto.metadata.v1.BrokerChangeRecord;
+import io.lograft.proto.metadata.v1.BrokerListenersRecord;
 import io.lograft.proto.metadata.v1.BrokerRegistrationRecord;
 import io.lograft.proto.metadata.v1.ClusterIdRecord;
 import io.lograft.proto.metadata.v1.ConfigRecord;
@@ -36,6 +39,7 @@ import io.lograft.proto.metadata.v1.ReplicaFault;
 import io.lograft.proto.metadata.v1.Setting;
 import io.lograft.proto.metadata.v1.TopicRecord;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class MetadataStateMachineTest {
@@ -120,7 +124,7 @@ class MetadataStateMachineTest {
     void everyKindOfRecordStaysWhatItIs() {
         List<MetadataRecord> records = everyKind();
         assertEquals(
-                MetadataRecord.RecordCase.values().length - 4,
+                MetadataRecord.RecordCase.values().length - 5,
                 records.stream().map(MetadataRecord::getRecordCase).distinct().count());
         byte[] bytes = EntryCodec.encode(5, 0, records);
         byte[] expected = Golden.expected("entry-v1", bytes);
@@ -130,6 +134,7 @@ class MetadataStateMachineTest {
         aReassignmentStaysWhatItIs();
         aFeatureLevelStaysWhatItIs();
         theRemovalOfABrokerStaysWhatItIs();
+        listenersKeepTheirEncoding();
     }
 
     /** A kind that came later than the first golden file. */
@@ -161,6 +166,15 @@ class MetadataStateMachineTest {
         assertArrayEquals(expected, bytes);
         assertEquals(AppendOutcome.Kind.APPLIED, machine.apply(15, 5, expected).kind());
         assertNull(machine.image().broker(1));
+    }
+
+    private static void listenersKeepTheirEncoding() {
+        MetadataRecord listeners = record().setBrokerListeners(BrokerListenersRecord.newBuilder()
+                        .setBrokerId(1)
+                        .addAllListeners(ListenerRecords.endpoints(Map.of("OUT", new Address("a", 1)))))
+                .build();
+        byte[] bytes = EntryCodec.encode(5, 15, List.of(listeners));
+        assertArrayEquals(Golden.expected("entry-v1-listeners", bytes), bytes);
     }
 
     private static MetadataRecord reassignment() {

@@ -117,7 +117,7 @@ class CreateInternalTopicTest {
                                 CreateTopic::decide,
                                 new CreateTopic.Request(
                                         CreateTopicRequest.newBuilder()
-                                                .setName("__mine")
+                                                .setName("__transaction_state")
                                                 .build(),
                                         new TopicId(5, 5)))
                         .getError()

@@ -8,6 +8,8 @@ import io.lograft.base.ErrorCode;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.sim.TestCluster;
 import io.lograft.proto.internal.v1.Register;
+import io.lograft.proto.v1.AlterConfigRequest;
+import io.lograft.proto.v1.ConfigResource;
 import io.lograft.proto.v1.NodeFeatures;
 import io.lograft.proto.v1.UpgradeFeaturesRequest;
 import io.lograft.proto.v1.UpgradeFeaturesResponse;
@@ -48,6 +50,23 @@ class FeaturesTest {
         assertEquals(FeatureLevel.NEWEST.number(), raised.getLevel());
         assertEquals(FeatureLevel.NEWEST, cluster.image().level());
         assertFalse(upgrade(false, UPGRADED).hasError());
+    }
+
+    @Test
+    void anUpgradeAllowsKafkasSettingsAndLeavesAutoCreationOff() {
+        cluster.withBrokers(1).createTopic("t", 1, 1);
+        AlterConfigRequest compress = AlterConfigRequest.newBuilder()
+                .setResource(ConfigResource.newBuilder().setTopic("t"))
+                .putSet("compression.type", "lz4")
+                .build();
+        assertEquals(
+                ErrorCode.UNSUPPORTED_VERSION.number(),
+                cluster.run(AlterConfig::decide, compress).getError().getCodeValue());
+
+        upgrade(false, UPGRADED);
+
+        assertFalse(cluster.run(AlterConfig::decide, compress).hasError());
+        assertFalse(TopicDefaults.STANDARD.overriddenBy(cluster.image()).autoCreate());
     }
 
     @Test

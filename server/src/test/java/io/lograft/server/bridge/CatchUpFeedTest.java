@@ -33,6 +33,19 @@ class CatchUpFeedTest {
         assertEquals(List.of(5_000L, -1L), told);
     }
 
+    @Test
+    void theBrokersOwnRateOverridesTheClusters() {
+        step(ConfigRecord.newBuilder().addSet(Setting.newBuilder().setKey(RATE).setValue("5000")));
+        for (int broker : List.of(2, 1)) {
+            feed.onImage(history.step(MetadataRecord.newBuilder()
+                    .setConfig(ConfigRecord.newBuilder()
+                            .setBrokerId(broker)
+                            .addSet(Setting.newBuilder().setKey(RATE).setValue(broker + "0000")))
+                    .build()));
+        }
+        assertEquals(List.of(5_000L, 10_000L), told);
+    }
+
     private void step(ConfigRecord.Builder change) {
         feed.onImage(history.step(
                 MetadataRecord.newBuilder().setConfig(change.setCluster(true)).build()));

@@ -223,8 +223,10 @@ class MetadataServicesTest {
         bench.settle();
         PlanBalanceResponse refused = bench.call(Rpc.PLAN_BALANCE, PlanBalanceRequest.getDefaultInstance());
         assertEquals(ErrorCode.THROTTLED.number(), refused.getError().getCodeValue());
-        controller.asked.forEach(asked -> asked.fail(ErrorCode.NO_CONTROLLER, "nobody"));
-        bench.settle();
+        for (int barrier = 0; barrier < 2; barrier++) {
+            controller.last().fail(ErrorCode.NO_CONTROLLER, "nobody");
+            bench.settle();
+        }
         first.forEach(replies -> assertFalse(replies.get(0).hasError()));
         assertFalse(plan(PlanBalanceRequest.getDefaultInstance()).hasError());
     }

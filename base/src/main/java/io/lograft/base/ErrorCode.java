@@ -38,7 +38,7 @@ public enum ErrorCode {
             9,
             false,
             false,
-            "a topic name must be 1 to 249 of a-z A-Z 0-9 . _ - and not . or ..; the prefix __ is reserved",
+            "a topic name must be 1 to 249 of a-z A-Z 0-9 . _ - and not . or ..; internal topic names are reserved",
             "choose another name"),
     INVALID_PARTITIONS(
             10,

@@ -39,7 +39,7 @@ public final class GroupList implements Callable<Integer> {
             groups = connection.admin().listGroups().join();
         }
         if (names) {
-            groups.forEach(group -> System.out.println(group.group()));
+            groups.forEach(group -> System.out.println(Table.printable(group.group())));
         } else if (output.json()) {
             Json.print(System.out, json -> write(json, groups));
         } else if (groups.isEmpty()) {

@@ -73,9 +73,9 @@ final class GroupReport {
     }
 
     private static void printHead(PrintStream out, GroupDescription group) {
-        out.println("group " + group.group() + ": " + word(group.state()) + ", "
+        out.println("group " + Table.printable(group.group()) + ": " + word(group.state()) + ", "
                 + members(group.members().size()) + ", epoch " + group.groupEpoch()
-                + (group.assignor().isEmpty() ? "" : ", assignor " + group.assignor()));
+                + (group.assignor().isEmpty() ? "" : ", assignor " + Table.printable(group.assignor())));
     }
 
     /**

@@ -6,6 +6,7 @@ import io.lograft.cli.common.Connection;
 import io.lograft.cli.common.PartitionRanges;
 import io.lograft.cli.group.GroupPartition;
 import io.lograft.cli.group.GroupPositions;
+import io.lograft.cli.output.Table;
 import io.lograft.cli.output.Terminal;
 import io.lograft.client.Admin;
 import io.lograft.client.GroupDescription;
@@ -85,7 +86,7 @@ final class KafkaGroups implements KafkaDoors.Door {
                 .filter(group -> isWanted(flags.get("type"), word(group.type())))
                 .toList();
         if (!flags.has("state") && !flags.has("type")) {
-            groups.forEach(group -> System.out.println(group.group()));
+            groups.forEach(group -> System.out.println(Table.printable(group.group())));
             return;
         }
         boolean both = flags.has("state") && flags.has("type");

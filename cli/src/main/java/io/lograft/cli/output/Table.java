@@ -29,7 +29,8 @@ public final class Table {
         return this;
     }
 
-    private static String printable(String text) {
+    /** Replaces control characters, which a terminal would interpret. */
+    public static String printable(String text) {
         return CONTROL.matcher(text).replaceAll("?");
     }
 

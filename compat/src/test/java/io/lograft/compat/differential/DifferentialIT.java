@@ -29,6 +29,8 @@ class DifferentialIT {
         areas.add(new TopicOperations());
         areas.add(new ConfigOperations());
         areas.add(new ClusterOperations());
+        areas.add(new ClassicGroupOperations());
+        areas.add(new ConsumerGroupOperations());
         return areas;
     }
 

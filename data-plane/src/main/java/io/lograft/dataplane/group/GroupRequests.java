@@ -32,6 +32,8 @@ import java.util.function.Function;
 
 /** What is asked of the groups of one partition, and changed in them from outside. Owned by the partition's loop. */
 final class GroupRequests {
+    private static final long DESCRIBED_NAME_BYTES_MAX = 32L << 20;
+
     private final GroupShard owner;
     private final Shard<GroupsImage> shard;
 
@@ -61,6 +63,14 @@ final class GroupRequests {
             reply.onError(ErrorCode.UNKNOWN_GROUP, GroupErrors.unknownGroup(name), LeaderHint.UNKNOWN);
             return;
         }
+        if (!group.isClassic() && isTooLargeToDescribe(group)) {
+            reply.onError(
+                    ErrorCode.REQUEST_TOO_LARGE,
+                    "the subscriptions of the group's " + group.members().size() + " members exceed "
+                            + DESCRIBED_NAME_BYTES_MAX + " bytes; subscribe by pattern",
+                    LeaderHint.UNKNOWN);
+            return;
+        }
         reply.onReply(new GroupDescription(
                 name,
                 group.phase(),
@@ -75,6 +85,20 @@ final class GroupRequests {
                         .map(member -> describe(group, member))
                         .toList(),
                 offsets(name, List.of())));
+    }
+
+    /** The image holds a shared subscription once, but a response repeats it for every member. */
+    private static boolean isTooLargeToDescribe(GroupImage group) {
+        long bytes = 0;
+        for (Member member : group.members().all()) {
+            bytes += member.start().subscription().topics().stream()
+                    .mapToLong(String::length)
+                    .sum();
+            if (bytes > DESCRIBED_NAME_BYTES_MAX) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private GroupDescription.Member describe(GroupImage group, Member member) {

@@ -8,10 +8,10 @@ import io.lograft.dataplane.api.group.MemberRequest.ConsumerHeartbeat;
 import io.lograft.kafka.request.KafkaHandler;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.TopicRef;
+import io.lograft.metadata.image.GroupSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -48,7 +48,9 @@ final class ConsumerHeartbeatHandler implements KafkaHandler<ConsumerGroupHeartb
                 message.subscribedTopicNames(),
                 message.subscribedTopicRegex(),
                 assignor == null ? null : ASSIGNORS.get(assignor));
-        var config = new MemberRequest.GroupConfig(OptionalInt.empty(), OptionalInt.empty());
+        var config = new MemberRequest.GroupConfig(
+                GroupSettings.sessionTimeoutMs(request.image(), message.groupId()),
+                GroupSettings.heartbeatIntervalMs(request.image(), message.groupId()));
         var heartbeat = new ConsumerHeartbeat(
                 message.groupId(),
                 CoordinatorCalls.identity(message.memberId(), message.instanceId()),

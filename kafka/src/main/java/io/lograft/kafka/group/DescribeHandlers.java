@@ -114,9 +114,10 @@ final class DescribeHandlers {
                     .setClientId(start.clientId())
                     .setClientHost(start.clientHost());
             if (stable) {
-                described
-                        .setMemberMetadata(member.metadata().toByteArray())
-                        .setMemberAssignment(member.assignment().toByteArray());
+                described.setMemberMetadata(member.metadata().toByteArray());
+            }
+            if (group.phase() != GroupPhase.COMPLETING_REBALANCE) {
+                described.setMemberAssignment(member.assignment().toByteArray());
             }
             entry.members().add(described);
         }
@@ -156,7 +157,8 @@ final class DescribeHandlers {
         return entry.setGroupState(state(group.phase()))
                 .setGroupEpoch(group.groupEpoch())
                 .setAssignmentEpoch(group.targetEpoch())
-                .setAssignorName(ConsumerHeartbeatHandler.kafkaAssignor(group.assignor()))
+                .setAssignorName(
+                        ConsumerHeartbeatHandler.kafkaAssignor(group.members().isEmpty() ? "" : group.assignor()))
                 .setMembers(group.members().stream()
                         .map(member -> consumer(member, request.image()))
                         .toList());

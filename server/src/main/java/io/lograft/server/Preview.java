@@ -28,7 +28,10 @@ public final class Preview {
         preview.put("bind", options.bindAddress());
         preview.put(
                 "ports",
-                options.clientPort() + "," + options.nodePort() + "," + options.raftPort() + "," + options.httpPort());
+                options.clientPort() + "," + options.nodePort() + "," + options.raftPort() + "," + options.httpPort()
+                        + options.namedListeners().stream()
+                                .map(listener -> "," + listener.bind().port())
+                                .collect(Collectors.joining()));
         preview.put(
                 "voters",
                 options.voters().all().stream()

@@ -56,7 +56,7 @@ public final class AdminRequests {
                         return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
                                 .thenRun(() -> calls.forEach(call -> results.add(call.join())));
                     },
-                    request.loop()::execute);
+                    request.loop());
         }
         return previous.thenApply(done -> results);
     }

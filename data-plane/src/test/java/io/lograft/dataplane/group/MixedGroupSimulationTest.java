@@ -31,6 +31,7 @@ class MixedGroupSimulationTest {
     private static final long FIRST_SEED = Long.getLong("lograft.sim.first", 1);
     private static final int PARTITIONS = 7;
     private static final int SLOTS = 4;
+    private static final List<SimKafkaMember.Kind> KINDS = List.of(SimKafkaMember.Kind.values());
 
     @Test
     void partitionsHaveOneOwnerCommitsSurviveAndGroupsConverge() {
@@ -120,7 +121,7 @@ class MixedGroupSimulationTest {
                 old.stop(rng.chance(700));
             }
             if (rng.chance(700)) {
-                SimKafkaMember.Kind kind = SimKafkaMember.Kind.values()[rng.nextInt(5) / 2];
+                SimKafkaMember.Kind kind = KINDS.get(rng.nextInt(5) / 2);
                 members.put(
                         slot,
                         new SimKafkaMember(world, kind, "m" + ++started, slot == 0 ? "static" : "", acknowledged));

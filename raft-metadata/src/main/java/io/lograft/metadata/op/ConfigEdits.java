@@ -16,8 +16,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ConfigEdits {
     /** Tools written for Kafka do not know these, and must not undo them. */
-    private static final Set<String> KEPT_BY_REPLACE =
-            Set.of(TopicConfigs.FLUSH, ClusterConfigs.CORDONED, ClusterConfigs.MAINTENANCE);
+    private static final Set<String> KEPT_BY_REPLACE = Set.of(
+            TopicConfigs.FLUSH, ClusterConfigs.CORDONED, ClusterConfigs.MAINTENANCE, ClusterConfigs.AUTO_CREATE_TOPICS);
 
     private ConfigEdits() {}
 

@@ -4,6 +4,7 @@ import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicId;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.RecordIds;
 import io.lograft.proto.metadata.v1.ConfigRecord;
 import io.lograft.proto.metadata.v1.MetadataRecord;
@@ -86,6 +87,12 @@ public final class CreateTopic {
         }
         if (!named.done()) {
             return named;
+        }
+        if (name.startsWith("__") && image.level().number() < FeatureLevel.KAFKA_PROTOCOL) {
+            return Outcome.of(
+                    ErrorCode.INVALID_TOPIC,
+                    "the topic name '" + name
+                            + "' is reserved: older nodes hide names that begin with __; choose another, or run `lograft feature upgrade`");
         }
         if (image.topic(name) != null) {
             return Outcome.of(

@@ -6,7 +6,10 @@ import io.lograft.metadata.image.ClusterImage;
 import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.v1.ReplicaAssignment;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +36,25 @@ final class ReplicaAssignments {
             }
         }
         Outcome count = NewPartitions.checkCount(image, topic, total, first);
-        return count.done() ? NewPartitions.checkBrokers(image, topic, assignments.size() * factor) : count;
+        return count.done() ? checkBrokers(image, topic, assignments) : count;
+    }
+
+    private static Outcome checkBrokers(ClusterImage image, String topic, List<ReplicaAssignment> assignments) {
+        int limit = ClusterConfigs.partitionsPerBroker(image);
+        Map<Integer, Long> added = assignments.stream()
+                .flatMap(one -> one.getReplicasList().stream())
+                .collect(Collectors.groupingBy(id -> id, TreeMap::new, Collectors.counting()));
+        for (Map.Entry<Integer, Long> broker : added.entrySet()) {
+            long replicas = image.counts().replicasOn(broker.getKey()) + broker.getValue();
+            if (limit != -1 && replicas > limit) {
+                return Outcome.of(
+                        ErrorCode.INVALID_PARTITIONS,
+                        "topic '" + topic + "' would bring broker " + broker.getKey() + " to " + replicas
+                                + " replicas, above " + ClusterConfigs.PARTITIONS_PER_BROKER + "=" + limit
+                                + "; assign fewer to it, or raise that cluster setting");
+            }
+        }
+        return Outcome.DONE;
     }
 
     private static @Nullable String problem(ClusterImage image, List<Integer> replicas, long factor) {

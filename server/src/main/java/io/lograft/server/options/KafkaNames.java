@@ -254,6 +254,6 @@ final class KafkaNames {
 
     /** {@code bind.address} as the user set it, not as the default listener implies it. */
     boolean setsBindAddress() {
-        return written.containsKey("bind.address");
+        return written.containsKey("bind.address") || written.containsKey("host.name");
     }
 }

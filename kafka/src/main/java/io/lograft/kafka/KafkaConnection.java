@@ -51,6 +51,7 @@ final class KafkaConnection implements LinkHandler<Frame> {
     private static final int PREPAID_BYTES = 2 << 10;
 
     private static final int EXCHANGE_BYTES = 256;
+    private static final int SMALL_PRODUCE_BYTES = 16 << 10;
 
     private final KafkaFrontEnd frontEnd;
     private final Link<List<ByteBuffer>> link;
@@ -113,9 +114,10 @@ final class KafkaConnection implements LinkHandler<Frame> {
             return;
         }
         exchanges.add(exchange);
-        // A produce request that does not fit ends the pipelining instead: the produce pool bounds how many are in
+        // A small produce request that does not fit ends the pipelining instead: the produce pool bounds how many are
+        // in
         // progress.
-        if (!hold(exchange.bytes) && exchange.api != KafkaApi.PRODUCE) {
+        if (!hold(exchange.bytes) && (exchange.api != KafkaApi.PRODUCE || exchange.bytes > SMALL_PRODUCE_BYTES)) {
             close(ErrorCode.THROTTLED, frontEnd.broker().memory().connectionsFull());
             return;
         }

@@ -24,6 +24,9 @@ final class KafkaChecks {
     private static final int PROTOCOLS_MAX = 100;
     private static final int UTF8_BYTES_PER_CHARACTER_MAX = 3;
 
+    /** The removal of many members must fit one batch. */
+    private static final int MEMBER_ID_CHARACTERS_MAX = 255;
+
     private KafkaChecks() {}
 
     static <T> MemberResult<T> check(MemberRequest<T> request, KafkaTimeouts timeouts) {
@@ -62,6 +65,12 @@ final class KafkaChecks {
                 .allMatch(KafkaChecks::fitsResponse)) {
             return MemberResult.refused(
                     MemberError.INVALID_REQUEST, "member, instance, client and rack IDs must be valid UTF-8");
+        }
+        if (request.member().memberId().length() > MEMBER_ID_CHARACTERS_MAX) {
+            return MemberResult.refused(
+                    MemberError.INVALID_REQUEST,
+                    "the member ID has " + request.member().memberId().length() + " characters; use at most "
+                            + MEMBER_ID_CHARACTERS_MAX);
         }
         List<String> topics = settings.topics();
         String problem = topics == null || topics.isEmpty()

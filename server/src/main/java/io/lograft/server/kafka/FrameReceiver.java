@@ -56,9 +56,9 @@ final class FrameReceiver {
         this.onGranted = onGranted;
     }
 
-    /** How many bytes the next read from the socket may take. */
+    /** How many bytes the next read from the socket may take. Without room, Netty reads only after the peer has closed. */
     int readBytes() {
-        return Math.max(1, Math.min(READ_BYTES_MAX, coveredBytes() - received.readableBytes()));
+        return hasRoom() ? Math.min(READ_BYTES_MAX, coveredBytes() - received.readableBytes()) : READ_BYTES_MAX;
     }
 
     private int coveredBytes() {

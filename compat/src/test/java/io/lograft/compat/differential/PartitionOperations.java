@@ -1,9 +1,12 @@
 package io.lograft.compat.differential;
 
+import static org.awaitility.Awaitility.await;
+
 import io.lograft.compat.Requests;
 import io.lograft.kafka.wire.KafkaApi;
 import io.lograft.proto.batch.BatchLayout;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +20,7 @@ import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.ForgottenTopic;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
@@ -53,6 +57,16 @@ final class PartitionOperations implements Operations {
                 deleteRecords(topic, partition);
             }
         }
+        // Kafka refuses until it has fetched its first block of IDs.
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> pair.kafka
+                                .client
+                                .call(
+                                        new InitProducerIdRequestData().setTransactionalId(null),
+                                        0,
+                                        InitProducerIdResponseData.class)
+                                .errorCode()
+                        == 0);
         for (int version : Pair.versions(KafkaApi.INIT_PRODUCER_ID)) {
             pair.same(version, side -> new InitProducerIdRequestData().setTransactionalId(null), "producerId");
             pair.same(version, side -> new InitProducerIdRequestData().setTransactionalId(""));

@@ -30,7 +30,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.AdminClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -131,6 +133,12 @@ class GroupsTest {
                 CompletionException.class,
                 () -> client.admin().createTopic(again).join(),
                 "one request fails");
+        try (AdminClient kafka = AdminClient.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
+            assertThrows(
+                    ExecutionException.class,
+                    () -> kafka.deleteTopics(List.of("absent")).all().get(),
+                    "one Kafka request fails");
+        }
         Map<String, String> shown = new TreeMap<>();
         nodes.all().forEach(node -> shown.putAll(PageNames.of(node.get("/metrics"))));
         assertEquals(known, shown);

@@ -1,0 +1,64 @@
+package io.lograft.compat.clients;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.lograft.junit.LograftCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** The kafka-clients side of {@link ClientsIT}. Uses only what version 2.8 has too. */
+public final class JavaDriver {
+    private JavaDriver() {}
+
+    public static void main(String[] args) throws Exception {
+        switch (args[0]) {
+            case "produce" -> produce(args[1], args[2], args[3], args[4]);
+            case "consume" -> consume(args[1], args[2], args[3], Integer.parseInt(args[4]));
+            default -> {
+                try (LograftCluster cluster = LograftCluster.start()) {
+                    produce(cluster.bootstrapServers(), "auto", "app", "v");
+                    consume(cluster.bootstrapServers(), "auto", "app", 2);
+                }
+            }
+        }
+    }
+
+    private static void produce(String servers, String topic, String name, String value) throws Exception {
+        try (var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", servers, "enable.idempotence", true, "compression.type", "gzip"),
+                new StringSerializer(),
+                new StringSerializer())) {
+            for (var record : List.of(
+                    new ProducerRecord<>(topic, name + "-kept", value),
+                    new ProducerRecord<String, String>(topic, name + "-deleted", null))) {
+                record.headers().add("origin", name.getBytes(UTF_8));
+                producer.send(record).get();
+            }
+        }
+    }
+
+    private static void consume(String servers, String topic, String group, int count) {
+        try (var consumer = new KafkaConsumer<>(
+                Map.of("bootstrap.servers", servers, "group.id", group, "auto.offset.reset", "earliest"),
+                new StringDeserializer(),
+                new StringDeserializer())) {
+            consumer.subscribe(List.of(topic));
+            int seen = 0;
+            while (seen < count) {
+                for (var record : consumer.poll(Duration.ofSeconds(1))) {
+                    System.out.println(record.key() + "|" + Objects.requireNonNullElse(record.value(), "NULL")
+                            + "|origin="
+                            + new String(record.headers().lastHeader("origin").value(), UTF_8));
+                    seen++;
+                }
+            }
+        }
+    }
+}

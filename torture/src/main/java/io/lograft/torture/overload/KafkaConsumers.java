@@ -3,12 +3,13 @@ package io.lograft.torture.overload;
 import io.lograft.torture.cluster.Await;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -17,10 +18,10 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 public final class KafkaConsumers implements Consumers {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    private record Reader(KafkaConsumer<byte[], byte[]> consumer, long[] positions, long endOffset) {
+    private record Reader(KafkaConsumer<byte[], byte[]> consumer, AtomicLongArray positions, long endOffset) {
         void poll(Duration limit) {
             for (var record : consumer.poll(limit)) {
-                long expected = positions[record.partition()]++;
+                long expected = positions.getAndIncrement(record.partition());
                 if (record.offset() != expected) {
                     throw new IllegalStateException("partition " + record.partition() + " delivered offset "
                             + record.offset() + " instead of " + expected);
@@ -30,7 +31,7 @@ public final class KafkaConsumers implements Consumers {
 
         void readToEnd() {
             try (consumer) {
-                while (Arrays.stream(positions).anyMatch(position -> position < endOffset)) {
+                while (IntStream.range(0, positions.length()).anyMatch(i -> positions.get(i) < endOffset)) {
                     poll(PATIENCE);
                 }
             }
@@ -58,7 +59,7 @@ public final class KafkaConsumers implements Consumers {
             consumer.assign(partitions);
             consumer.seekToBeginning(partitions);
             partitions.forEach(partition -> consumer.position(partition, PATIENCE));
-            readers.add(new Reader(consumer, new long[partitions.size()], backlog.endOffset()));
+            readers.add(new Reader(consumer, new AtomicLongArray(partitions.size()), backlog.endOffset()));
         }
     }
 

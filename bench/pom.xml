@@ -68,6 +68,10 @@
             <id>default-compile</id>
             <configuration>
               <proc>full</proc>
+              <compilerArgs combine.children="append">
+                <!-- JMH's processor does not claim the nullness annotations. -->
+                <arg>-Xlint:-processing</arg>
+              </compilerArgs>
               <annotationProcessorPaths>
                 <path>
                   <groupId>org.openjdk.jmh</groupId>

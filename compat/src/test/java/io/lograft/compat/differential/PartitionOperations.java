@@ -112,7 +112,7 @@ final class PartitionOperations implements Operations {
                 side -> Requests.produce(topic, side.topicId(topic), partition, records)
                         .setAcks(acks),
                 "logStartOffset",
-                "recordErrors");
+                "batchIndexErrorMessage");
     }
 
     private void fetch(String topic, int partition) throws Exception {

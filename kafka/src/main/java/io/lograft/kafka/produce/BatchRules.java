@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** What Kafka demands of a produced batch beyond the data plane's checks, or reports with another error code. */
 final class BatchRules {
     private static final String AFTER_MAX = "message.timestamp.after.max.ms";
-    private static final long DEFAULT_AFTER_MAX_MS = 3_600_000;
+    static final long DEFAULT_AFTER_MAX_MS = 3_600_000;
     private static final int FIRST_ZSTD_VERSION = 7;
 
     record Violation(Errors error, String message) {}
@@ -53,7 +53,7 @@ final class BatchRules {
     }
 
     /** Kafka 4's default applies to Kafka producers only: gRPC producers have never had a bound. */
-    private static boolean hasDefaultBound(TopicImage topic) {
+    static boolean hasDefaultBound(TopicImage topic) {
         return !topic.configs().containsKey(AFTER_MAX)
                 && !"LogAppendTime".equals(topic.configs().get("message.timestamp.type"));
     }

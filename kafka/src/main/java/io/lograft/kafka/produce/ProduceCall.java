@@ -10,6 +10,7 @@ import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.PartitionErrors;
 import io.lograft.kafka.request.TopicRef;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.batch.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ final class ProduceCall {
     private final ProduceResponseData response = new ProduceResponseData();
     private final CompletableFuture<ProduceResponseData> done = new CompletableFuture<>();
     private int missing;
+    private boolean explained;
 
     ProduceCall(KafkaRequest request) {
         this.request = request;
@@ -103,6 +105,9 @@ final class ProduceCall {
                 request.loop().clock().wallMs());
         if (violation != null) {
             result.setErrorCode(request.error(violation.error())).setErrorMessage(violation.message());
+            if (violation.error() == Errors.INVALID_TIMESTAMP) {
+                addRecordErrors(result, RecordBatch.of(bytes), name);
+            }
             return;
         }
         if (!validAcks) {
@@ -129,6 +134,16 @@ final class ProduceCall {
                             .setNodeId(leader.leader())
                             .setHost(address.host())
                             .setPort(address.port()));
+        }
+    }
+
+    /** At most one batch of a request is explained, which bounds the work and the response. */
+    private void addRecordErrors(PartitionProduceResponse result, RecordBatch batch, TopicRef name) {
+        TopicImage topic = name.find(request.image());
+        if (topic != null && !explained) {
+            explained = true;
+            result.setRecordErrors(
+                    RecordErrors.of(batch, topic, request.loop().clock().wallMs()));
         }
     }
 
@@ -171,6 +186,8 @@ final class ProduceCall {
                 result.setErrorCode(request.error(error)).setErrorMessage(message);
                 if (error == Errors.NOT_LEADER_OR_FOLLOWER) {
                     addHint(result, leader);
+                } else if (code == ErrorCode.INVALID_BATCH) {
+                    addRecordErrors(result, batch, key.topic());
                 }
                 onResult();
             });

@@ -1,5 +1,19 @@
 package io.lograft.proto;
 
+import io.lograft.proto.v1.AddOffsetsToTransactionRequest;
+import io.lograft.proto.v1.InitTransactionsRequest;
+import io.lograft.proto.v1.FindTransactionCoordinatorRequest;
+import io.lograft.proto.v1.ListTransactionsResponse;
+import io.lograft.proto.v1.DescribeTransactionRequest;
+import io.lograft.proto.v1.DescribeProducersResponse;
+import io.lograft.proto.v1.TransactionResponse;
+import io.lograft.proto.v1.DescribeProducersRequest;
+import io.lograft.proto.v1.EndTransactionRequest;
+import io.lograft.proto.v1.AbortTransactionRequest;
+import io.lograft.proto.v1.ListTransactionsRequest;
+import io.lograft.proto.v1.AddToTransactionRequest;
+import io.lograft.proto.internal.v1.RunStepsRequest;
+import io.lograft.proto.internal.v1.RunStepsResponse;
 import io.lograft.base.CallType;
 import io.lograft.base.StreamType;
 import io.lograft.proto.internal.v1.ControlRequest;
@@ -176,7 +190,17 @@ public final class Rpc {
     public static final CallType<DeleteOffsetsRequest, DeleteOffsetsResponse> DELETE_OFFSETS =
             new CallType<>("lograft.v1.GroupService/DeleteOffsets");
 
-    // lograft.internal.v1, on the node port.
+    public static final CallType<InitTransactionsRequest, TransactionResponse> INIT_TRANSACTIONS = new CallType<>("lograft.v1.TransactionService/InitTransactions");
+public static final CallType<AddToTransactionRequest, TransactionResponse> ADD_TO_TRANSACTION = new CallType<>("lograft.v1.TransactionService/AddToTransaction");
+public static final CallType<AddOffsetsToTransactionRequest, TransactionResponse> ADD_OFFSETS_TO_TRANSACTION = new CallType<>("lograft.v1.TransactionService/AddOffsetsToTransaction");
+public static final CallType<EndTransactionRequest, TransactionResponse> END_TRANSACTION = new CallType<>("lograft.v1.TransactionService/EndTransaction");
+public static final CallType<AbortTransactionRequest, TransactionResponse> ABORT_TRANSACTION = new CallType<>("lograft.v1.TransactionService/AbortTransaction");
+public static final CallType<DescribeTransactionRequest, TransactionResponse> DESCRIBE_TRANSACTION = new CallType<>("lograft.v1.TransactionService/DescribeTransaction");
+public static final CallType<FindTransactionCoordinatorRequest, TransactionResponse> FIND_TRANSACTION_COORDINATOR = new CallType<>("lograft.v1.TransactionService/FindTransactionCoordinator");
+public static final CallType<ListTransactionsRequest, ListTransactionsResponse> LIST_TRANSACTIONS = new CallType<>("lograft.v1.TransactionService/ListTransactions");
+public static final CallType<DescribeProducersRequest, DescribeProducersResponse> DESCRIBE_PRODUCERS = new CallType<>("lograft.v1.TransactionService/DescribeProducers");
+
+// lograft.internal.v1, on the node port.
     public static final StreamType<LivenessRequest, LivenessResponse> LIVENESS =
             new StreamType<>("lograft.internal.v1.ControllerService/Liveness");
     public static final StreamType<MetadataRequest, MetadataResponse> METADATA =
@@ -194,5 +218,7 @@ public final class Rpc {
     public static final CallType<ProbeRequest, ProbeResponse> PROBE =
             new CallType<>("lograft.internal.v1.NodeService/Probe");
 
-    private Rpc() {}
+    public static final StreamType<RunStepsRequest, RunStepsResponse> RUN_TRANSACTION_STEPS = new StreamType<>("lograft.internal.v1.TransactionPeerService/RunSteps");
+
+private Rpc() {}
 }

@@ -1,5 +1,7 @@
 package io.lograft.proto;
 
+import io.lograft.proto.v1.TransactionServiceGrpc;
+import io.lograft.proto.internal.v1.TransactionPeerServiceGrpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
@@ -32,7 +34,7 @@ class RpcTest {
             BatchLogServiceGrpc.getServiceDescriptor(),
             AdminServiceGrpc.getServiceDescriptor(),
             ClusterServiceGrpc.getServiceDescriptor(),
-            GroupServiceGrpc.getServiceDescriptor(),
+            GroupServiceGrpc.getServiceDescriptor(), TransactionServiceGrpc.getServiceDescriptor(), TransactionPeerServiceGrpc.getServiceDescriptor(),
             MessagingServiceGrpc.getServiceDescriptor(),
             ControllerServiceGrpc.getServiceDescriptor(),
             NodeServiceGrpc.getServiceDescriptor(),

@@ -1,5 +1,6 @@
 package io.lograft.server;
 
+import io.lograft.proto.internal.v1.TransactionPeerServiceGrpc;
 import io.grpc.ServiceDescriptor;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.client.grpc.MethodTable;
@@ -36,6 +37,7 @@ final class Ports {
         services.add(ControllerServiceGrpc.getServiceDescriptor());
         services.add(NodeServiceGrpc.getServiceDescriptor());
         services.add(ReplicationServiceGrpc.getServiceDescriptor());
+services.add(TransactionPeerServiceGrpc.getServiceDescriptor());
         return MethodTable.of(services);
     }
 

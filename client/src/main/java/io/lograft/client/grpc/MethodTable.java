@@ -1,5 +1,6 @@
 package io.lograft.client.grpc;
 
+import io.lograft.proto.v1.TransactionServiceGrpc;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServiceDescriptor;
@@ -42,7 +43,8 @@ public final class MethodTable {
                 BatchLogServiceGrpc.getServiceDescriptor(),
                 ClusterServiceGrpc.getServiceDescriptor(),
                 GroupServiceGrpc.getServiceDescriptor(),
-                MessagingServiceGrpc.getServiceDescriptor());
+                MessagingServiceGrpc.getServiceDescriptor(),
+TransactionServiceGrpc.getServiceDescriptor());
     }
 
     /** The descriptor of a conversation. A name that is unknown, or not a bidirectional stream, is a defect. */

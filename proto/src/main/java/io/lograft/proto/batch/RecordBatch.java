@@ -244,7 +244,15 @@ public final class RecordBatch {
         setMaxTimestamp(timestampMs);
     }
 
-    /** Sets, in place, who produced the batch, and the CRC anew. For a producer that starts over under another epoch. */
+    /** Makes the batch part of its producer's transaction, in place, and updates the CRC. */
+public void setTransactional() { setAttribute(BatchLayout.TRANSACTIONAL_FLAG); }
+
+void setAttribute(int flags) {
+buffer.putShort(start + BatchLayout.ATTRIBUTES, (short) (attributes() | flags));
+buffer.putInt(start + BatchLayout.CRC, computeCrc());
+}
+
+/** Sets, in place, who produced the batch, and the CRC anew. For a producer that starts over under another epoch. */
     public void setProducer(long producerId, short producerEpoch, int baseSequence) {
         buffer.putLong(start + BatchLayout.PRODUCER_ID, producerId);
         buffer.putShort(start + BatchLayout.PRODUCER_EPOCH, producerEpoch);

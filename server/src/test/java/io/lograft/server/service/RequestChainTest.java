@@ -1,5 +1,6 @@
 package io.lograft.server.service;
 
+import io.lograft.proto.v1.TransactionServiceGrpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
@@ -46,7 +47,7 @@ class RequestChainTest {
         List<MethodDescriptor<?, ?>> calls = Stream.of(
                         AdminServiceGrpc.getServiceDescriptor(),
                         ClusterServiceGrpc.getServiceDescriptor(),
-                        GroupServiceGrpc.getServiceDescriptor(),
+                        GroupServiceGrpc.getServiceDescriptor(), TransactionServiceGrpc.getServiceDescriptor(),
                         BatchLogServiceGrpc.getServiceDescriptor())
                 .flatMap(service -> service.getMethods().stream())
                 .filter(method -> method.getType() == MethodDescriptor.MethodType.UNARY)

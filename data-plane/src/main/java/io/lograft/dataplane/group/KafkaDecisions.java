@@ -65,6 +65,15 @@ record KafkaDecisions(LiveGroup group, GroupShard owner) {
         changed.forEach(group::syncSession);
     }
 
+    /** Whether the offsets of an existing group may grow by this much. */
+    Outcome admitOffsets(long bytes) {
+        Outcome admitted = owner.budget().admit(StateBudget.Priority.ADMISSION, true, bytes);
+        if (!admitted.done()) {
+            owner.warnThrottled(admitted.message());
+        }
+        return admitted;
+    }
+
     void throttle(Outcome refused, LiveGroup.Refusal onRefusal) {
         owner.warnThrottled(refused.message());
         onRefusal.accept(refused.error(), refused.message(), LeaderHint.UNKNOWN);

@@ -1,6 +1,8 @@
 package io.lograft.dataplane.group;
 
 import io.lograft.base.Clock;
+import io.lograft.base.ErrorCode;
+import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.GroupReply;
@@ -73,11 +75,17 @@ final class KafkaMembers implements MemberRequest.Handler {
         renew(who, MemberProtocol.CLASSIC);
         decisions.submit(
                 known ? StateBudget.Priority.ASSIGNMENT : StateBudget.Priority.ADMISSION,
-                draft -> MemberResult.status(ClassicJoin.admit(draft, request, id, pending)),
+                draft -> MemberResult.status(ClassicJoin.admit(draft, request, id, pending, group::isConnected)),
                 reply::onError,
                 result -> {
                     rebalance.pending().remove(id);
-                    if (result.failed()) {
+                    if (result.error() == MemberError.UNRELEASED_INSTANCE_ID) {
+                        // That error is fatal to classic clients, but the holder may have crashed.
+                        reply.onError(
+                                ErrorCode.NOT_READY,
+                                "a live member holds the instance ID; retry until it has left or timed out",
+                                LeaderHint.UNKNOWN);
+                    } else if (result.failed()) {
                         reply.onReply(result.withoutValue());
                     } else if (decisions.committed().isClassic()) {
                         rebalance.park(waiting);
@@ -94,7 +102,7 @@ final class KafkaMembers implements MemberRequest.Handler {
     private void offerMemberId(Join request, String id, GroupReply<MemberResult<Generation>> reply) {
         GroupDraft draft = owner.draft(
                 owner.shard().speculative(), group.name(), owner.loop().clock().wallMs());
-        MemberError error = ClassicJoin.admit(draft, request, id, false);
+        MemberError error = ClassicJoin.admit(draft, request, id, false, group::isConnected);
         if (error != MemberError.MEMBER_ID_REQUIRED) {
             reply.onReply(MemberResult.status(error));
             return;
@@ -213,7 +221,7 @@ final class KafkaMembers implements MemberRequest.Handler {
         }
         decisions.submit(
                 StateBudget.Priority.ADMISSION,
-                draft -> KafkaOffsets.commit(draft, request),
+                draft -> KafkaOffsets.commit(draft, request, decisions::admitOffsets),
                 reply::onError,
                 reply::onReply);
     }

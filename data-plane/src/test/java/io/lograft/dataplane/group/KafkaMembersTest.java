@@ -54,6 +54,58 @@ class KafkaMembersTest {
     private final GroupWorld world = GroupWorld.ready(TestTopics.none().with(KafkaRequests.TOPIC, 2));
 
     @Test
+    void aClassicMemberWaitsUntilAConsumerHasReleasedItsInstanceId() {
+        Identity holder = new Identity("a", "static");
+        Join successor = KafkaRequests.join(new Identity("", "static"), "consumer", List.of());
+        int epoch = call(KafkaRequests.heartbeat(holder, 0, List.of())).get().epoch();
+
+        assertTrue(send(successor).isCompletedExceptionally());
+        assertEquals(
+                MemberError.NONE,
+                call(KafkaRequests.heartbeat(holder, epoch, null)).error());
+
+        call(KafkaRequests.heartbeat(holder, ConsumerHeartbeat.LEAVE_TEMPORARILY, null));
+        assertEquals(MemberError.NONE, call(successor).error());
+    }
+
+    @Test
+    void aClassicMemberDoesNotReplaceAConnectedGrpcMember() {
+        SimMember grpc = new SimMember(
+                world, "grpc", "static", new GroupSubscription(List.of(KafkaRequests.TOPIC), ""), new TreeMap<>());
+        grpc.start();
+        world.scheduler.runUntil("assigned", () -> !grpc.reading().isEmpty(), 1_000);
+
+        assertTrue(send(KafkaRequests.join(new Identity("", "static"), "consumer", List.of()))
+                .isCompletedExceptionally());
+        assertEquals(grpc.id(), world.committed().members().ofInstance("static").id());
+    }
+
+    @Test
+    void aFullNodeRefusesOnlyTheOffsetsThatGrow() {
+        TopicIdPartition known = world.topics.partition(KafkaRequests.TOPIC, 0);
+        TopicIdPartition added = world.topics.partition(KafkaRequests.TOPIC, 1);
+        call(commit(GROUP, NEW, -1, List.of(known)));
+        world.limits = new GroupLimits(100, 100, 1, 1_000_000);
+
+        var refused = call(new Commit(
+                        GROUP,
+                        NEW,
+                        -1,
+                        true,
+                        List.of(new GroupOffset(known, 7, -1, "", 0), new GroupOffset(added, 8, -1, "", 0))))
+                .get();
+
+        assertEquals(
+                List.of(Map.entry(added, ErrorCode.THROTTLED)),
+                refused.stream().map(one -> Map.entry(one.id(), one.error())).toList());
+        assertEquals(
+                List.of(7L),
+                world.committed().offsets().all().stream()
+                        .map(GroupOffset::offset)
+                        .toList());
+    }
+
+    @Test
     void eachNewMemberExtendsTheInitialDelay() {
         var first = send(join(newMember()));
         world.scheduler.runFor(2_000);

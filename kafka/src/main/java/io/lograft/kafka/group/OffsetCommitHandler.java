@@ -1,6 +1,5 @@
 package io.lograft.kafka.group;
 
-import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.dataplane.api.group.GroupOffset;
@@ -81,9 +80,11 @@ final class OffsetCommitHandler implements KafkaHandler<OffsetCommitRequestData>
         if (offsets != null) {
             offsets.forEach(offset -> errors.put(
                     offset.id(),
-                    offset.error() == ErrorCode.INVALID_REQUEST
-                            ? Errors.OFFSET_METADATA_TOO_LARGE
-                            : Errors.UNKNOWN_TOPIC_OR_PARTITION));
+                    switch (offset.error()) {
+                        case INVALID_REQUEST -> Errors.OFFSET_METADATA_TOO_LARGE;
+                        case THROTTLED -> Errors.COORDINATOR_NOT_AVAILABLE;
+                        default -> Errors.UNKNOWN_TOPIC_OR_PARTITION;
+                    }));
         }
         return errors;
     }

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +38,10 @@ public final class ClassicJoin {
      *
      * @param id the ID in the request, or a new one if it has none
      * @param pending whether the ID was handed out with {@code MEMBER_ID_REQUIRED}
+     * @param connected whether the gRPC member with an ID has a connection
      */
-    public static MemberError admit(GroupDraft draft, Join request, String id, boolean pending) {
+    public static MemberError admit(
+            GroupDraft draft, Join request, String id, boolean pending, Predicate<String> connected) {
         GroupImage group = draft.group();
         MemberStart start = request.start();
         boolean anonymous = start.memberId().isEmpty();
@@ -61,6 +64,9 @@ public final class ClassicJoin {
                         : Fencing.member(group, new Identity(id, start.instanceId()), MemberProtocol.CLASSIC);
         if (fenced != MemberError.NONE) {
             return fenced;
+        }
+        if (anonymous && old != null && (connected.test(old.id()) || ConsumerHeartbeats.isActive(group, old))) {
+            return MemberError.UNRELEASED_INSTANCE_ID;
         }
         if (old == null && draft.full() != null) {
             return MemberError.GROUP_MAX_SIZE_REACHED;

@@ -86,6 +86,15 @@ public final class GroupDraft {
         return GroupErrors.full(image, group(), name, limits);
     }
 
+    /** The bytes that these records would add to the state. */
+    long growth(List<StateRecord> more) {
+        GroupsImage after = image;
+        for (StateRecord record : more) {
+            after = MACHINE.apply(after, record, nowMs);
+        }
+        return after.bytes() - image.bytes();
+    }
+
     void add(StateRecord record) {
         records.add(record);
         image = MACHINE.apply(image, record, nowMs);

@@ -15,19 +15,24 @@ import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.dataplane.group.image.GroupImage;
 import io.lograft.dataplane.group.image.GroupRecords;
 import io.lograft.dataplane.group.image.Member;
+import io.lograft.dataplane.group.image.Offsets;
 import io.lograft.dataplane.group.image.Reconciliation;
 import io.lograft.dataplane.group.op.CheckedOffsets;
+import io.lograft.dataplane.group.op.Outcome;
 import io.lograft.dataplane.group.op.SetOffsets;
 import io.lograft.proto.group.v1.GroupRecord;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongFunction;
 
 /** Commits and fetches offsets under Kafka's rules, which fence by generation or member epoch instead of by ownership. */
 public final class KafkaOffsets {
     private KafkaOffsets() {}
 
     /** A negative offset deletes the committed one: clients read both as "no offset". */
-    public static MemberResult<List<RefusedOffset>> commit(GroupDraft draft, Commit request) {
+    public static MemberResult<List<RefusedOffset>> commit(
+            GroupDraft draft, Commit request, LongFunction<Outcome> budget) {
         GroupImage group = draft.group();
         MemberError error = checkCommit(group, request);
         if (error != MemberError.NONE) {
@@ -39,13 +44,12 @@ public final class KafkaOffsets {
         if (group.members().isEmpty() && draft.full() != null) {
             return MemberResult.status(MemberError.GROUP_MAX_SIZE_REACHED);
         }
-        CheckedOffsets checked = CheckedOffsets.of(
-                draft.name(),
+        CheckedOffsets checked = admit(
+                draft,
                 request.offsets().stream()
                         .filter(offset -> offset.offset() >= 0)
                         .toList(),
-                draft.topics(),
-                group.offsets());
+                budget);
         for (GroupOffset offset : request.offsets()) {
             if (offset.offset() < 0 && group.offsets().get(offset.id()) != null) {
                 draft.add(GroupRecords.noOffset(draft.name(), offset.id()));
@@ -62,6 +66,26 @@ public final class KafkaOffsets {
             draft.put(group.record().toBuilder().setEmptySinceMs(draft.nowMs()).build());
         }
         return MemberResult.of(checked.refused());
+    }
+
+    /** If the budget refuses an existing group's growth in bytes, the offsets that need no memory are still committed. */
+    private static CheckedOffsets admit(GroupDraft draft, List<GroupOffset> offsets, LongFunction<Outcome> budget) {
+        Offsets before = draft.group().offsets();
+        CheckedOffsets all = CheckedOffsets.of(draft.name(), offsets, draft.topics(), before);
+        Outcome admitted = draft.group().exists() && offsets.stream().anyMatch(before::growsWith)
+                ? budget.apply(draft.growth(all.records()))
+                : Outcome.DONE;
+        return admitted.done()
+                ? all
+                : CheckedOffsets.of(
+                        draft.name(),
+                        offsets,
+                        draft.topics(),
+                        before,
+                        Map.of(),
+                        offset -> before.growsWith(offset)
+                                ? new RefusedOffset(offset.id(), admitted.error(), admitted.message())
+                                : null);
     }
 
     private static MemberError checkCommit(GroupImage group, Commit request) {

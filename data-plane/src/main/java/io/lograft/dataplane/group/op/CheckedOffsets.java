@@ -35,7 +35,7 @@ public record CheckedOffsets(List<StateRecord> records, List<RefusedOffset> refu
      *
      * @param check what is wrong with an offset, or null
      */
-    static CheckedOffsets of(
+    public static CheckedOffsets of(
             String group,
             List<GroupOffset> offsets,
             TopicCatalog topics,

@@ -12,6 +12,7 @@ import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.request.Caller;
 import io.lograft.kafka.metadata.ApiVersionsHandler;
 import io.lograft.kafka.request.ClientConnection;
+import io.lograft.kafka.request.ClientConnection.Intake;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.Route;
 import io.lograft.kafka.wire.Frame;
@@ -52,6 +53,7 @@ final class KafkaConnection implements LinkHandler<Frame> {
 
     private static final int EXCHANGE_BYTES = 256;
     private static final int SMALL_PRODUCE_BYTES = 16 << 10;
+    private static final int HELD_FRAME_BYTES_MAX = 1 << 20;
 
     private final KafkaFrontEnd frontEnd;
     private final Link<List<ByteBuffer>> link;
@@ -60,7 +62,8 @@ final class KafkaConnection implements LinkHandler<Frame> {
     private final ClientConnection client;
     private final InFlightBudget stateMemory;
     private final ArrayDeque<Exchange> exchanges = new ArrayDeque<>(2);
-    private MemoryPool.@Nullable Reservation frameMemory;
+    private final ArrayDeque<MemoryPool.Reservation> frames = new ArrayDeque<>(1);
+    private long frameBytes;
     private long heldBytes;
     private boolean advanceScheduled;
     private boolean halfClosed;
@@ -99,7 +102,8 @@ final class KafkaConnection implements LinkHandler<Frame> {
 
     @Override
     public void onMessage(Frame frame) {
-        frameMemory = frame.memory();
+        frames.add(frame.memory());
+        frameBytes += frame.memory().bytes();
         Exchange exchange;
         try {
             requireFeatureLevel();
@@ -115,8 +119,7 @@ final class KafkaConnection implements LinkHandler<Frame> {
         }
         exchanges.add(exchange);
         // A small produce request that does not fit ends the pipelining instead: the produce pool bounds how many are
-        // in
-        // progress.
+        // in progress.
         if (!hold(exchange.bytes) && (exchange.api != KafkaApi.PRODUCE || exchange.bytes > SMALL_PRODUCE_BYTES)) {
             close(ErrorCode.THROTTLED, frontEnd.broker().memory().connectionsFull());
             return;
@@ -227,7 +230,10 @@ final class KafkaConnection implements LinkHandler<Frame> {
         KafkaRequest request = exchange.request;
         List<ByteBuffer> frame;
         try {
-            frame = ResponseWriter.write(exchange.api, request.version(), exchange.correlationId, response.join());
+            ApiMessage body = response.join();
+            frame = request.isResponseExpected()
+                    ? ResponseWriter.write(exchange.api, request.version(), exchange.correlationId, body)
+                    : List.of();
         } catch (RuntimeException failure) {
             onFailed(
                     exchange,
@@ -268,8 +274,8 @@ final class KafkaConnection implements LinkHandler<Frame> {
         if (closed) {
             return;
         }
-        if (!client.isPaused()) {
-            releaseFrame();
+        if (client.intake() == Intake.OPEN) {
+            releaseFrames();
         }
         boolean pipelining = !exchanges.isEmpty() && exchanges.getLast().api == KafkaApi.PRODUCE;
         if (halfClosed && !exchanges.isEmpty() && !SENT_BY_PRODUCERS.contains(exchanges.element().api)) {
@@ -278,14 +284,16 @@ final class KafkaConnection implements LinkHandler<Frame> {
         }
         boolean room = exchanges.size() < PIPELINED_MAX
                 && (heldBytes <= PREPAID_BYTES || stateMemory.bytesInFlight() < stateMemory.bytesMax() * 3 / 4);
-        link.setReading(!client.isPaused() && link.isReady() && (exchanges.isEmpty() || (pipelining && room)));
+        // A half-closed connection ends when it reads and finds nothing, which would drop the requests that it holds.
+        boolean taking = client.intake() == Intake.OPEN
+                || (client.intake() == Intake.HOLDING && !halfClosed && frameBytes < HELD_FRAME_BYTES_MAX);
+        link.setReading(taking && link.isReady() && (exchanges.isEmpty() || (pipelining && room)));
     }
 
-    private void releaseFrame() {
-        if (frameMemory != null) {
-            frameMemory.release();
-            frameMemory = null;
-        }
+    private void releaseFrames() {
+        frames.forEach(MemoryPool.Reservation::release);
+        frames.clear();
+        frameBytes = 0;
     }
 
     @Override
@@ -307,7 +315,7 @@ final class KafkaConnection implements LinkHandler<Frame> {
             return;
         }
         closed = true;
-        releaseFrame();
+        releaseFrames();
         hold(-heldBytes);
         client.close();
         exchanges.forEach(exchange -> exchange.request.finish());

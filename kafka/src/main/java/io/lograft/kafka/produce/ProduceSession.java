@@ -4,6 +4,7 @@ import io.lograft.broker.partition.ProduceQueue;
 import io.lograft.broker.request.Caller;
 import io.lograft.dataplane.api.Acks;
 import io.lograft.kafka.request.ClientConnection;
+import io.lograft.kafka.request.ClientConnection.Intake;
 import io.lograft.kafka.request.ConnectionState;
 import java.util.List;
 
@@ -12,11 +13,12 @@ final class ProduceSession implements ConnectionState {
     private final ClientConnection connection;
     private final ProduceQueue queue;
     private final FirstSequences sequences;
+    private int unsubmitted;
     private boolean closed;
 
     ProduceSession(ClientConnection connection) {
         this.connection = connection;
-        this.queue = connection.broker().partitions().newProduceQueue(connection.loop(), connection::resume);
+        this.queue = connection.broker().partitions().newProduceQueue(connection.loop(), this::updateIntake);
         this.sequences = new FirstSequences(connection.broker().memory().connections(), connection.isJavaClient());
     }
 
@@ -24,18 +26,29 @@ final class ProduceSession implements ConnectionState {
         return sequences;
     }
 
-    /** Appends in a task of its own, so that a broken invariant in the log stops the node instead of closing the connection. */
+    /**
+     * Appends in a task of its own, so that a broken invariant in the log stops the node instead of closing the connection. The socket is
+     * read meanwhile, so that the requests already in it share one sync and one push to each follower.
+     */
     void submit(Caller caller, Acks acks, long timeoutMs, List<ProduceQueue.Batch> batches) {
-        connection.pause();
+        unsubmitted++;
         connection.loop().execute(() -> {
             if (closed) {
                 return;
             }
             queue.submit(caller, acks, timeoutMs, batches);
-            if (!queue.isWaiting()) {
-                connection.resume();
-            }
+            unsubmitted--;
+            updateIntake();
         });
+        updateIntake();
+    }
+
+    private void updateIntake() {
+        if (queue.isWaiting()) {
+            connection.setIntake(Intake.PAUSED);
+        } else {
+            connection.setIntake(unsubmitted > 0 ? Intake.HOLDING : Intake.OPEN);
+        }
     }
 
     @Override

@@ -8,19 +8,29 @@ import java.util.function.Function;
 
 /** A connection, as handlers see it. Owned by its loop. */
 public final class ClientConnection {
+    /** Whether the connection takes further requests, and keeps the memory of their frames. */
+    public enum Intake {
+        /** A frame's memory is released once it is parsed. */
+        OPEN,
+        /** Requests are not charged to another pool yet: frames stay charged, and a limited number more are taken. */
+        HOLDING,
+        /** Frames stay charged, and no more are taken. */
+        PAUSED
+    }
+
     private final BrokerApi broker;
     private final int nodeId;
     private final EventLoop loop;
-    private final Runnable onResumed;
+    private final Runnable onIntakeChanged;
     private final Map<Class<?>, ConnectionState> states = new LinkedHashMap<>();
     private boolean javaClient;
-    private boolean paused;
+    private Intake intake = Intake.OPEN;
 
-    public ClientConnection(BrokerApi broker, int nodeId, EventLoop loop, Runnable onResumed) {
+    public ClientConnection(BrokerApi broker, int nodeId, EventLoop loop, Runnable onIntakeChanged) {
         this.broker = broker;
         this.nodeId = nodeId;
         this.loop = loop;
-        this.onResumed = onResumed;
+        this.onIntakeChanged = onIntakeChanged;
     }
 
     public BrokerApi broker() {
@@ -49,18 +59,15 @@ public final class ClientConnection {
         return javaClient;
     }
 
-    /** Takes no further requests, and keeps the current frame's memory, until {@link #resume}. */
-    public void pause() {
-        paused = true;
+    public void setIntake(Intake next) {
+        if (intake != next) {
+            intake = next;
+            onIntakeChanged.run();
+        }
     }
 
-    public void resume() {
-        paused = false;
-        onResumed.run();
-    }
-
-    public boolean isPaused() {
-        return paused;
+    public Intake intake() {
+        return intake;
     }
 
     public void close() {

@@ -37,6 +37,9 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements Link<Li
     private boolean flushScheduled;
     private boolean checkScheduled;
     private boolean inputEnded;
+    /** Whether the handler knows that the input has ended. */
+    private boolean draining;
+
     private boolean closed;
 
     KafkaChannel(
@@ -82,7 +85,7 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements Link<Li
         } finally {
             delivering = false;
         }
-        if (inputEnded && reading && !requests.hasWaitingFrame()) {
+        if (draining && reading && !requests.hasWaitingFrame()) {
             fail(ErrorCode.NONE, "the client closed it");
         }
         channel.config().setAutoRead(requests.hasRoom());
@@ -100,6 +103,7 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements Link<Li
         inputEnded = true;
         loop.execute(() -> {
             if (!closed && handler.onHalfClosed()) {
+                draining = true;
                 deliver();
             } else {
                 fail(ErrorCode.NONE, "the client closed it");

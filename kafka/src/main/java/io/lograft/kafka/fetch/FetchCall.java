@@ -54,7 +54,6 @@ final class FetchCall {
     /** Partitions whose next batch did not fit. */
     private final ArrayDeque<SessionPartition> deferred = new ArrayDeque<>(1);
 
-    private MemoryPool.@Nullable Reservation awaited;
     private @Nullable Timer timer;
     private int bytes;
     private long heldBytes;
@@ -64,6 +63,9 @@ final class FetchCall {
 
     /** Whether a partition is being read alone, or waits for the memory to be. */
     private boolean alone;
+
+    /** Whether the maximum wait passed without the memory for a batch. */
+    private boolean starved;
 
     private boolean advanceScheduled;
 
@@ -106,7 +108,7 @@ final class FetchCall {
         if (reads > 0 || alone) {
             return;
         }
-        if (bytes == 0 && !deferred.isEmpty()) {
+        if (bytes == 0 && !deferred.isEmpty() && !starved) {
             readAlone(deferred.remove());
         } else if (due
                 || bytes >= minBytes
@@ -129,7 +131,7 @@ final class FetchCall {
     }
 
     private long roomBytes() {
-        return Math.min(maxBytes - bytes, memoryBytesMax - heldBytes) - promisedBytes;
+        return starved ? 0 : Math.min(maxBytes - bytes, memoryBytesMax - heldBytes) - promisedBytes;
     }
 
     private void startReads() {
@@ -162,21 +164,21 @@ final class FetchCall {
     /** Waits for the memory of the partition's next batch. The request holds no other memory, so waiters cannot deadlock. */
     private void readAlone(SessionPartition partition) {
         int needed = Math.max(READ_BYTES_MIN, partition.neededBytes);
-        MemoryPool.Reservation memory = pool.newReservation();
-        awaited = memory;
+        int allowance = Math.min(needed, Math.min(maxBytes, partition.wanted.partitionMaxBytes()));
         alone = true;
-        Runnable granted = () -> request.loop().execute(() -> {
-            if (!response.isDone()) {
-                awaited = null;
-                read(
-                        partition,
-                        Math.min(needed, Math.min(maxBytes, partition.wanted.partitionMaxBytes())),
-                        needed,
-                        memory);
-            }
+        session.memoryWait().await(needed, memory -> {
+            cancelTimer();
+            read(partition, allowance, needed, memory);
         });
-        if (memory.reserve(needed, granted)) {
-            granted.run();
+        if (session.memoryWait().isAwaited()) {
+            cancelTimer();
+            timer = request.loop().schedule(Math.max(0, deadlineMs - nowMs()), () -> {
+                session.memoryWait().detach();
+                deferred.add(partition);
+                starved = true;
+                alone = false;
+                onTimer();
+            });
         }
     }
 
@@ -211,6 +213,9 @@ final class FetchCall {
         session.unread().addAll(deferred);
         result.moved().forEach(session::rewind);
         session.orderUnread();
+        if (!starved) {
+            session.memoryWait().cancel();
+        }
         fetch.transferred(bytes);
         response.complete(built);
     }
@@ -221,11 +226,14 @@ final class FetchCall {
             response.cancel(false);
         }
         held.forEach(MemoryPool.Reservation::release);
-        if (awaited != null) {
-            awaited.release();
-        }
+        session.memoryWait().detach();
+        cancelTimer();
+    }
+
+    private void cancelTimer() {
         if (timer != null) {
             timer.cancel();
+            timer = null;
         }
     }
 

@@ -34,6 +34,7 @@ public final class FetchSession implements ConnectionState {
     private static final long RESPONSE_BYTES_MAX = 8 << 20;
 
     private final NodeMemory memory;
+    private final MemoryWait memoryWait;
     private final Map<SessionPartition.Key, SessionPartition> partitions = new LinkedHashMap<>();
 
     /** The partitions without a read. One that has returned records goes to the end, so that none starves. */
@@ -48,6 +49,7 @@ public final class FetchSession implements ConnectionState {
 
     private FetchSession(ClientConnection connection) {
         this.memory = connection.broker().memory();
+        this.memoryWait = new MemoryWait(memory.responses(), connection.loop());
         memory.fetchers().incrementAndGet();
     }
 
@@ -154,6 +156,10 @@ public final class FetchSession implements ConnectionState {
         }
     }
 
+    MemoryWait memoryWait() {
+        return memoryWait;
+    }
+
     boolean isEmpty() {
         return partitions.isEmpty();
     }
@@ -192,6 +198,7 @@ public final class FetchSession implements ConnectionState {
     @Override
     public void close() {
         List.copyOf(partitions.keySet()).forEach(this::remove);
+        memoryWait.cancel();
         memory.fetchers().decrementAndGet();
     }
 }

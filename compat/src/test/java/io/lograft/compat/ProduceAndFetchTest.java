@@ -56,6 +56,30 @@ class ProduceAndFetchTest {
     }
 
     @Test
+    void aRefusedBatchNamesItsInvalidRecords() throws IOException {
+        create(1, Map.of("cleanup.policy", "compact", "message.timestamp.before.max.ms", "3600000"));
+        long nowMs = System.currentTimeMillis();
+        byte[] key = {1};
+        SimpleRecord valid = new SimpleRecord(nowMs, key, key);
+        for (SimpleRecord invalid : List.of(
+                new SimpleRecord(nowMs, null, key),
+                new SimpleRecord(1, key, key),
+                new SimpleRecord(2 * nowMs, key, key))) {
+            client.send(
+                    produce(0, MemoryRecords.withRecords(Compression.NONE, valid, invalid, valid, invalid)), VERSION);
+            PartitionProduceResponse result = result();
+            assertEquals(
+                    invalid.key() == null ? Errors.INVALID_RECORD : Errors.INVALID_TIMESTAMP,
+                    Errors.forCode(result.errorCode()));
+            assertEquals(
+                    List.of(1, 3),
+                    result.recordErrors().stream()
+                            .map(error -> error.batchIndex())
+                            .toList());
+        }
+    }
+
+    @Test
     void pipelinedRequestsAreAnsweredInOrderAndOthersWaitForThem() throws IOException {
         create(2, Map.of());
         for (int i = 0; i < 2_000; i++) {

@@ -12,6 +12,7 @@ import io.lograft.broker.request.RequestChain;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.Acks;
+import io.lograft.dataplane.api.InvalidRecords;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.ProduceReply;
 import java.nio.ByteBuffer;
@@ -158,6 +159,14 @@ public final class ProduceQueue {
             memory.release(bytes);
             request.answered(ErrorCode.NONE);
             reply.onAppended(baseOffset);
+        }
+
+        @Override
+        public void onInvalidRecords(InvalidRecords invalid, LeaderHint told) {
+            memory.release(bytes);
+            request.answered(ErrorCode.INVALID_BATCH);
+            reply.onInvalidRecords(
+                    invalid, hints.best(id, told, request.caller().listener()));
         }
 
         @Override

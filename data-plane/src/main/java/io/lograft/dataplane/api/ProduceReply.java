@@ -19,4 +19,9 @@ public interface ProduceReply {
      * @param leader who leads, as far as this node knows; never null
      */
     void onError(ErrorCode error, String message, LeaderHint leader);
+
+    /** The batch is refused because of some of its records. */
+    default void onInvalidRecords(InvalidRecords invalid, LeaderHint leader) {
+        onError(ErrorCode.INVALID_BATCH, invalid.message(), leader);
+    }
 }

@@ -4,6 +4,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.Timer;
 import io.lograft.dataplane.api.Acks;
+import io.lograft.dataplane.api.InvalidRecords;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.dataplane.log.AppendResult;
@@ -67,9 +68,11 @@ final class LeaderAppends {
             return;
         }
         BatchCheck check = context.validator().fromClient(batch, config.maxMessageBytes());
+        InvalidRecords invalid = null;
         if (check.good()) {
             check = context.recordValidator()
                     .check(batch, config, context.loop().clock().wallMs());
+            invalid = context.recordValidator().invalidRecords();
         }
         ByteBuffer stored = batch;
         if (check.good()) {
@@ -80,7 +83,7 @@ final class LeaderAppends {
             }
         }
         if (!check.good()) {
-            refuseUnlessWritten(new PendingProduce(acks, context.nowMs() + timeoutMs, batch, reply), check);
+            refuseUnlessWritten(new PendingProduce(acks, context.nowMs() + timeoutMs, batch, reply), check, invalid);
             return;
         }
         if (diskFull != null) {
@@ -106,7 +109,7 @@ final class LeaderAppends {
     }
 
     /** A retry gets its original offset, even if the clock or the topic's settings would refuse the batch by now. */
-    private void refuseUnlessWritten(PendingProduce produce, BatchCheck check) {
+    private void refuseUnlessWritten(PendingProduce produce, BatchCheck check, InvalidRecords invalid) {
         boolean intact = context.validator()
                 .fromClient(produce.batch(), Integer.MAX_VALUE)
                 .good();
@@ -117,6 +120,8 @@ final class LeaderAppends {
             refuse(produce.reply(), earlier.error(), earlier.message());
         } else if (intact && !queue.isEmpty()) {
             refuse(produce.reply(), ErrorCode.THROTTLED, "an earlier attempt of the batch may still be queued; retry");
+        } else if (invalid != null) {
+            produce.reply().onInvalidRecords(invalid, context.hint(log.id()));
         } else {
             refuse(produce.reply(), check.error(), check.message());
         }

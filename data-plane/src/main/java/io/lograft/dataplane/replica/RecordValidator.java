@@ -2,6 +2,7 @@ package io.lograft.dataplane.replica;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.dataplane.api.InvalidRecords;
 import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.compaction.BoundedRecords;
 import io.lograft.proto.batch.BatchCheck;
@@ -11,9 +12,12 @@ import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordDecompressor;
 import io.lograft.proto.batch.RecordScanner;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's check of the records in a produced batch: their structure, keys on a compacted topic, and timestamps. Also
@@ -31,6 +35,9 @@ final class RecordValidator {
 
     private final RecordBatch view = new RecordBatch();
     private final RecordScanner scanner = new RecordScanner();
+    private final List<Integer> invalidIndexes = new ArrayList<>();
+    private String firstProblem = "";
+    private boolean badTimestamp;
     private long largestTimestampMs;
     private boolean warned;
 
@@ -38,12 +45,15 @@ final class RecordValidator {
     BatchCheck check(ByteBuffer batch, LogConfig config, long nowMs) {
         view.wrap(batch, batch.position());
         largestTimestampMs = Long.MIN_VALUE;
+        invalidIndexes.clear();
+        badTimestamp = false;
         try {
             scanner.scan(view, decompressedBytesMax(config), (offset, timestampMs, hasKey) -> {
                 checkRecord(offset, timestampMs, hasKey, config, nowMs);
-                return true;
+                return invalidIndexes.size() <= InvalidRecords.INDEXES_MAX;
             });
         } catch (LograftException refused) {
+            invalidIndexes.clear();
             if (refused.code() != ErrorCode.UNSUPPORTED_COMPRESSION
                     || config.compact()
                     || config.timestamps().isBounded()) {
@@ -58,12 +68,21 @@ final class RecordValidator {
                 LOG.warn("Compressed batches are stored without validation: {}", refused.getMessage());
             }
         }
+        if (!invalidIndexes.isEmpty()) {
+            return new BatchCheck(ErrorCode.INVALID_BATCH, firstProblem);
+        }
         if (config.timestamps().logAppendTime()) {
             view.setLogAppendTime(nowMs);
         } else if (view.maxTimestamp() != largestTimestampMs) {
             view.setMaxTimestamp(largestTimestampMs);
         }
         return BatchCheck.GOOD;
+    }
+
+    /** The records for which the last {@link #check} failed; null if it passed, or the batch as a whole is at fault. */
+    @Nullable
+    InvalidRecords invalidRecords() {
+        return invalidIndexes.isEmpty() ? null : new InvalidRecords(firstProblem, badTimestamp, invalidIndexes);
     }
 
     /**
@@ -96,16 +115,16 @@ final class RecordValidator {
     }
 
     private void checkRecord(long offset, long timestampMs, boolean hasKey, LogConfig config, long nowMs) {
-        if (config.compact() && !hasKey) {
-            throw new LograftException(
-                    ErrorCode.INVALID_BATCH,
-                    "record " + (offset - view.baseOffset())
-                            + " of the batch has no key, and the topic is compacted (cleanup.policy): the"
-                            + " last record of each key is kept; give every record a key");
-        }
-        String problem = config.timestamps().problem(timestampMs, nowMs);
+        int index = (int) (offset - view.baseOffset());
+        boolean keyMissing = config.compact() && !hasKey;
+        String problem = keyMissing
+                ? "record " + index + " of the batch has no key, and the topic is compacted (cleanup.policy): the"
+                        + " last record of each key is kept; give every record a key"
+                : config.timestamps().problem(timestampMs, nowMs);
         if (problem != null) {
-            throw new LograftException(ErrorCode.INVALID_BATCH, problem);
+            firstProblem = invalidIndexes.isEmpty() ? problem : firstProblem;
+            badTimestamp |= !keyMissing;
+            invalidIndexes.add(index);
         }
         largestTimestampMs = Math.max(largestTimestampMs, timestampMs);
     }

@@ -15,6 +15,9 @@ import java.util.Map;
  * sequence 0. It does that by itself after OUT_OF_ORDER_SEQUENCE_NUMBER, which is fatal to other clients.
  */
 final class FirstSequences {
+    /** A refused batch may have been written through another leader. By this time, the batches pipelined behind it have timed out. */
+    static final long EXPIRY_MS = 300_000;
+
     /** A partition as requests name it. */
     record Key(TopicRef topic, int partition) {
         long bytes() {
@@ -22,7 +25,7 @@ final class FirstSequences {
         }
     }
 
-    private record Position(long producerId, short epoch, int sequence) {}
+    private record Position(long producerId, short epoch, int sequence, long arrivedMs) {}
 
     private final InFlightBudget memory;
     private final Map<Key, Position> oldest = new HashMap<>();
@@ -34,7 +37,7 @@ final class FirstSequences {
     }
 
     /** Takes each batch in the order of arrival. */
-    boolean mayStart(Key id, RecordBatch batch) {
+    boolean mayStart(Key id, RecordBatch batch, long nowMs) {
         if (!batch.hasProducerId()) {
             return false;
         }
@@ -48,10 +51,11 @@ final class FirstSequences {
         if (known != null
                 && known.producerId() == batch.producerId()
                 && known.epoch() == batch.producerEpoch()
+                && nowMs - known.arrivedMs() < EXPIRY_MS
                 && known.sequence() < batch.baseSequence()) {
             return false;
         }
-        oldest.put(id, new Position(batch.producerId(), batch.producerEpoch(), batch.baseSequence()));
+        oldest.put(id, new Position(batch.producerId(), batch.producerEpoch(), batch.baseSequence(), nowMs));
         return true;
     }
 

@@ -4,13 +4,13 @@ import io.lograft.base.Address;
 import io.lograft.base.ErrorCode;
 import io.lograft.broker.partition.ProduceQueue;
 import io.lograft.dataplane.api.Acks;
+import io.lograft.dataplane.api.InvalidRecords;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.PartitionErrors;
 import io.lograft.kafka.request.TopicRef;
 import io.lograft.metadata.image.ClusterImage;
-import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.batch.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -20,6 +20,7 @@ import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ProduceResponseData.BatchIndexAndErrorMessage;
 import org.apache.kafka.common.message.ProduceResponseData.NodeEndpoint;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
@@ -90,8 +91,12 @@ final class ProduceCall {
         ByteBuffer bytes = data.records() instanceof MemoryRecords records ? records.buffer() : ByteBuffer.allocate(0);
         FirstSequences.Key key = new FirstSequences.Key(name, data.index());
         // Also for a topic that this node has not heard of yet: the next batch must not overtake this one.
-        boolean mayStart =
-                RecordBatch.isComplete(bytes, 0) && session.sequences().mayStart(key, RecordBatch.of(bytes));
+        boolean mayStart = RecordBatch.isComplete(bytes, 0)
+                && session.sequences()
+                        .mayStart(
+                                key,
+                                RecordBatch.of(bytes),
+                                request.loop().clock().monotonicMs());
         TopicRef.Partition partition = name.find(image, data.index());
         if (partition == null) {
 
@@ -105,8 +110,11 @@ final class ProduceCall {
                 request.loop().clock().wallMs());
         if (violation != null) {
             result.setErrorCode(request.error(violation.error())).setErrorMessage(violation.message());
-            if (violation.error() == Errors.INVALID_TIMESTAMP) {
-                addRecordErrors(result, RecordBatch.of(bytes), name);
+            if (violation.error() == Errors.INVALID_TIMESTAMP && !explained) {
+                addRecordErrors(
+                        result,
+                        BatchRules.futureRecords(
+                                RecordBatch.of(bytes), request.loop().clock().wallMs()));
             }
             return;
         }
@@ -138,12 +146,10 @@ final class ProduceCall {
     }
 
     /** At most one batch of a request is explained, which bounds the work and the response. */
-    private void addRecordErrors(PartitionProduceResponse result, RecordBatch batch, TopicRef name) {
-        TopicImage topic = name.find(request.image());
-        if (topic != null && !explained) {
+    private void addRecordErrors(PartitionProduceResponse result, List<Integer> indexes) {
+        if (!explained) {
             explained = true;
-            result.setRecordErrors(
-                    RecordErrors.of(batch, topic, request.loop().clock().wallMs()));
+            indexes.forEach(index -> result.recordErrors().add(new BatchIndexAndErrorMessage().setBatchIndex(index)));
         }
     }
 
@@ -176,9 +182,19 @@ final class ProduceCall {
         }
 
         @Override
+        public void onInvalidRecords(InvalidRecords invalid, LeaderHint leader) {
+            request.loop().run(() -> {
+                Errors error = invalid.badTimestamp() ? Errors.INVALID_TIMESTAMP : Errors.INVALID_RECORD;
+                result.setErrorCode(request.error(error)).setErrorMessage(invalid.message());
+                addRecordErrors(result, invalid.indexes());
+                onResult();
+            });
+        }
+
+        @Override
         public void onError(ErrorCode code, String message, LeaderHint leader) {
             request.loop().run(() -> {
-                Errors error = PartitionErrors.ofProduce(code, message, request.version());
+                Errors error = PartitionErrors.ofProduce(code, request.version());
                 // Clients retry CORRUPT_MESSAGE, which cannot help if the producer itself wrote bad records.
                 if (error == Errors.CORRUPT_MESSAGE && batch.crcMatches()) {
                     error = Errors.INVALID_RECORD;
@@ -186,8 +202,6 @@ final class ProduceCall {
                 result.setErrorCode(request.error(error)).setErrorMessage(message);
                 if (error == Errors.NOT_LEADER_OR_FOLLOWER) {
                     addHint(result, leader);
-                } else if (code == ErrorCode.INVALID_BATCH) {
-                    addRecordErrors(result, batch, key.topic());
                 }
                 onResult();
             });

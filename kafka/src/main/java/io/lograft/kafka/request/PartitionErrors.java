@@ -7,15 +7,13 @@ import org.apache.kafka.common.protocol.Errors;
 public final class PartitionErrors {
     private PartitionErrors() {}
 
-    public static Errors ofProduce(ErrorCode code, String message, short version) {
+    public static Errors ofProduce(ErrorCode code, short version) {
         return switch (code) {
             case UNKNOWN_OUTCOME, TIMED_OUT -> Errors.REQUEST_TIMED_OUT;
             case NOT_ENOUGH_REPLICAS, THROTTLED -> Errors.NOT_ENOUGH_REPLICAS;
             case BATCH_TOO_LARGE -> Errors.MESSAGE_TOO_LARGE;
             case CORRUPT_BATCH -> Errors.CORRUPT_MESSAGE;
-            // The log has one code for all topic rules; its message names the setting.
-            case INVALID_BATCH ->
-                message.contains("message.timestamp.") ? Errors.INVALID_TIMESTAMP : Errors.INVALID_RECORD;
+            case INVALID_BATCH -> Errors.INVALID_RECORD;
             case UNSUPPORTED_COMPRESSION -> Errors.UNSUPPORTED_COMPRESSION_TYPE;
             // Clients report DUPLICATE_SEQUENCE_NUMBER as success, which the log cannot vouch for.
             case OUT_OF_ORDER_SEQUENCE, DUPLICATE_SEQUENCE -> Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;

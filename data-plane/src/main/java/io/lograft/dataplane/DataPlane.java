@@ -1,5 +1,9 @@
 package io.lograft.dataplane;
 
+import java.util.Optional;
+import io.lograft.proto.internal.v1.Marker;
+import io.lograft.dataplane.api.transaction.TransactionCoordinator;
+import io.lograft.proto.v1.ActiveProducer;
 import io.lograft.base.NetServer;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.Acks;
@@ -39,6 +43,7 @@ public interface DataPlane {
      * @param leaderEpoch the epoch that the client believes in
      * @param timeoutMs how long to wait for {@code acks}, then {@code UNKNOWN_OUTCOME}; 1 or more
      * @param batch array-backed, one record batch; belongs to the data plane from now on
+     * @param reply a {@code TransactionalProduce} if the batch may be transactional
      */
     void produce(TopicIdPartition id, int leaderEpoch, Acks acks, long timeoutMs, ByteBuffer batch, ProduceReply reply);
 
@@ -49,8 +54,21 @@ public interface DataPlane {
      * @param offset first offset wanted
      * @param lastEpoch epoch of the last record that the client consumed, -1 if none: if this log diverged from it, the
      *     subscription ends with {@code DIVERGED} (KIP-320)
+     * @param readCommitted stops at the last stable offset, and replaces aborted batches by empty ones
      */
-    FetchSubscription subscribe(TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch);
+    FetchSubscription subscribe(TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch, boolean readCommitted);
+
+/** As above, up to the high watermark. */
+default FetchSubscription subscribe(TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch) { return subscribe(id, leaderEpoch, offset, lastEpoch, false); }
+
+/** Ends a transaction in a partition that this node leads, and answers when the marker is committed. Idempotent. */
+void writeMarker(TopicIdPartition id, Marker marker, ProduceReply reply);
+
+/** Answers with nothing if this node does not lead the partition. */
+void describeProducers(TopicIdPartition id, int countMax, Consumer<Optional<List<ActiveProducer>>> reply);
+
+/** The transactional ids that this node coordinates. */
+TransactionCoordinator transactions();
 
     /** Looks up an offset in a partition that this node leads. */
     void listOffset(TopicIdPartition id, int leaderEpoch, OffsetQuery query, OffsetReply reply);

@@ -1,5 +1,9 @@
 package io.lograft.dataplane;
 
+import java.util.Optional;
+import io.lograft.proto.internal.v1.Marker;
+import io.lograft.proto.v1.ActiveProducer;
+import io.lograft.dataplane.replica.ReplicaState;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.Net;
 import io.lograft.base.TopicIdPartition;
@@ -149,7 +153,18 @@ final class LoopReplicas implements OfferIntake, LeaderLines, ReplicaRepairs {
         partition.produce(leaderEpoch, acks, timeoutMs, batch, reply);
     }
 
-    void read(Subscription subscription) {
+    void writeMarker(TopicIdPartition id, Marker marker, ProduceReply reply) {
+Partition partition = partitions.get(id);
+if (partition == null) { reply.onError(ErrorCode.NOT_LEADER, notHere(id), context.hint(id)); }
+else if (isHosted(partition)) { reply.onError(ErrorCode.NOT_ALLOWED, readOnly(partition), context.hint(id)); }
+else { partition.writeMarker(marker, reply); }
+}
+
+Optional<List<ActiveProducer>> describeProducers(TopicIdPartition id, int countMax) {
+return Optional.ofNullable(partitions.get(id)).filter(partition -> partition.role() == ReplicaState.LEADING).map(partition -> partition.log().producers().describe(countMax));
+}
+
+void read(Subscription subscription) {
         Partition partition = partitions.get(subscription.id());
         if (partition == null) {
             TopicIdPartition id = subscription.id();

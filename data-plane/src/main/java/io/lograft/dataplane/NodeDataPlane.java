@@ -1,5 +1,10 @@
 package io.lograft.dataplane;
 
+import java.util.Optional;
+import io.lograft.proto.internal.v1.Marker;
+import io.lograft.dataplane.api.transaction.TransactionCoordinator;
+import io.lograft.proto.v1.ActiveProducer;
+import io.lograft.dataplane.transaction.NodeTransactions;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Net;
 import io.lograft.base.NetServer;
@@ -54,6 +59,7 @@ public final class NodeDataPlane implements DataPlane {
     private final List<LoopReplicas> replicas;
     private final Counters counters = new Counters();
     private final NodeGroups groups;
+private final NodeTransactions transactions;
     private final Map<TopicIdPartition, Leadership> leaderships = new ConcurrentHashMap<>();
     private final Map<String, ShardHost<?>> hosts = new ConcurrentHashMap<>();
     private final Set<LeaderLink> leaderLinks = ConcurrentHashMap.newKeySet();
@@ -104,6 +110,8 @@ public final class NodeDataPlane implements DataPlane {
         this.groups =
                 new NodeGroups(options.brokerId(), groupLimits, id -> this.loops.get(indexOf(id)), this::leaderOf);
         host(GroupCoordinator.TOPIC, groups);
+this.transactions = new NodeTransactions(options.brokerId());
+host(TransactionCoordinator.TOPIC, transactions);
     }
 
     /** Has something live on the partitions of an internal topic, and alone write to them. Before the first metadata. */
@@ -154,10 +162,10 @@ public final class NodeDataPlane implements DataPlane {
     }
 
     @Override
-    public FetchSubscription subscribe(TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch) {
+    public FetchSubscription subscribe(TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch, boolean readCommitted) {
         int index = indexOf(id);
         LoopReplicas target = replicas.get(index);
-        return new Subscription(id, leaderEpoch, offset, lastEpoch, loops.get(index), target::read, target::forget);
+        return new Subscription(id, leaderEpoch, offset, lastEpoch, readCommitted, loops.get(index), target::read, target::forget);
     }
 
     @Override
@@ -174,7 +182,19 @@ public final class NodeDataPlane implements DataPlane {
         loops.get(index).run(() -> target.deleteRecords(id, leaderEpoch, beforeOffset, reply));
     }
 
-    @Override
+    @Override public void writeMarker(TopicIdPartition id, Marker marker, ProduceReply reply) {
+int index = indexOf(id);
+loops.get(index).execute(() -> replicas.get(index).writeMarker(id, marker, reply));
+}
+
+@Override public void describeProducers(TopicIdPartition id, int countMax, Consumer<Optional<List<ActiveProducer>>> reply) {
+int index = indexOf(id);
+loops.get(index).run(() -> reply.accept(replicas.get(index).describeProducers(id, countMax)));
+}
+
+@Override public TransactionCoordinator transactions() { return transactions; }
+
+@Override
     public LeaderHint leaderOf(TopicIdPartition id) {
         Leadership known = leaderships.get(id);
         if (known == null) {

@@ -1,5 +1,6 @@
 package io.lograft.dataplane;
 
+import io.lograft.proto.v1.ActiveProducer;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.TopicIdPartition;
@@ -310,6 +311,12 @@ final class MemoryLog implements ReplicaLog, SimBroker.Readable {
     @Override
     public ProducerStates producers() {
         return new ProducerStates() {
+@Override public ActiveProducer stateOf(long producerId) { return null; }
+
+@Override public List<ActiveProducer> describe(int countMax) { return List.of(); }
+
+@Override public int openTransactions() { return 0; }
+
             @Override
             public AppendResult check(RecordBatch batch) {
                 return checkSequence(batch);
@@ -502,4 +509,8 @@ final class MemoryLog implements ReplicaLog, SimBroker.Readable {
             }
         });
     }
+
+@Override public void readCommitted(long offset, long boundOffset, int maxBytes, ReadCallback callback) { read(offset, boundOffset, maxBytes, callback); }
+
+@Override public long lastStableOffset(long bound) { return bound; }
 }

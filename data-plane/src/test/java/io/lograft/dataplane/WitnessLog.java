@@ -194,4 +194,8 @@ public final class WitnessLog implements ReplicaLog, SimBroker.Readable {
     public void close(Runnable done) {
         real.close(done);
     }
+
+@Override public void readCommitted(long offset, long boundOffset, int maxBytes, ReadCallback callback) { real.readCommitted(offset, boundOffset, maxBytes, callback); }
+
+@Override public long lastStableOffset(long bound) { return real.lastStableOffset(bound); }
 }

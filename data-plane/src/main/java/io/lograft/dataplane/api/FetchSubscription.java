@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * One reader of one partition, up to the high watermark. Made by {@code DataPlane.subscribe}; may be used from any
+ * One reader of one partition, up to the high watermark or last stable offset. Made by {@code DataPlane.subscribe}; may be used from any
  * loop, one read at a time. Costs nothing while it waits.
  */
 public interface FetchSubscription {
@@ -36,7 +36,7 @@ public interface FetchSubscription {
         }
 
         /** The leader has accepted the offset, and is about to read or park. May be called again. */
-        default void onBounds(long highWatermark, long logStartOffset) {}
+        default void onBounds(long highWatermark, long lastStableOffset, long logStartOffset) {}
 
         /** {@link #reserve} was refused. The next read starts at the same offset. */
         default void onNoMemory() {}

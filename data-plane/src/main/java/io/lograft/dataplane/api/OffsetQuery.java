@@ -6,13 +6,18 @@ package io.lograft.dataplane.api;
  * @param kind what is asked for
  * @param timestampMs with {@link Kind#TIMESTAMP} the time in ms since 1970-01-01 UTC, else ignored
  * @param epoch with {@link Kind#END_OF_EPOCH} the leader epoch, else ignored
+ * @param readCommitted looks no further than the last stable offset
  */
-public record OffsetQuery(Kind kind, long timestampMs, int epoch) {
+public record OffsetQuery(Kind kind, long timestampMs, int epoch, boolean readCommitted) {
     public static final OffsetQuery EARLIEST = new OffsetQuery(Kind.EARLIEST, -1, -1);
     public static final OffsetQuery LATEST = new OffsetQuery(Kind.LATEST, -1, -1);
     public static final OffsetQuery MAX_TIMESTAMP = new OffsetQuery(Kind.MAX_TIMESTAMP, -1, -1);
 
-    public static OffsetQuery atTimestamp(long timestampMs) {
+    public OffsetQuery(Kind kind, long timestampMs, int epoch) { this(kind, timestampMs, epoch, false); }
+
+public OffsetQuery withReadCommitted(boolean committed) { return new OffsetQuery(kind, timestampMs, epoch, committed); }
+
+public static OffsetQuery atTimestamp(long timestampMs) {
         return new OffsetQuery(Kind.TIMESTAMP, timestampMs, -1);
     }
 

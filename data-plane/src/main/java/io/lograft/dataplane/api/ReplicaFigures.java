@@ -1,5 +1,6 @@
 package io.lograft.dataplane.api;
 
+import io.lograft.proto.v1.ActiveProducer;
 import io.lograft.base.TopicPartition;
 import io.lograft.dataplane.log.LogSize;
 
@@ -12,9 +13,10 @@ import io.lograft.dataplane.log.LogSize;
  * @param endOffset offset that the next record gets
  * @param size files of the replica's log
  * @param lag how far the slowest other replica is behind; {@link Lag#NONE} where this node does not lead
+ * @param oldestTransaction null if none is open, or this node does not lead
  */
 public record ReplicaFigures(
-        TopicPartition partition, boolean leading, int replicas, int inSync, long endOffset, LogSize size, Lag lag) {
+        TopicPartition partition, boolean leading, int replicas, int inSync, long endOffset, LogSize size, Lag lag, ActiveProducer oldestTransaction) {
     /**
      * How far a replica is behind its leader.
      *

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 
 /** What a member may ask for. Each check gives what is wrong and what to do, or null. Pure. */
-final class MemberChecks {
+public final class MemberChecks {
     private static final long TIMEOUT_MIN_MS = 1_000;
     private static final long TIMEOUT_MAX_MS = 3_600_000;
     private static final long SESSION_TIMEOUT_DEFAULT_MS = 10_000;
@@ -60,7 +60,8 @@ final class MemberChecks {
         return subscription.pattern().isEmpty() ? null : pattern(subscription.pattern());
     }
 
-    private static String pattern(String pattern) {
+    /** What is wrong with a client's RE2 pattern; null if nothing is. */
+public static String pattern(String pattern) {
         int bytes = pattern.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > GroupLimits.PATTERN_BYTES) {
             return "the pattern has " + bytes + " bytes, at most " + GroupLimits.PATTERN_BYTES

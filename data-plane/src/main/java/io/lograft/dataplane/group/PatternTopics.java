@@ -1,5 +1,6 @@
 package io.lograft.dataplane.group;
 
+import io.lograft.dataplane.api.transaction.TransactionCoordinator;
 import com.google.re2j.Pattern;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.group.TopicCatalog;
@@ -52,7 +53,7 @@ final class PatternTopics {
             // An ArrayDeque never shrinks.
             unmatched = new ArrayDeque<>();
         }
-        if (name.equals(GroupCoordinator.TOPIC)) {
+        if (name.equals(GroupCoordinator.TOPIC) || name.equals(TransactionCoordinator.TOPIC)) {
             return;
         }
         if (catalog.topic(name) == null) {

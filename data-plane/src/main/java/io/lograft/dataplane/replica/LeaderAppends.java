@@ -1,5 +1,7 @@
 package io.lograft.dataplane.replica;
 
+import io.lograft.proto.batch.TransactionMarker;
+import io.lograft.proto.internal.v1.Marker;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.Timer;
@@ -23,12 +25,15 @@ import java.util.function.LongConsumer;
  * partition's loop.
  */
 final class LeaderAppends {
-    private final ReplicaContext context;
+    private static final long MARKER_TIMEOUT_MS = 5_000;
+
+private final ReplicaContext context;
     private final ReplicaLog log;
     private final int leaderEpoch;
     private final PartitionGauges gauges;
     private final LongConsumer onAppended;
     private final AdmissionQueue queue;
+private final TransactionGate gate;
     private final Waiters forPosition = new Waiters();
     private final Waiters forHighWatermark = new Waiters();
     private long highWatermark;
@@ -55,10 +60,11 @@ final class LeaderAppends {
         this.gauges = gauges;
         this.onAppended = onAppended;
         this.queue = new AdmissionQueue(context.admissionBudget());
+this.gate = new TransactionGate(context.loop(), log, this::append, this::answer);
     }
 
     boolean hasUnacknowledged() {
-        return !queue.isEmpty() || !forPosition.isEmpty() || !forHighWatermark.isEmpty();
+        return !queue.isEmpty() || !gate.isEmpty() || !forPosition.isEmpty() || !forHighWatermark.isEmpty();
     }
 
     /** Takes a produce whose leader epoch is right; {@code missing} in-sync replicas refuse it. */
@@ -86,13 +92,20 @@ final class LeaderAppends {
             refuseUnlessWritten(new PendingProduce(acks, context.nowMs() + timeoutMs, batch, reply), check, invalid);
             return;
         }
-        if (diskFull != null) {
-            refuse(reply, ErrorCode.DISK_FULL, diskFull);
-            return;
-        }
-        PendingProduce produce = new PendingProduce(acks, context.nowMs() + timeoutMs, stored, reply);
-        if (queue.isEmpty() && log.isWritable()) {
-            append(produce);
+        submit(new PendingProduce(acks, context.nowMs() + timeoutMs, stored, reply));
+}
+
+/** A marker is appended even while replicas are missing, since its transaction is decided. */
+void writeMarker(Marker marker, ProduceReply reply) {
+short epoch = (short) (marker.getProducerEpoch() + (marker.getBumpsEpoch() ? 1 : 0));
+ByteBuffer batch = TransactionMarker.of(marker.getProducerId(), epoch, marker.getCommit(), marker.getTransactionNumber(), context.loop().clock().wallMs());
+submit(new PendingProduce(Acks.ALL, context.nowMs() + MARKER_TIMEOUT_MS, batch, reply, marker));
+}
+
+private void submit(PendingProduce produce) {
+ProduceReply reply = produce.reply();
+if (diskFull != null) { refuse(reply, ErrorCode.DISK_FULL, diskFull); return; }
+if (queue.isEmpty() && log.isWritable()) { gate.admit(produce);
             return;
         }
         if (!queue.offer(produce)) {
@@ -114,11 +127,7 @@ final class LeaderAppends {
                 .fromClient(produce.batch(), Integer.MAX_VALUE)
                 .good();
         AppendResult earlier = intact ? log.producers().check(RecordBatch.of(produce.batch())) : null;
-        if (earlier != null && earlier.duplicate()) {
-            await(produce, earlier);
-        } else if (earlier != null) {
-            refuse(produce.reply(), earlier.error(), earlier.message());
-        } else if (intact && !queue.isEmpty()) {
+        if (earlier != null) { answer(produce, earlier); } else if (intact && (!queue.isEmpty() || gate.holds(RecordBatch.of(produce.batch()).producerId()))) {
             refuse(produce.reply(), ErrorCode.THROTTLED, "an earlier attempt of the batch may still be queued; retry");
         } else if (invalid != null) {
             produce.reply().onInvalidRecords(invalid, context.hint(log.id()));
@@ -135,7 +144,7 @@ final class LeaderAppends {
             if (missing > 0) {
                 refuse(next.reply(), ErrorCode.NOT_ENOUGH_REPLICAS, missingMessage(missing));
             } else {
-                append(next);
+                gate.admit(next);
             }
         }
     }
@@ -163,7 +172,8 @@ final class LeaderAppends {
         }
         LeaderHint hint = context.hint(log.id());
         queue.drain().forEach(produce -> produce.reply().onError(code, message, hint));
-        forPosition.failAll(code, message, hint);
+        gate.drain().forEach(produce -> produce.reply().onError(code, message, hint));
+forPosition.failAll(code, message, hint);
         forHighWatermark.failAll(code, message, hint);
     }
 
@@ -171,18 +181,18 @@ final class LeaderAppends {
         long oldEnd = log.endOffset();
         int bytes = produce.batch().remaining();
         AppendResult result = log.appendAsLeader(produce.batch(), leaderEpoch);
-        if (result.error() != ErrorCode.NONE) {
-            refuse(produce.reply(), result.error(), result.message());
-            return;
-        }
-        await(produce, result);
-        if (!result.duplicate()) {
+        answer(produce, result);
+if (result.error() == ErrorCode.NONE && !result.duplicate()) {
             gauges.produced(bytes, result.endOffset() - result.baseOffset());
             onAppended.accept(oldEnd);
         }
     }
 
-    private void await(PendingProduce produce, AppendResult result) {
+    private void answer(PendingProduce produce, AppendResult result) {
+if (result.error() == ErrorCode.NONE) { await(produce, result); } else { refuse(produce.reply(), result.error(), result.message()); }
+}
+
+private void await(PendingProduce produce, AppendResult result) {
         Waiters waiters = produce.acks() == Acks.ALL ? forHighWatermark : forPosition;
         long bound = produce.acks() == Acks.ALL ? highWatermark : log.positionOffset();
         if (produce.acks() == Acks.NONE || result.endOffset() <= bound) {

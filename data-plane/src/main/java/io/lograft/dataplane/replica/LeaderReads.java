@@ -74,12 +74,12 @@ final class LeaderReads {
                             + log.endOffset() + "; seek to its start or end");
             return;
         }
-        subscription.bounds(highWatermark, log.startOffset());
-        if (offset >= highWatermark) {
-            park(subscription);
-            return;
-        }
-        log.read(offset, highWatermark, subscription.maxBytes(), new Delivery(subscription, highWatermark));
+        long stableOffset = log.lastStableOffset(highWatermark);
+subscription.bounds(highWatermark, stableOffset, log.startOffset());
+long bound = subscription.readCommitted() ? stableOffset : highWatermark;
+if (offset >= bound) { park(subscription); }
+else if (subscription.readCommitted()) { log.readCommitted(offset, bound, subscription.maxBytes(), new Delivery(subscription, highWatermark)); }
+else { log.read(offset, bound, subscription.maxBytes(), new Delivery(subscription, highWatermark)); }
     }
 
     /** The high watermark moved: parked reads go on. */

@@ -1,5 +1,6 @@
 package io.lograft.dataplane.replica;
 
+import io.lograft.proto.internal.v1.Marker;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.Acks;
@@ -114,7 +115,9 @@ final class LeaderState {
         appends.produce(acks, acks == Acks.ALL ? missingReplicas() : 0, timeoutMs, batch, state.config(), reply);
     }
 
-    void read(Subscription subscription) {
+    void writeMarker(Marker marker, ProduceReply reply) { appends.writeMarker(marker, reply); }
+
+void read(Subscription subscription) {
         reads.read(subscription);
     }
 
@@ -139,11 +142,12 @@ final class LeaderState {
                     context.hint(id()));
             return;
         }
-        switch (query.kind()) {
+        long bound = query.readCommitted() ? log.lastStableOffset(highWatermark.offset()) : highWatermark.offset();
+switch (query.kind()) {
             case EARLIEST -> reply.onOffset(log.startOffset(), -1, leaderEpoch);
-            case LATEST -> reply.onOffset(highWatermark.offset(), -1, leaderEpoch);
-            case TIMESTAMP -> log.offsetForTimestamp(query.timestampMs(), highWatermark.offset(), callbackOf(reply));
-            case MAX_TIMESTAMP -> new MaxTimestampSearch(log, highWatermark.offset(), callbackOf(reply)).start();
+            case LATEST -> reply.onOffset(bound, -1, leaderEpoch);
+            case TIMESTAMP -> log.offsetForTimestamp(query.timestampMs(), bound, callbackOf(reply));
+            case MAX_TIMESTAMP -> new MaxTimestampSearch(log, bound, callbackOf(reply)).start();
             case END_OF_EPOCH -> {
                 EpochEnd end = endOfEpoch(query.epoch());
                 reply.onOffset(end.endOffset(), -1, end.epoch());

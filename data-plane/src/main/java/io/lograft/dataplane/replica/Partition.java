@@ -1,5 +1,6 @@
 package io.lograft.dataplane.replica;
 
+import io.lograft.proto.internal.v1.Marker;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
@@ -133,7 +134,7 @@ public final class Partition implements ReplicaLog.Listener {
                 metadata.isr().size(),
                 log.endOffset(),
                 log.size(),
-                leads ? leader.lag() : ReplicaFigures.Lag.NONE);
+                leads ? leader.lag() : ReplicaFigures.Lag.NONE, leads && log.producers().openTransactions() > 0 ? log.producers().describe(1).get(0) : null);
     }
 
     /** Whether produces wait for an answer. */
@@ -190,7 +191,12 @@ public final class Partition implements ReplicaLog.Listener {
         overdue.reply().onError(refusalCode(leaderEpoch), refusalMessage(leaderEpoch), context.hint(id()));
     }
 
-    public void read(Subscription subscription) {
+    public void writeMarker(Marker marker, ProduceReply reply) {
+if (role == ReplicaState.LEADING) { leader.writeMarker(marker, reply); return; }
+reply.onError(refusalCode(-1), refusalMessage(-1), context.hint(id()));
+}
+
+public void read(Subscription subscription) {
         if (role == ReplicaState.LEADING) {
             leader.read(subscription);
             return;

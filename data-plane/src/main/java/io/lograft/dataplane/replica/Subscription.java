@@ -14,6 +14,7 @@ public final class Subscription implements FetchSubscription {
     private final TopicIdPartition id;
     private final int leaderEpoch;
     private final int lastEpoch;
+private final boolean readCommitted;
     private final EventLoop loop;
     private final Consumer<Subscription> onRead;
     private final Consumer<Subscription> onClose;
@@ -37,14 +38,14 @@ public final class Subscription implements FetchSubscription {
             TopicIdPartition id,
             int leaderEpoch,
             long offset,
-            int lastEpoch,
-            EventLoop loop,
+            int lastEpoch, boolean readCommitted, EventLoop loop,
             Consumer<Subscription> onRead,
             Consumer<Subscription> onClose) {
         this.id = id;
         this.leaderEpoch = leaderEpoch;
         this.offset = offset;
         this.lastEpoch = lastEpoch;
+this.readCommitted = readCommitted;
         this.loop = loop;
         this.onRead = onRead;
         this.onClose = onClose;
@@ -92,7 +93,9 @@ public final class Subscription implements FetchSubscription {
         return lastEpoch;
     }
 
-    long offset() {
+    boolean readCommitted() { return readCommitted; }
+
+long offset() {
         return offset;
     }
 
@@ -127,9 +130,9 @@ public final class Subscription implements FetchSubscription {
         }
     }
 
-    void bounds(long highWatermark, long logStartOffset) {
+    void bounds(long highWatermark, long lastStableOffset, long logStartOffset) {
         if (reader != null) {
-            reader.onBounds(highWatermark, logStartOffset);
+            reader.onBounds(highWatermark, lastStableOffset, logStartOffset);
         }
     }
 

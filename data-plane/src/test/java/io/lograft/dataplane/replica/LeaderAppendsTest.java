@@ -1,5 +1,6 @@
 package io.lograft.dataplane.replica;
 
+import io.lograft.proto.v1.ActiveProducer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lograft.base.ErrorCode;
@@ -102,6 +103,12 @@ class LeaderAppendsTest {
     }
 
     private record Verdict(AppendResult result) implements ProducerStates {
+@Override public ActiveProducer stateOf(long producerId) { return null; }
+
+@Override public List<ActiveProducer> describe(int countMax) { return List.of(); }
+
+@Override public int openTransactions() { return 0; }
+
         @Override
         public int size() {
             return 1;

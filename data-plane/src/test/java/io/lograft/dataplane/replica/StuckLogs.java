@@ -265,4 +265,8 @@ final class StuckLogs implements LogStore, ReplicaLog {
     private static AssertionError unused() {
         return new AssertionError("not expected here");
     }
+
+@Override public void readCommitted(long offset, long boundOffset, int maxBytes, ReadCallback callback) { read(offset, boundOffset, maxBytes, callback); }
+
+@Override public long lastStableOffset(long bound) { return bound; }
 }

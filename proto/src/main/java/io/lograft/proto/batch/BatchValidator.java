@@ -87,10 +87,7 @@ public final class BatchValidator {
         if (batch.isControl()) {
             return BatchCheck.invalid("the batch is marked as a control batch; only brokers write those");
         }
-        if (batch.isTransactional()) {
-            return BatchCheck.invalid(
-                    "the batch is marked as transactional, this version has no transactions; produce without them");
-        }
+        if (batch.isTransactional() && !batch.hasProducerId()) { return BatchCheck.invalid("the batch is marked as transactional and has no producer id; initialize transactions first"); }
         if (batch.isLogAppendTime()) {
             return BatchCheck.invalid("the batch is marked with log-append time; only the broker sets that");
         }

@@ -149,7 +149,10 @@ public final class RecordBatch {
         return (attributes() & BatchLayout.TRANSACTIONAL_FLAG) != 0;
     }
 
-    public boolean isControl() {
+    /** Whether the batch has records that a transaction marker must decide on. */
+public boolean hasTransactionalRecords() { return isTransactional() && !isControl() && recordCount() > 0; }
+
+public boolean isControl() {
         return (attributes() & BatchLayout.CONTROL_FLAG) != 0;
     }
 

@@ -1,5 +1,8 @@
 package io.lograft.dataplane.log.compaction;
 
+import io.lograft.proto.batch.TransactionMarker;
+import java.util.Set;
+import java.util.HashSet;
 import io.lograft.proto.batch.BatchRewriter;
 import io.lograft.proto.batch.EmptyBatch;
 import io.lograft.proto.batch.RecordBatch;
@@ -23,9 +26,13 @@ public final class BatchCompactor implements AutoCloseable {
     private final BatchRewriter rewriter = new BatchRewriter(BoundedRecords.BYTES_MAX);
     private final BitSet kept = new BitSet();
 
-    private long gapStart = -1;
+    /** The producers whose current transaction has kept records. */
+private final Set<Long> inTransaction = new HashSet<>();
+
+private long gapStart = -1;
     private long gapEnd;
     private int gapEpoch;
+private boolean gapEndsTransactions;
     private RecordCursor cursor;
     private int records;
     private boolean tombstones;
@@ -47,17 +54,12 @@ public final class BatchCompactor implements AutoCloseable {
 
     /** Takes the next batch; the one before must end where it begins. */
     public void add(RecordBatch batch) throws IOException {
-        if (batch.isControl() || batch.baseOffset() >= rules.mappedEnd()) {
-            keep(batch);
-            return;
-        }
-        cursor = bounded.of(batch);
-        if (cursor == null) {
-            passedUnread = true;
-            keep(batch);
-            return;
-        }
-        choose(batch);
+        if (batch.baseOffset() >= rules.mappedEnd()) { keep(batch); return; }
+if (batch.isControl()) { addControl(batch); return; }
+cursor = bounded.of(batch);
+if (cursor == null) { addUnread(batch); return; }
+choose(batch);
+if (batch.isTransactional() && !kept.isEmpty()) { inTransaction.add(batch.producerId()); }
         if (kept.isEmpty() && !isRemembered(batch)) {
             remove(batch);
             return;
@@ -78,7 +80,19 @@ public final class BatchCompactor implements AutoCloseable {
         target.accept(rewriter.rewrite(batch, kept, horizon));
     }
 
-    /** Hands out what is held back: to be called at a segment's end. */
+    /** See {@link EmptyBatch#endsTransactions} for why no other transaction may be open. */
+private void addControl(RecordBatch batch) throws IOException {
+if (TransactionMarker.is(batch) && inTransaction.isEmpty()) { remove(batch); } else { inTransaction.remove(batch.producerId()); keep(batch); }
+}
+
+private void addUnread(RecordBatch batch) throws IOException {
+if (rules.aborted().contains(batch)) { remove(batch); return; }
+if (batch.isTransactional()) { inTransaction.add(batch.producerId()); }
+passedUnread = true;
+keep(batch);
+}
+
+/** Hands out what is held back: to be called at a segment's end. */
     public void flush() throws IOException {
         endGap();
     }
@@ -108,7 +122,8 @@ public final class BatchCompactor implements AutoCloseable {
         kept.clear();
         records = batch.recordCount();
         tombstones = false;
-        for (int i = 0; cursor.next(); i++) {
+if (rules.aborted().contains(batch)) { return; }
+for (int i = 0; cursor.next(); i++) {
             if (staying(batch)) {
                 kept.set(i);
                 tombstones |= cursor.valueLength() < 0 && cursor.offset() < rules.mappedEnd();
@@ -154,18 +169,20 @@ public final class BatchCompactor implements AutoCloseable {
         boolean joins =
                 gapStart >= 0 && batch.leaderEpoch() == gapEpoch && batch.nextOffset() - gapStart < Integer.MAX_VALUE;
         changed |= joins || !EmptyBatch.is(batch);
-        removedRecords += records;
+        removedRecords += batch.recordCount();
         if (!joins) {
             endGap();
             gapStart = batch.baseOffset();
             gapEpoch = batch.leaderEpoch();
         }
         gapEnd = batch.nextOffset();
+gapEndsTransactions |= batch.isControl() || EmptyBatch.endsTransactions(batch);
     }
 
     private void endGap() throws IOException {
         if (gapStart >= 0) {
-            target.accept(EmptyBatch.of(gapStart, gapEnd, gapEpoch));
+            target.accept(EmptyBatch.of(gapStart, gapEnd, gapEpoch, gapEndsTransactions));
+gapEndsTransactions = false;
             gapStart = -1;
         }
     }

@@ -174,7 +174,8 @@ final class CompactionPass implements AutoCloseable {
 
     /** False if there is no room for a key; the map ends before its record then. */
     private boolean mapKeys(RecordBatch batch) {
-        if (batch.nextOffset() <= plan.cleanedTo() || batch.isControl()) {
+        if (batch.baseOffset() >= plan.aborted().endOffset()) { mappedEnd = batch.baseOffset(); return false; }
+if (batch.nextOffset() <= plan.cleanedTo() || batch.isControl() || plan.aborted().contains(batch)) {
             return true;
         }
         RecordCursor cursor = bounded.of(batch);
@@ -210,7 +211,7 @@ final class CompactionPass implements AutoCloseable {
                 mappedEnd,
                 plan.nowMs(),
                 plan.config().compaction().deleteRetentionMs(),
-                plan.producerBatches());
+                plan.producerBatches(), plan.aborted());
         compactor = new BatchCompactor(keys, rules, batch -> staged.add(batch));
     }
 

@@ -1,5 +1,6 @@
 package io.lograft.dataplane.log.compaction;
 
+import io.lograft.dataplane.log.transaction.AbortedRange;
 import io.lograft.base.EventLoop;
 import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.segment.LogFiles;
@@ -10,12 +11,13 @@ import java.util.List;
  * What of one log is to be compacted, as its loop saw it. Immutable; the cleaner works from it and asks the owner before
  * anything is replaced.
  *
- * @param segments sealed segments in order, from the log's first one on; all of them below the high watermark, durable
+ * @param segments sealed segments in order, from the log's first one on; all of them below the last stable offset, durable
  *     and under their own names
  * @param startOffset where the log starts
  * @param cleanedTo below this nothing is repeated but what older passes left
  * @param nowMs wall-clock time of the plan
  * @param producerBatches base offsets of the batches by which producers are remembered, ascending
+ * @param aborted from {@code cleanedTo} on; the pass maps no key beyond its end
  * @param scanOnly changes nothing, and only finds out when the next tombstone expires
  */
 public record CompactionPlan(
@@ -28,7 +30,7 @@ public record CompactionPlan(
         long startOffset,
         long cleanedTo,
         long nowMs,
-        long[] producerBatches,
+        long[] producerBatches, AbortedRange aborted,
         boolean scanOnly) {
 
     /** Offset after the last record that may be touched. */

@@ -1,5 +1,6 @@
 package io.lograft.dataplane.log.compaction;
 
+import io.lograft.dataplane.log.transaction.AbortedRange;
 /**
  * What one pass of compaction goes by.
  *
@@ -8,6 +9,7 @@ package io.lograft.dataplane.log.compaction;
  * @param nowMs wall-clock time of the pass
  * @param deleteRetentionMs how long tombstones are kept once they are the last of their key
  * @param producerBatches base offsets of the batches by which idempotent producers are remembered, ascending
+ * @param aborted the aborted transactions that earlier passes have not removed
  */
 public record CompactionRules(
-        long startOffset, long mappedEnd, long nowMs, long deleteRetentionMs, long[] producerBatches) {}
+        long startOffset, long mappedEnd, long nowMs, long deleteRetentionMs, long[] producerBatches, AbortedRange aborted) {}

@@ -16,11 +16,11 @@ public final class ProducerEntry {
     /** When this process saw the producer first. Not stored in snapshots. */
     long firstSeenMs;
 
-    /** Where its transaction began, -1 outside of one. Kept from format version 1 on; there are no transactions yet. */
+    /** Where its transaction began, -1 outside of one. */
     long transactionFirstOffset = -1;
 
-    /** Epoch of the coordinator that ended its last transaction, -1 if none did. As above. */
-    int coordinatorEpoch = -1;
+    /** The number of its last ended transaction, -1 if none. */
+int transactionNumber = -1;
 
     private final int[] sequences = new int[BATCHES];
     private final int[] deltas = new int[BATCHES];
@@ -33,7 +33,9 @@ public final class ProducerEntry {
         this.epoch = epoch;
     }
 
-    public int batches() {
+    boolean isInTransaction() { return transactionFirstOffset >= 0; }
+
+public int batches() {
         return count;
     }
 

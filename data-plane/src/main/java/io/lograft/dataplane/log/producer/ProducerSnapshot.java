@@ -1,5 +1,6 @@
 package io.lograft.dataplane.log.producer;
 
+import io.lograft.dataplane.log.transaction.TransactionIndex;
 import io.lograft.dataplane.log.disk.CorruptFileException;
 import io.lograft.dataplane.log.disk.FileFormat;
 import java.io.IOException;
@@ -13,9 +14,10 @@ public final class ProducerSnapshot {
     private static final int ENTRY_BYTES = 3 * Long.BYTES + Short.BYTES + Integer.BYTES + 1;
     private static final int BATCH_BYTES = 2 * Integer.BYTES + Long.BYTES;
     private static final int RANGE_BYTES = 3 * Long.BYTES;
+private static final int TRANSACTION_BYTES_MAX = 64 << 20;
 
     /** As many producers as a table holds, each with all its batches. */
-    public static final int MAX_BYTES = HEADER_BYTES
+    public static final int MAX_BYTES = HEADER_BYTES + TRANSACTION_BYTES_MAX
             + ProducerTable.MAX_PRODUCERS * (ENTRY_BYTES + ProducerEntry.BATCHES * BATCH_BYTES)
             + EvictedProducers.RANGES_MAX * RANGE_BYTES
             + Integer.BYTES;
@@ -30,8 +32,13 @@ public final class ProducerSnapshot {
         for (ProducerEntry entry : entries) {
             bytes += ENTRY_BYTES + entry.batches() * BATCH_BYTES;
         }
-        ByteBuffer target = ByteBuffer.allocate(bytes);
-        FileFormat.putPreamble(target, FileFormat.PRODUCERS_MAGIC);
+        // A log without transactions keeps the format that lower feature levels read.
+TransactionIndex transactions = producers.transactions();
+ByteBuffer target = ByteBuffer.allocate(bytes + transactions.encodedBytes());
+if (transactions.isEmpty()) { FileFormat.putPreamble(target, FileFormat.PRODUCERS_MAGIC); } else {
+FileFormat.putPreamble(target, FileFormat.TRANSACTIONAL_PRODUCERS_MAGIC);
+transactions.write(target);
+}
         target.putLong(offset).put((byte) (producers.isForgetful() ? 1 : 0)).putInt(entries.size());
         entries.forEach(entry -> put(target, entry));
         evicted.forEach(
@@ -41,14 +48,17 @@ public final class ProducerSnapshot {
     }
 
     public static ProducerTable decode(ByteBuffer source, long offset, Path file) throws IOException {
-        FileFormat.check(source, FileFormat.PRODUCERS_MAGIC, file);
-        source.limit(source.limit() - Integer.BYTES);
+        boolean transactional = source.remaining() >= Long.BYTES && source.getLong(0) == FileFormat.TRANSACTIONAL_PRODUCERS_MAGIC;
+FileFormat.check(source, transactional ? FileFormat.TRANSACTIONAL_PRODUCERS_MAGIC : FileFormat.PRODUCERS_MAGIC, file);
+source.limit(source.limit() - Integer.BYTES);
+ProducerTable producers = new ProducerTable();
+if (transactional) { producers.transactions().read(source, file); }
         FileFormat.need(source, Long.BYTES + 1 + Integer.BYTES, file);
         long takenAt = source.getLong();
         if (takenAt != offset) {
             throw new CorruptFileException(file, FileFormat.PREAMBLE_BYTES, "it was taken at offset " + takenAt);
         }
-        ProducerTable producers = new ProducerTable();
+        
         if (source.get() != 0) {
             producers.markForgetful();
         }
@@ -67,7 +77,7 @@ public final class ProducerSnapshot {
                 .putShort(entry.epoch)
                 .putLong(entry.lastSeenMs)
                 .putLong(entry.transactionFirstOffset)
-                .putInt(entry.coordinatorEpoch)
+                .putInt(entry.transactionNumber)
                 .put((byte) entry.batches());
         for (int i = 0; i < entry.batches(); i++) {
             target.putInt(entry.sequence(i)).putInt(entry.delta(i)).putLong(entry.offset(i));
@@ -81,7 +91,7 @@ public final class ProducerSnapshot {
         ProducerEntry entry = new ProducerEntry(source.getLong(), source.getShort());
         entry.lastSeenMs = source.getLong();
         entry.transactionFirstOffset = source.getLong();
-        entry.coordinatorEpoch = source.getInt();
+        entry.transactionNumber = source.getInt();
         int batches = source.get();
         if (batches < 0 || batches > ProducerEntry.BATCHES || source.remaining() < batches * BATCH_BYTES) {
             throw new CorruptFileException(file, source.position(), "a producer has " + batches + " batches");

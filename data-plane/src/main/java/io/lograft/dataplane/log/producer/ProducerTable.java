@@ -1,5 +1,9 @@
 package io.lograft.dataplane.log.producer;
 
+import java.util.stream.Stream;
+import io.lograft.proto.batch.TransactionMarker;
+import io.lograft.proto.v1.ActiveProducer;
+import io.lograft.dataplane.log.transaction.TransactionIndex;
 import io.lograft.base.ErrorCode;
 import io.lograft.dataplane.log.AppendResult;
 import io.lograft.dataplane.log.ProducerStates;
@@ -13,7 +17,8 @@ import java.util.stream.LongStream;
 
 /**
  * The idempotent producers that wrote to one log. An open-addressed table by producer id, made when the first producer
- * comes. Only the partition's loop changes entries; {@link ProducerBudget} evicts them from any thread.
+ * comes. Only the partition's loop changes entries; {@link ProducerBudget} evicts them from any thread. A producer with an open
+ * transaction is never dropped; its coordinator charges it to the transaction budget instead.
  */
 public final class ProducerTable implements ProducerStates {
 
@@ -23,9 +28,11 @@ public final class ProducerTable implements ProducerStates {
     private static final int INITIAL_SLOTS = 8;
 
     private final EvictedProducers evicted = new EvictedProducers();
-    private AtomicLong counter = new AtomicLong();
+    private final TransactionIndex transactions = new TransactionIndex();
+private AtomicLong counter = new AtomicLong();
     private ProducerEntry[] slots;
     private int size;
+private int inTransaction;
     private boolean forgetful;
     private long newestMs;
 
@@ -43,7 +50,25 @@ public final class ProducerTable implements ProducerStates {
         return entry == null ? -1 : entry.epoch;
     }
 
-    /**
+    public TransactionIndex transactions() { return transactions; }
+
+@Override public synchronized int openTransactions() { return inTransaction; }
+
+@Override public synchronized ActiveProducer stateOf(long producerId) {
+ProducerEntry entry = find(producerId);
+if (entry == null) { return null; }
+TransactionIndex.Open open = transactions.open().get(producerId);
+return ActiveProducer.newBuilder().setProducerId(producerId).setProducerEpoch(entry.epoch)
+.setLastSequence(entry.batches() == 0 ? -1 : (entry.nextSequence() - 1) & Integer.MAX_VALUE).setLastWriteMs(entry.lastSeenMs)
+.setTransactionNumber(entry.transactionNumber).setTransactionStartOffset(entry.transactionFirstOffset).setTransactionStartedAtMs(open == null ? -1 : open.startedMs()).build();
+}
+
+@Override public synchronized List<ActiveProducer> describe(int countMax) {
+List<ProducerEntry> others = countMax <= inTransaction ? List.of() : evictable();
+return Stream.concat(transactions.open().keySet().stream(), others.stream().map(entry -> entry.producerId).sorted()).limit(countMax).map(this::stateOf).toList();
+}
+
+/**
      * Whether producers may have been here that are not known any more. Until then the first batch of an unknown producer
      * must have sequence 0; afterwards a {@linkplain RecordBatch#isResuming resuming} batch may have any.
      */
@@ -57,12 +82,12 @@ public final class ProducerTable implements ProducerStates {
 
     @Override
     public synchronized AppendResult check(RecordBatch batch) {
-        if (!batch.hasProducerId()) {
-            return null;
+        if (!batch.hasProducerId() || batch.isControl()) { return null;
         }
         ProducerEntry entry = find(batch.producerId());
         if (entry == null) {
-            return batch.isStarting() ? null : checkUnknown(batch);
+            // Without state there is no open transaction in which the batch could be a duplicate.
+return batch.isStarting() || (batch.isTransactional() && batch.baseSequence() == 0) ? null : checkUnknown(batch);
         }
         if (batch.producerEpoch() < entry.epoch) {
             return AppendResult.refused(
@@ -70,7 +95,10 @@ public final class ProducerTable implements ProducerStates {
                     "producer " + batch.producerId() + " wrote with epoch " + entry.epoch + ", the batch has epoch "
                             + batch.producerEpoch() + "; a newer instance has taken over, stop this one");
         }
-        if (batch.producerEpoch() > entry.epoch) {
+        if (entry.isInTransaction() && !batch.isTransactional()) {
+return AppendResult.refused(ErrorCode.INVALID_TRANSACTION_STATE, "producer " + batch.producerId() + " sent a batch outside its open transaction; end the transaction first");
+}
+if (batch.producerEpoch() > entry.epoch) {
             return batch.baseSequence() == 0 ? null : outOfOrder(batch, 0);
         }
         return checkSequence(entry, batch);
@@ -127,6 +155,10 @@ public final class ProducerTable implements ProducerStates {
     public synchronized void update(RecordBatch batch, long nowMs) {
         if (!batch.hasProducerId()) {
             forgetful |= EmptyBatch.is(batch);
+if (EmptyBatch.endsTransactions(batch)) {
+transactions.open().keySet().forEach(id -> setTransaction(find(id), -1));
+transactions.update(batch, nowMs);
+}
             return;
         }
         ProducerEntry entry = find(batch.producerId());
@@ -137,13 +169,31 @@ public final class ProducerTable implements ProducerStates {
         } else if (entry.epoch != batch.producerEpoch()) {
             entry.begin(batch.producerEpoch());
         }
-        entry.add(batch.baseSequence(), batch.lastOffsetDelta(), batch.baseOffset());
+        if (!batch.isControl()) { entry.add(batch.baseSequence(), batch.lastOffsetDelta(), batch.baseOffset()); } else if (TransactionMarker.is(batch) && TransactionMarker.number(batch) != TransactionMarker.NO_NUMBER) { entry.transactionNumber = TransactionMarker.number(batch); }
+if (batch.isTransactional()) {
+transactions.update(batch, nowMs);
+TransactionIndex.Open open = transactions.open().get(entry.producerId);
+setTransaction(entry, open == null ? -1 : open.firstOffset());
+}
         // Who wrote while the clock was wrongly back must not look old once it is put right.
         newestMs = Math.max(newestMs, nowMs);
         entry.lastSeenMs = newestMs;
     }
 
-    synchronized void insert(ProducerEntry entry) {
+    private void setTransaction(ProducerEntry entry, long firstOffset) {
+int opened = (firstOffset >= 0 ? 1 : 0) - (entry.isInTransaction() ? 1 : 0);
+entry.transactionFirstOffset = firstOffset;
+inTransaction += opened;
+counter.addAndGet(-opened);
+}
+
+private List<ProducerEntry> evictable() {
+List<ProducerEntry> entries = all();
+entries.removeIf(ProducerEntry::isInTransaction);
+return entries;
+}
+
+synchronized void insert(ProducerEntry entry) {
         if (size >= MAX_PRODUCERS) {
             evict(size / 2);
         }
@@ -154,7 +204,7 @@ public final class ProducerTable implements ProducerStates {
         }
         place(entry);
         size++;
-        counter.incrementAndGet();
+        if (entry.isInTransaction()) { inTransaction++; } else { counter.incrementAndGet(); }
         entry.firstSeenMs = entry.lastSeenMs;
         oldestMs = Math.min(oldestMs, entry.lastSeenMs);
         newestMs = Math.max(newestMs, entry.lastSeenMs);
@@ -167,7 +217,7 @@ public final class ProducerTable implements ProducerStates {
             return;
         }
         List<ProducerEntry> entries = all();
-        if (entries.removeIf(entry -> entry.lastSeenMs < beforeMs)) {
+        if (entries.removeIf(entry -> entry.lastSeenMs < beforeMs && !entry.isInTransaction())) {
             keepOnly(entries);
         }
         oldestMs = entries.stream().mapToLong(entry -> entry.lastSeenMs).min().orElse(Long.MAX_VALUE);
@@ -187,23 +237,23 @@ public final class ProducerTable implements ProducerStates {
 
     /** Moves this table's entries, present and future, to another counter. */
     synchronized void countIn(AtomicLong other) {
-        counter.addAndGet(-size);
+        counter.addAndGet(inTransaction - size);
         counter = other;
-        counter.addAndGet(size);
+        counter.addAndGet(size - inTransaction);
     }
 
     synchronized long[] ranks() {
-        return all().stream().mapToLong(ProducerEntry::rank).toArray();
+        return evictable().stream().mapToLong(ProducerEntry::rank).toArray();
     }
 
     /** Evicts up to this many entries, lowest rank first, and returns their number. */
     synchronized int evict(int countMax) {
-        int count = Math.min(countMax, size);
+        int count = Math.min(countMax, size - inTransaction);
         if (count == 0) {
             return 0;
         }
         List<ProducerEntry> entries = all();
-        entries.sort(Comparator.comparingLong(ProducerEntry::rank).thenComparingLong(ProducerEntry::newestOffset));
+        entries.sort(Comparator.comparing(ProducerEntry::isInTransaction).thenComparingLong(ProducerEntry::rank).thenComparingLong(ProducerEntry::newestOffset));
         for (ProducerEntry entry : entries.subList(0, count)) {
             noteEvicted(new EvictedProducers.Range(entry.producerId, entry.producerId, entry.lastSeenMs));
         }

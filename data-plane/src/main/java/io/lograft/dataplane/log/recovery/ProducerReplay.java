@@ -1,5 +1,6 @@
 package io.lograft.dataplane.log.recovery;
 
+import io.lograft.dataplane.log.transaction.TransactionIndex;
 import io.lograft.base.DiskFile;
 import io.lograft.dataplane.log.disk.CorruptFileException;
 import io.lograft.dataplane.log.producer.ProducerTable;
@@ -73,8 +74,10 @@ public final class ProducerReplay {
             long limit = known == null ? file.size() : known.endPosition();
             SegmentWalker walker = new SegmentWalker(file, position, limit, offset, -1);
             while (walker.endOffset() < endOffset && walker.next()) {
-                if (walker.batch().baseOffset() >= from) {
-                    producers.update(walker.batch(), nowMs);
+                // Compaction may have merged the offsets around the snapshot into one empty batch.
+if (walker.batch().nextOffset() > from) { producers.update(walker.batch(), nowMs);
+TransactionIndex.Sealed sealed = producers.transactions().seal(TransactionIndex.PAGE_ENTRIES);
+if (sealed != null) { files.writeAborted(sealed); }
                 }
             }
             if (walker.problem() != null) {

@@ -1,5 +1,8 @@
 package io.lograft.dataplane.log.segment;
 
+import io.lograft.dataplane.log.transaction.TransactionIndex;
+import io.lograft.dataplane.log.transaction.AbortedPage;
+import io.lograft.dataplane.log.transaction.AbortedTransaction;
 import io.lograft.base.Clock;
 import io.lograft.base.Disk;
 import io.lograft.base.DiskFile;
@@ -28,6 +31,7 @@ public final class LogFiles {
     public static final String LOG_SUFFIX = ".log";
     public static final String INDEX_SUFFIX = ".index";
     public static final String PRODUCERS_SUFFIX = ".producers";
+public static final String ABORTED_SUFFIX = ".aborted";
 
     /** Ends the name of a segment that was found damaged; kept for a look, until the partition is deleted. */
     public static final String CORRUPT_MARK = ".corrupt~";
@@ -246,7 +250,23 @@ public final class LogFiles {
         }
     }
 
-    public ProducerTable readSnapshot(long offset) throws IOException {
+    /** Does nothing on a full disk: the page can be rebuilt. */
+public void writeAborted(TransactionIndex.Sealed sealed) throws IOException {
+try { WholeFile.replace(disk, aborted(sealed.page().lastMarker()), sealed.page().encode(sealed.entries())); } catch (NoSpaceException full) { return; }
+}
+
+public List<AbortedTransaction> readAborted(AbortedPage page) throws IOException {
+Path path = aborted(page.lastMarker());
+return page.decode(WholeFile.read(disk, path, AbortedPage.FILE_BYTES_MAX), path);
+}
+
+public void deleteAbortedBelow(long offset) throws IOException {
+for (long lastMarker : offsets(names(), ABORTED_SUFFIX)) { if (lastMarker < offset) { disk.delete(aborted(lastMarker)); } }
+}
+
+private Path aborted(long lastMarker) { return directory.resolve(name(lastMarker, ABORTED_SUFFIX)); }
+
+public ProducerTable readSnapshot(long offset) throws IOException {
         Path path = producers(offset);
         return ProducerSnapshot.decode(WholeFile.read(disk, path, ProducerSnapshot.MAX_BYTES), offset, path);
     }
@@ -275,6 +295,7 @@ public final class LogFiles {
         }
         disk.delete(next());
         deleteSnapshotsAbove(-1);
+deleteAbortedBelow(Long.MAX_VALUE);
         sync();
         return withDurableName(createSegment(offset));
     }

@@ -1,5 +1,6 @@
 package io.lograft.dataplane.log.store;
 
+import io.lograft.dataplane.log.transaction.TransactionIndex;
 import io.lograft.base.DiskFile;
 import io.lograft.base.EventLoop;
 import io.lograft.base.NoSpaceException;
@@ -195,7 +196,13 @@ final class LogJobs {
         submit("saving the producers' state", () -> files.writeSnapshot(offset, snapshot.duplicate()));
     }
 
-    /** Cuts a failed write off the active segment. */
+    void writeAborted(TransactionIndex.Sealed sealed, Runnable done) {
+submit("writing aborted transactions", () -> { files.writeAborted(sealed); loop.execute(done); });
+}
+
+void deleteAbortedBelow(long offset) { submit("deleting aborted transactions", () -> files.deleteAbortedBelow(offset)); }
+
+/** Cuts a failed write off the active segment. */
     void cutBack(ActiveSegment active, int sizeBytes, String detail) {
         submit("cutting back a segment", () -> {
             context.space().onNoSpace(detail);

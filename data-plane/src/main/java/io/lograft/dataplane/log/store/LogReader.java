@@ -88,7 +88,7 @@ final class LogReader {
             return batches;
         }
         List<ByteBuffer> cut = new ArrayList<>(batches.size() + 1);
-        cut.add(EmptyBatch.of(offset, view.nextOffset(), view.leaderEpoch()));
+        cut.add(EmptyBatch.of(offset, view.nextOffset(), view.leaderEpoch(), EmptyBatch.endsTransactions(view)));
         ByteBuffer rest = first.duplicate().position(view.endPosition());
         if (rest.hasRemaining()) {
             cut.add(rest);

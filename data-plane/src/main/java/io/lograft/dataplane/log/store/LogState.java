@@ -136,7 +136,9 @@ final class LogState {
                 newestWrittenMs);
     }
 
-    long newestBase() {
+    long lastStableOffset(long bound) { return producers.transactions().lastStableOffset(bound); }
+
+long newestBase() {
         return active == null ? idleBase : active.baseOffset();
     }
 

@@ -31,6 +31,7 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
     private final LogJobs jobs;
     private final SegmentRoller roller;
     private final LogReader reader;
+private final AbortedIndex aborted;
     private final Host host;
     private boolean compacting;
     private long pausedUntilMs = Long.MIN_VALUE;
@@ -60,7 +61,7 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
         void onCorrupt(String detail);
     }
 
-    LogUpkeep(LogState state, LoopLogs loops, LogJobs jobs, SegmentRoller roller, LogReader reader, Host host) {
+    LogUpkeep(LogState state, LoopLogs loops, LogJobs jobs, SegmentRoller roller, LogReader reader, AbortedIndex aborted, Host host) { this.aborted = aborted;
         this.state = state;
         this.loops = loops;
         this.jobs = jobs;
@@ -75,6 +76,7 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
             return;
         }
         state.producers.expire(nowMs - loops.context().producers().expirationMs());
+aborted.trim();
         if (host.config().delete()) {
             retain(nowMs);
         }
@@ -169,20 +171,18 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
             return;
         }
         compacting = true;
-        loops.context()
-                .cleaner()
-                .offer(new CompactionPlan(
-                        state.files,
-                        loops.loop(),
-                        this,
-                        host.config(),
-                        state.generation,
-                        segments,
-                        state.startOffset,
-                        Math.max(state.cleanedTo, segments.get(0).baseOffset()),
-                        nowMs,
-                        state.producers.batchOffsets(),
-                        scanOnly));
+offer(segments, scanOnly, nowMs);
+}
+
+private void offer(List<Segment> segments, boolean scanOnly, long nowMs) {
+int generation = state.generation;
+long cleanedTo = Math.max(state.cleanedTo, segments.get(0).baseOffset());
+aborted.findSome(cleanedTo, segments.get(segments.size() - 1).endOffset(), found -> {
+compacting = found.isPresent() && (host.isOpen() || host.isIdle());
+if (compacting) {
+loops.context().cleaner().offer(new CompactionPlan(state.files, loops.loop(), this, host.config(), generation, segments, state.startOffset, cleanedTo, nowMs, state.producers.batchOffsets(), found.get(), scanOnly));
+}
+});
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.lograft.dataplane.log.store;
 
+import io.lograft.dataplane.log.transaction.TransactionIndex;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.log.AppendResult;
@@ -45,6 +46,7 @@ final class PartitionLog
     private final LogUpkeep upkeep;
     private final LogAppender appender;
     private final FlushMode flush;
+private final AbortedIndex aborted;
     private final ClosedHandler closed;
     private final ArrayDeque<Runnable> whenSettled = new ArrayDeque<>(0);
 
@@ -100,8 +102,9 @@ final class PartitionLog
                 loops.context().syncs(),
                 loops.context().stalls(),
                 this);
-        this.roller = new SegmentRoller(state, jobs);
-        this.upkeep = new LogUpkeep(state, loops, jobs, roller, reader, this);
+        this.aborted = new AbortedIndex(state, loops, jobs, this);
+this.roller = new SegmentRoller(state, jobs, aborted);
+        this.upkeep = new LogUpkeep(state, loops, jobs, roller, reader, aborted, this);
         this.appender = new LogAppender(state, loops, roller, this);
         this.flush = new FlushMode(state, jobs, config.flushAsync());
         this.phase = Phase.IDLE;
@@ -263,6 +266,7 @@ final class PartitionLog
         active.noteWritten(state.endOffset);
         state.tail.add(batches, baseOffset, state.endOffset);
         durability.written(active);
+aborted.spill(TransactionIndex.PAGE_ENTRIES);
         markDirty();
         if (flush.isAsync()) {
             reportPosition();
@@ -370,6 +374,7 @@ final class PartitionLog
     public void noteHighWatermark(long offset) {
         if (offset != state.highWatermark) {
             state.highWatermark = offset;
+state.producers.transactions().onHighWatermark(offset);
             markDirty();
         }
     }
@@ -561,7 +566,13 @@ final class PartitionLog
         }
     }
 
-    /** Whether something can be read now; if not, says why. */
+    @Override public void readCommitted(long offset, long boundOffset, int maxBytes, ReadCallback callback) {
+read(offset, boundOffset, maxBytes, new CommittedRead(state, aborted, offset, callback, () -> readCommitted(offset, boundOffset, maxBytes, callback)));
+}
+
+@Override public long lastStableOffset(long highWatermark) { return Math.min(highWatermark, Math.max(state.startOffset, state.lastStableOffset(highWatermark))); }
+
+/** Whether something can be read now; if not, says why. */
     private boolean isReadable(BiConsumer<ErrorCode, String> answer) {
         if (phase == Phase.FAILED || phase == Phase.CLOSED) {
             answer.accept(

@@ -4,7 +4,7 @@ import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.segment.Segment;
 import io.lograft.dataplane.log.segment.SegmentIndex;
 
-/** What a topic's settings still keep of a log. Pure; whole segments below the high watermark only. */
+/** What a topic's settings still keep of a log. Pure; whole segments below the last stable offset only. */
 final class Retention {
     private Retention() {}
 
@@ -15,7 +15,7 @@ final class Retention {
         for (Segment segment : state.sealed) {
             boolean tooOld = config.retentionMs() >= 0 && segment.agedFromMs(nowMs) < nowMs - config.retentionMs();
             boolean tooMuch = config.retentionBytes() >= 0 && total - segment.sizeBytes() >= config.retentionBytes();
-            if ((!tooOld && !tooMuch) || segment.endOffset() > state.highWatermark) {
+            if ((!tooOld && !tooMuch) || segment.endOffset() > state.lastStableOffset(state.highWatermark)) {
                 break;
             }
             total -= segment.sizeBytes();
@@ -32,6 +32,6 @@ final class Retention {
                 && newest.blocks() > 0
                 && Segment.agedFromMs(newest.largestTimestamp(), state.newestWrittenMs, nowMs)
                         < nowMs - config.retentionMs()
-                && state.endOffset <= state.highWatermark;
+                && state.endOffset <= state.lastStableOffset(state.highWatermark);
     }
 }

@@ -21,6 +21,7 @@ final class SegmentRoller {
 
     private final LogState state;
     private final LogJobs jobs;
+private final AbortedIndex aborted;
     private ActiveSegment next;
     private boolean nextRequested;
 
@@ -30,7 +31,7 @@ final class SegmentRoller {
     /** Position up to which a saved index and snapshot spare recovery the walk. */
     private int savedPosition;
 
-    SegmentRoller(LogState state, LogJobs jobs) {
+    SegmentRoller(LogState state, LogJobs jobs, AbortedIndex aborted) { this.aborted = aborted;
         this.state = state;
         this.jobs = jobs;
     }
@@ -127,7 +128,8 @@ final class SegmentRoller {
         next = null;
         savedPosition = SegmentHeader.BYTES;
         state.firstAppendMs = nowMs;
-        jobs.nameNext(old, frames, snapshot(), state.active);
+        aborted.spill(1);
+jobs.nameNext(old, frames, snapshot(), state.active);
         closeIfDone(old);
     }
 

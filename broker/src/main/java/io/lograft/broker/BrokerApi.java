@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.lograft.base.CallReply;
 import io.lograft.base.CallType;
 import io.lograft.base.EventLoop;
+import io.lograft.base.NetServer;
 import io.lograft.broker.admin.AdminCalls;
 import io.lograft.broker.admin.BrokerCalls;
 import io.lograft.broker.admin.PlanCalls;
@@ -11,6 +12,7 @@ import io.lograft.broker.group.GroupApi;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.ImageHints;
+import io.lograft.broker.metadata.InternalTopicCreation;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.metadata.TopicCreation;
 import io.lograft.broker.partition.InitProducerService;
@@ -21,6 +23,7 @@ import io.lograft.broker.request.Request;
 import io.lograft.broker.request.RequestChain;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
+import io.lograft.broker.transaction.TransactionApi;
 import io.lograft.dataplane.DataPlane;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -35,6 +38,7 @@ public final class BrokerApi {
     private final MetadataView view;
     private final PartitionApi partitions;
     private final GroupApi groups;
+    private final TransactionApi transactions;
     private final Barrier barrier;
     private final TopicCreation topicCreation;
     private final Map<CallType<?, ?>, Call<?, ?>> calls = new LinkedHashMap<>();
@@ -49,10 +53,16 @@ public final class BrokerApi {
             RequestChain chain, DataPlane dataPlane, ClusterAccess cluster, EventLoop intake, EventLoop planner) {
         this.chain = chain;
         this.view = cluster.view();
-        this.partitions = new PartitionApi(chain, dataPlane, new ImageHints(view::image));
+
         this.groups = new GroupApi(chain, dataPlane.groups(), view);
         this.topicCreation = new TopicCreation(cluster.topicDefaults(), view);
         this.barrier = new Barrier(cluster.controller(), view);
+        InitProducerService producerIds = new InitProducerService(cluster.controller(), intake);
+        InternalTopicCreation internalTopics =
+                new InternalTopicCreation(cluster.controller(), barrier, cluster.expectedBrokers());
+        this.transactions = new TransactionApi(dataPlane, view, cluster.net(), internalTopics, producerIds);
+        this.partitions = new PartitionApi(chain, dataPlane, new ImageHints(view::image), transactions);
+        dataPlane.transactions().start(transactions, cluster.transactionLimits());
         AdminCalls admin = new AdminCalls(
                 cluster.controller(),
                 view,
@@ -62,8 +72,9 @@ public final class BrokerApi {
                 cluster.voters());
         Stream.of(
                         admin.calls(),
-                        partitions.calls(new InitProducerService(cluster.controller(), intake)),
-                        groups.calls(cluster.controller(), barrier, cluster.expectedBrokers()))
+                        partitions.calls(producerIds),
+                        groups.calls(internalTopics),
+                        transactions.calls(planner))
                 .flatMap(List::stream)
                 .forEach(call -> calls.put(call.type(), call));
     }
@@ -81,6 +92,11 @@ public final class BrokerApi {
         @SuppressWarnings("unchecked") // A row is stored under its own type.
         Call<Q, P> call = (Call<Q, P>) Objects.requireNonNull(calls.get(type), type.name());
         chain.run(call, caller, message, loop, reply);
+    }
+
+    /** Registers with the node port what other brokers call. They have run the chain themselves. */
+    public void servePeers(NetServer nodePort) {
+        transactions.servePeers(nodePort);
     }
 
     public PartitionApi partitions() {

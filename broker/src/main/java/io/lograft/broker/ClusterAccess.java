@@ -3,6 +3,7 @@ package io.lograft.broker;
 import io.lograft.base.Net;
 import io.lograft.broker.metadata.ControllerAccess;
 import io.lograft.broker.metadata.MetadataView;
+import io.lograft.dataplane.api.transaction.TransactionLimits;
 import io.lograft.metadata.balance.DiskSurvey;
 import io.lograft.metadata.op.TopicDefaults;
 import java.util.List;
@@ -24,8 +25,9 @@ public record ClusterAccess(
         DiskSurvey disks,
         Supplier<List<Integer>> voters,
         Supplier<List<Integer>> expectedBrokers,
-        TopicDefaults topicDefaults) {
-    /** With the standard topic defaults. */
+        TopicDefaults topicDefaults,
+        TransactionLimits transactionLimits) {
+    /** With the default options. */
     public ClusterAccess(
             MetadataView view,
             ControllerAccess controller,
@@ -33,6 +35,6 @@ public record ClusterAccess(
             DiskSurvey disks,
             Supplier<List<Integer>> voters,
             Supplier<List<Integer>> expectedBrokers) {
-        this(view, controller, net, disks, voters, expectedBrokers, TopicDefaults.STANDARD);
+        this(view, controller, net, disks, voters, expectedBrokers, TopicDefaults.STANDARD, TransactionLimits.DEFAULTS);
     }
 }

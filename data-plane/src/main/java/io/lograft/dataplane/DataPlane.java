@@ -1,9 +1,5 @@
 package io.lograft.dataplane;
 
-import java.util.Optional;
-import io.lograft.proto.internal.v1.Marker;
-import io.lograft.dataplane.api.transaction.TransactionCoordinator;
-import io.lograft.proto.v1.ActiveProducer;
 import io.lograft.base.NetServer;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.Acks;
@@ -17,8 +13,12 @@ import io.lograft.dataplane.api.OffsetReply;
 import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.dataplane.api.ReplicaFigures;
 import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.dataplane.api.transaction.TransactionCoordinator;
+import io.lograft.proto.internal.v1.Marker;
+import io.lograft.proto.v1.ActiveProducer;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -56,19 +56,22 @@ public interface DataPlane {
      *     subscription ends with {@code DIVERGED} (KIP-320)
      * @param readCommitted stops at the last stable offset, and replaces aborted batches by empty ones
      */
-    FetchSubscription subscribe(TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch, boolean readCommitted);
+    FetchSubscription subscribe(
+            TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch, boolean readCommitted);
 
-/** As above, up to the high watermark. */
-default FetchSubscription subscribe(TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch) { return subscribe(id, leaderEpoch, offset, lastEpoch, false); }
+    /** As above, up to the high watermark. */
+    default FetchSubscription subscribe(TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch) {
+        return subscribe(id, leaderEpoch, offset, lastEpoch, false);
+    }
 
-/** Ends a transaction in a partition that this node leads, and answers when the marker is committed. Idempotent. */
-void writeMarker(TopicIdPartition id, Marker marker, ProduceReply reply);
+    /** Ends a transaction in a partition that this node leads, and answers when the marker is committed. Idempotent. */
+    void writeMarker(TopicIdPartition id, Marker marker, ProduceReply reply);
 
-/** Answers with nothing if this node does not lead the partition. */
-void describeProducers(TopicIdPartition id, int countMax, Consumer<Optional<List<ActiveProducer>>> reply);
+    /** Answers with nothing if this node does not lead the partition. */
+    void describeProducers(TopicIdPartition id, int countMax, Consumer<Optional<List<ActiveProducer>>> reply);
 
-/** The transactional ids that this node coordinates. */
-TransactionCoordinator transactions();
+    /** The transactional ids that this node coordinates. */
+    TransactionCoordinator transactions();
 
     /** Looks up an offset in a partition that this node leads. */
     void listOffset(TopicIdPartition id, int leaderEpoch, OffsetQuery query, OffsetReply reply);

@@ -1,9 +1,5 @@
 package io.lograft.dataplane;
 
-import java.util.Optional;
-import io.lograft.proto.internal.v1.Marker;
-import io.lograft.proto.v1.ActiveProducer;
-import io.lograft.dataplane.replica.ReplicaState;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.Net;
 import io.lograft.base.TopicIdPartition;
@@ -29,7 +25,10 @@ import io.lograft.dataplane.replica.Partition;
 import io.lograft.dataplane.replica.ReplicaContext;
 import io.lograft.dataplane.replica.ReplicaListener;
 import io.lograft.dataplane.replica.ReplicaRepairs;
+import io.lograft.dataplane.replica.ReplicaState;
 import io.lograft.dataplane.replica.Subscription;
+import io.lograft.proto.internal.v1.Marker;
+import io.lograft.proto.v1.ActiveProducer;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,6 +37,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.logging.log4j.LogManager;
@@ -154,17 +154,23 @@ final class LoopReplicas implements OfferIntake, LeaderLines, ReplicaRepairs {
     }
 
     void writeMarker(TopicIdPartition id, Marker marker, ProduceReply reply) {
-Partition partition = partitions.get(id);
-if (partition == null) { reply.onError(ErrorCode.NOT_LEADER, notHere(id), context.hint(id)); }
-else if (isHosted(partition)) { reply.onError(ErrorCode.NOT_ALLOWED, readOnly(partition), context.hint(id)); }
-else { partition.writeMarker(marker, reply); }
-}
+        Partition partition = partitions.get(id);
+        if (partition == null) {
+            reply.onError(ErrorCode.NOT_LEADER, notHere(id), context.hint(id));
+        } else if (isHosted(partition)) {
+            reply.onError(ErrorCode.NOT_ALLOWED, readOnly(partition), context.hint(id));
+        } else {
+            partition.writeMarker(marker, reply);
+        }
+    }
 
-Optional<List<ActiveProducer>> describeProducers(TopicIdPartition id, int countMax) {
-return Optional.ofNullable(partitions.get(id)).filter(partition -> partition.role() == ReplicaState.LEADING).map(partition -> partition.log().producers().describe(countMax));
-}
+    Optional<List<ActiveProducer>> describeProducers(TopicIdPartition id, int countMax) {
+        return Optional.ofNullable(partitions.get(id))
+                .filter(partition -> partition.role() == ReplicaState.LEADING)
+                .map(partition -> partition.log().producers().describe(countMax));
+    }
 
-void read(Subscription subscription) {
+    void read(Subscription subscription) {
         Partition partition = partitions.get(subscription.id());
         if (partition == null) {
             TopicIdPartition id = subscription.id();

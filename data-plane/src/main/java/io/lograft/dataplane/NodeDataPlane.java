@@ -1,10 +1,5 @@
 package io.lograft.dataplane;
 
-import java.util.Optional;
-import io.lograft.proto.internal.v1.Marker;
-import io.lograft.dataplane.api.transaction.TransactionCoordinator;
-import io.lograft.proto.v1.ActiveProducer;
-import io.lograft.dataplane.transaction.NodeTransactions;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Net;
 import io.lograft.base.NetServer;
@@ -25,6 +20,7 @@ import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.dataplane.api.ReplicaFigures;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.group.GroupLimits;
+import io.lograft.dataplane.api.transaction.TransactionCoordinator;
 import io.lograft.dataplane.coordinator.ShardHost;
 import io.lograft.dataplane.group.NodeGroups;
 import io.lograft.dataplane.link.LeaderLink;
@@ -34,12 +30,16 @@ import io.lograft.dataplane.replica.Counters;
 import io.lograft.dataplane.replica.Partition;
 import io.lograft.dataplane.replica.ReplicaContext;
 import io.lograft.dataplane.replica.Subscription;
+import io.lograft.dataplane.transaction.NodeTransactions;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.internal.v1.Marker;
+import io.lograft.proto.v1.ActiveProducer;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -59,7 +59,7 @@ public final class NodeDataPlane implements DataPlane {
     private final List<LoopReplicas> replicas;
     private final Counters counters = new Counters();
     private final NodeGroups groups;
-private final NodeTransactions transactions;
+    private final NodeTransactions transactions;
     private final Map<TopicIdPartition, Leadership> leaderships = new ConcurrentHashMap<>();
     private final Map<String, ShardHost<?>> hosts = new ConcurrentHashMap<>();
     private final Set<LeaderLink> leaderLinks = ConcurrentHashMap.newKeySet();
@@ -110,8 +110,8 @@ private final NodeTransactions transactions;
         this.groups =
                 new NodeGroups(options.brokerId(), groupLimits, id -> this.loops.get(indexOf(id)), this::leaderOf);
         host(GroupCoordinator.TOPIC, groups);
-this.transactions = new NodeTransactions(options.brokerId());
-host(TransactionCoordinator.TOPIC, transactions);
+        this.transactions = new NodeTransactions(options.brokerId());
+        host(TransactionCoordinator.TOPIC, transactions);
     }
 
     /** Has something live on the partitions of an internal topic, and alone write to them. Before the first metadata. */
@@ -162,10 +162,12 @@ host(TransactionCoordinator.TOPIC, transactions);
     }
 
     @Override
-    public FetchSubscription subscribe(TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch, boolean readCommitted) {
+    public FetchSubscription subscribe(
+            TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch, boolean readCommitted) {
         int index = indexOf(id);
         LoopReplicas target = replicas.get(index);
-        return new Subscription(id, leaderEpoch, offset, lastEpoch, readCommitted, loops.get(index), target::read, target::forget);
+        return new Subscription(
+                id, leaderEpoch, offset, lastEpoch, readCommitted, loops.get(index), target::read, target::forget);
     }
 
     @Override
@@ -182,19 +184,24 @@ host(TransactionCoordinator.TOPIC, transactions);
         loops.get(index).run(() -> target.deleteRecords(id, leaderEpoch, beforeOffset, reply));
     }
 
-    @Override public void writeMarker(TopicIdPartition id, Marker marker, ProduceReply reply) {
-int index = indexOf(id);
-loops.get(index).execute(() -> replicas.get(index).writeMarker(id, marker, reply));
-}
+    @Override
+    public void writeMarker(TopicIdPartition id, Marker marker, ProduceReply reply) {
+        int index = indexOf(id);
+        loops.get(index).execute(() -> replicas.get(index).writeMarker(id, marker, reply));
+    }
 
-@Override public void describeProducers(TopicIdPartition id, int countMax, Consumer<Optional<List<ActiveProducer>>> reply) {
-int index = indexOf(id);
-loops.get(index).run(() -> reply.accept(replicas.get(index).describeProducers(id, countMax)));
-}
+    @Override
+    public void describeProducers(TopicIdPartition id, int countMax, Consumer<Optional<List<ActiveProducer>>> reply) {
+        int index = indexOf(id);
+        loops.get(index).run(() -> reply.accept(replicas.get(index).describeProducers(id, countMax)));
+    }
 
-@Override public TransactionCoordinator transactions() { return transactions; }
+    @Override
+    public TransactionCoordinator transactions() {
+        return transactions;
+    }
 
-@Override
+    @Override
     public LeaderHint leaderOf(TopicIdPartition id) {
         Leadership known = leaderships.get(id);
         if (known == null) {

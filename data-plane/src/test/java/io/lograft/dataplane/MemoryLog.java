@@ -1,6 +1,5 @@
 package io.lograft.dataplane;
 
-import io.lograft.proto.v1.ActiveProducer;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.TopicIdPartition;
@@ -14,6 +13,7 @@ import io.lograft.dataplane.log.LogSize;
 import io.lograft.dataplane.log.ProducerStates;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.proto.batch.RecordBatch;
+import io.lograft.proto.v1.ActiveProducer;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -311,11 +311,20 @@ final class MemoryLog implements ReplicaLog, SimBroker.Readable {
     @Override
     public ProducerStates producers() {
         return new ProducerStates() {
-@Override public ActiveProducer stateOf(long producerId) { return null; }
+            @Override
+            public ActiveProducer stateOf(long producerId) {
+                return null;
+            }
 
-@Override public List<ActiveProducer> describe(int countMax) { return List.of(); }
+            @Override
+            public List<ActiveProducer> describe(int countMax) {
+                return List.of();
+            }
 
-@Override public int openTransactions() { return 0; }
+            @Override
+            public int openTransactions() {
+                return 0;
+            }
 
             @Override
             public AppendResult check(RecordBatch batch) {
@@ -510,7 +519,13 @@ final class MemoryLog implements ReplicaLog, SimBroker.Readable {
         });
     }
 
-@Override public void readCommitted(long offset, long boundOffset, int maxBytes, ReadCallback callback) { read(offset, boundOffset, maxBytes, callback); }
+    @Override
+    public void readCommitted(long offset, long boundOffset, int maxBytes, ReadCallback callback) {
+        read(offset, boundOffset, maxBytes, callback);
+    }
 
-@Override public long lastStableOffset(long bound) { return bound; }
+    @Override
+    public long lastStableOffset(long bound) {
+        return bound;
+    }
 }

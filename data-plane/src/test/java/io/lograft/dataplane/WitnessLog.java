@@ -195,7 +195,13 @@ public final class WitnessLog implements ReplicaLog, SimBroker.Readable {
         real.close(done);
     }
 
-@Override public void readCommitted(long offset, long boundOffset, int maxBytes, ReadCallback callback) { real.readCommitted(offset, boundOffset, maxBytes, callback); }
+    @Override
+    public void readCommitted(long offset, long boundOffset, int maxBytes, ReadCallback callback) {
+        real.readCommitted(offset, boundOffset, maxBytes, callback);
+    }
 
-@Override public long lastStableOffset(long bound) { return real.lastStableOffset(bound); }
+    @Override
+    public long lastStableOffset(long bound) {
+        return real.lastStableOffset(bound);
+    }
 }

@@ -16,6 +16,7 @@ import io.lograft.broker.metadata.ControllerAccess;
 import io.lograft.broker.request.Handler;
 import io.lograft.broker.request.RequestChain;
 import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.dataplane.api.transaction.TransactionCoordinator;
 import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.store.StoredFiles;
 import io.lograft.metadata.image.BrokerImage;
@@ -26,6 +27,7 @@ import io.lograft.metadata.image.PartitionTable;
 import io.lograft.metadata.image.Reassignment;
 import io.lograft.metadata.image.SnapshotReader;
 import io.lograft.metadata.image.TopicImage;
+import io.lograft.metadata.op.InternalTopics;
 import io.lograft.metadata.op.Maintenance;
 import io.lograft.metadata.op.Outcome;
 import io.lograft.metadata.op.TopicNames;
@@ -54,7 +56,7 @@ class LayersTest {
 
     /** Pure rules about names and settings, which front ends may apply early. */
     private static final DescribedPredicate<JavaClass> RULES =
-            belongToAnyOf(TopicSettings.class, TopicNames.class, Outcome.class, LogConfig.class);
+            belongToAnyOf(TopicSettings.class, TopicNames.class, InternalTopics.class, Outcome.class, LogConfig.class);
 
     private static JavaClasses classes;
 
@@ -136,6 +138,7 @@ class LayersTest {
                 .should()
                 .dependOnClassesThat(belongToAnyOf(
                                 GroupCoordinator.class,
+                                TransactionCoordinator.class,
                                 ControllerAccess.class,
                                 Barrier.class,
                                 RequestChain.class,

@@ -8,6 +8,7 @@ import io.lograft.kafka.metadata.MetadataRoutes;
 import io.lograft.kafka.offsets.OffsetRoutes;
 import io.lograft.kafka.produce.ProduceRoutes;
 import io.lograft.kafka.request.Route;
+import io.lograft.kafka.transaction.TransactionRoutes;
 import io.lograft.kafka.wire.KafkaApi;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ final class Routes {
                     ConfigRoutes.all(),
                     ProduceRoutes.all(),
                     GroupRoutes.all(),
+                    TransactionRoutes.all(),
                     List.of(FetchSession.route()),
                     OffsetRoutes.all(),
                     MetadataRoutes.all(Routes::apis))

@@ -31,6 +31,7 @@ import io.lograft.server.options.LiveOptions;
 import io.lograft.server.options.NamedListener;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.ReplicationOptions;
+import io.lograft.server.service.GrpcFrontEnd;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
@@ -115,10 +116,9 @@ final class Broker {
         deferred.defer(nodePort, Rpc.REPLICATE);
         deferred.defer(nodePort, Rpc.PRODUCE);
         deferred.defer(nodePort, Rpc.FETCH);
-        deferred.defer(nodePort, Rpc.LIST_OFFSETS);
-        deferred.defer(nodePort, Rpc.INIT_PRODUCER);
+        GrpcFrontEnd.GATEWAY_CALLS.forEach(type -> deferred.defer(nodePort, type));
         deferred.defer(nodePort, Rpc.WATCH_METADATA);
-        deferred.defer(nodePort, Rpc.FIND_COORDINATOR);
+        deferred.defer(nodePort, Rpc.RUN_TRANSACTION_STEPS);
         deferred.defer(nodePort, Rpc.JOIN_GROUP);
         deferred.defer(nodePort, Rpc.DESCRIBE_STORAGE);
     }

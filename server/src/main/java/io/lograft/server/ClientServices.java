@@ -56,9 +56,10 @@ final class ClientServices {
         return ProtoReflectionService.newInstance();
     }
 
-    /** Registers with the node port what gateways use. */
+    /** Registers with the node port what gateways and transaction coordinators use. */
     void serveGateways(NetServer nodePort) {
         new GrpcFrontEnd(broker, Listener.NODE).serveGateways(nodePort);
+        broker.servePeers(nodePort);
     }
 
     /** What {@code grpc.health.v1} answers, for the node as a whole and for each of its services. */

@@ -3,7 +3,7 @@ package io.lograft.server;
 import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.memory.ReceiveMemory;
-import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.dataplane.DataPlane;
 import io.lograft.server.gateway.Gateway;
 import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.metrics.Metric;
@@ -12,6 +12,7 @@ import io.lograft.server.options.GroupOptions;
 import io.lograft.server.options.LimitOptions;
 import io.lograft.server.options.LiveOptions;
 import io.lograft.server.options.ReplicationOptions;
+import io.lograft.server.options.TransactionOptions;
 import io.lograft.server.store.NodeStore;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -42,11 +43,15 @@ final class MemoryMetrics {
                 () -> ports.stream().mapToLong(GrpcServer::memoryRejections).sum());
     }
 
-    void bind(NodeStore store, GroupCoordinator groups, Gateway gateway) {
+    void bind(NodeStore store, DataPlane dataPlane, Gateway gateway) {
         pool("tail_cache", store::tailCacheBytes, () -> options.get(ReplicationOptions.TAIL_CACHE));
         pool("producer_state", store::producerStateBytes, () -> options.get(LimitOptions.PRODUCER_STATE_BYTES_MAX));
         metrics.bind(Metric.PRODUCER_EVICTIONS, store::producerEvictions);
-        pool("group_state", groups::stateBytes, () -> options.get(GroupOptions.STATE_BYTES_MAX));
+        pool(
+                "transaction_state",
+                dataPlane.transactions()::stateBytes,
+                () -> options.get(TransactionOptions.STATE_BYTES_MAX));
+        pool("group_state", dataPlane.groups()::stateBytes, () -> options.get(GroupOptions.STATE_BYTES_MAX));
         pool("gateway_published", gateway::publishedBytes, () -> options.get(LimitOptions.GATEWAY_BYTES_MAX));
         pool("gateway_fetched", gateway::fetchedBytes, () -> options.get(LimitOptions.GATEWAY_BYTES_MAX));
     }

@@ -214,6 +214,7 @@ final class Node {
         figures.bind(dataPlane.metrics());
         new ReplicaMetrics(dataPlane, httpLoop(), topicSettings()).bindTo(parts.metrics());
         figures.bind(dataPlane.groups());
+        figures.bind(dataPlane.transactions());
         figures.bind(store);
         watchLag(broker, dataPlane.groups());
         clientServices = new ClientServices(Wiring.requests(parts, broker, dataPlane), parts);
@@ -228,7 +229,7 @@ final class Node {
         figures.bind(parts.gateway().orElseThrow());
         MemoryMetrics pools = new MemoryMetrics(parts.metrics(), live);
         pools.bind(parts.memory(), List.of(clientPort, parts.nodePort()));
-        pools.bind(store, dataPlane.groups(), parts.gateway().orElseThrow());
+        pools.bind(store, dataPlane, parts.gateway().orElseThrow());
         parts.voter().ifPresent(voter -> {
             broker.onControllerGone(voter::processGone);
             voter.listenTo(broker.session());

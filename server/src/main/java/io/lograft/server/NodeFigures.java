@@ -4,6 +4,7 @@ import io.lograft.base.Latencies;
 import io.lograft.base.Version;
 import io.lograft.dataplane.api.DataPlaneMetrics;
 import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.dataplane.api.transaction.TransactionCoordinator;
 import io.lograft.metadata.controller.Controller;
 import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
@@ -54,6 +55,12 @@ final class NodeFigures {
     void bind(GroupCoordinator groups) {
         metrics.bind(Metric.GROUP_REBALANCES, groups::rebalances);
         metrics.bind(Metric.GROUP_STATE, groups::stateBytes);
+    }
+
+    void bind(TransactionCoordinator transactions) {
+        metrics.bind(Metric.TRANSACTIONS_ACTIVE, transactions::active);
+        metrics.bind(Metric.TRANSACTIONS_COMMITTED, () -> transactions.completed(true));
+        metrics.bind(Metric.TRANSACTIONS_ABORTED, () -> transactions.completed(false));
     }
 
     void bind(NodeStore store) {

@@ -31,6 +31,7 @@ import io.lograft.server.options.LimitOptions;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.ReplicationOptions;
 import io.lograft.server.options.TopicOptions;
+import io.lograft.server.options.TransactionOptions;
 import io.lograft.server.store.NodeStore;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -116,7 +117,8 @@ final class Wiring {
                 new BrokerDisks(parts.net().clients()),
                 broker::voterIds,
                 parts.options().isController() ? broker::voterIds : List::of,
-                TopicOptions.defaults(parts.options()));
+                TopicOptions.defaults(parts.options()),
+                TransactionOptions.limits(parts.options()));
         return new BrokerApi(
                 chain,
                 dataPlane,

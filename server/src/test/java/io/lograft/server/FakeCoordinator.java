@@ -18,6 +18,7 @@ import io.lograft.dataplane.api.group.MemberResult;
 import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.dataplane.api.group.TopicCatalog;
+import io.lograft.dataplane.api.group.TransactionRef;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -169,5 +170,26 @@ public final class FakeCoordinator implements GroupCoordinator {
             hear("disconnected");
             over = true;
         }
+    }
+
+    @Override
+    public void fetchStableOffsets(
+            String group, List<TopicIdPartition> partitions, GroupReply<List<GroupOffset>> reply) {
+        fetchOffsets(group, partitions, reply);
+    }
+
+    @Override
+    public void addPendingOffsets(
+            String group,
+            String member,
+            List<GroupOffset> offsets,
+            TransactionRef transaction,
+            GroupReply<Boolean> reply) {
+        throw new UnsupportedOperationException("this fake has no transactions");
+    }
+
+    @Override
+    public void endTransaction(String group, TransactionRef transaction, boolean commit, GroupReply<Boolean> reply) {
+        throw new UnsupportedOperationException("this fake has no transactions");
     }
 }

@@ -4,8 +4,7 @@ import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.TopicIdPartition;
-import io.lograft.broker.metadata.Barrier;
-import io.lograft.broker.metadata.ControllerAccess;
+import io.lograft.broker.metadata.InternalTopicCreation;
 import io.lograft.broker.request.Handler;
 import io.lograft.broker.request.Hints;
 import io.lograft.broker.request.Messages;
@@ -13,45 +12,20 @@ import io.lograft.broker.request.Request;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.group.GroupNames;
-import io.lograft.metadata.session.ControlHandler;
-import io.lograft.proto.internal.v1.ControlRequest;
-import io.lograft.proto.internal.v1.ControlResponse;
-import io.lograft.proto.internal.v1.CreateInternalTopicRequest;
 import io.lograft.proto.v1.FindCoordinatorRequest;
 import io.lograft.proto.v1.FindCoordinatorResponse;
-import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * Says who coordinates a group, from this node's metadata. Where no group ever was, it first has the controller create the
  * topic on which groups live; several nodes may do so at once. Thread-safe.
  */
 final class FindCoordinatorService implements Handler<FindCoordinatorRequest, FindCoordinatorResponse> {
-    private static final long CREATION_MS = 5_000;
-
-    private final ControllerAccess controller;
-    private final Barrier barrier;
+    private final InternalTopicCreation topics;
     private final CoordinatorHints hints;
-    private final Supplier<List<Integer>> expectedBrokers;
 
-    /** @param expectedBrokers ids of brokers that belong to the cluster, also if they have never registered */
-    FindCoordinatorService(
-            ControllerAccess controller,
-            Barrier barrier,
-            CoordinatorHints hints,
-            Supplier<List<Integer>> expectedBrokers) {
-        this.controller = controller;
-        this.barrier = barrier;
+    FindCoordinatorService(InternalTopicCreation topics, CoordinatorHints hints) {
+        this.topics = topics;
         this.hints = hints;
-        this.expectedBrokers = expectedBrokers;
-    }
-
-    private ControlRequest creation() {
-        return ControlRequest.newBuilder()
-                .setCreateInternalTopic(CreateInternalTopicRequest.newBuilder()
-                        .setName(GroupCoordinator.TOPIC)
-                        .addAllExpectedBrokers(expectedBrokers.get()))
-                .build();
     }
 
     @Override
@@ -62,14 +36,14 @@ final class FindCoordinatorService implements Handler<FindCoordinatorRequest, Fi
         if (invalid != null) {
             answer.refuse(ErrorCode.INVALID_GROUP, invalid);
         } else if (hints.home(request.getGroup()) == null) {
-            controller.ask(creation(), CREATION_MS, loop, answer);
+            topics.create(GroupCoordinator.TOPIC, loop, answer::send, answer::refuse);
         } else {
             answer.send();
         }
     }
 
     /** One call on its way, perhaps by way of the controller. */
-    private final class Answer implements ControlHandler {
+    private final class Answer {
         private final String group;
         private final Request context;
         private final CallReply<FindCoordinatorResponse> reply;
@@ -78,20 +52,6 @@ final class FindCoordinatorService implements Handler<FindCoordinatorRequest, Fi
             this.group = group;
             this.context = context;
             this.reply = reply;
-        }
-
-        @Override
-        public void onReply(ControlResponse created) {
-            if (created.hasError()) {
-                refuse(Messages.code(created.getError()), created.getError().getMessage());
-                return;
-            }
-            barrier.await(created.getMetadataVersion(), context.loop(), this::send);
-        }
-
-        @Override
-        public void onFailure(ErrorCode code, String message) {
-            refuse(code, message);
         }
 
         private void send() {

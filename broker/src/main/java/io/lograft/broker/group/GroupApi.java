@@ -2,8 +2,7 @@ package io.lograft.broker.group;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
-import io.lograft.broker.metadata.Barrier;
-import io.lograft.broker.metadata.ControllerAccess;
+import io.lograft.broker.metadata.InternalTopicCreation;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Call;
 import io.lograft.broker.request.Caller;
@@ -29,7 +28,6 @@ import io.lograft.proto.v1.FindCoordinatorResponse;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Requests for the groups that this node coordinates. Thread-safe. */
@@ -47,15 +45,14 @@ public final class GroupApi {
     }
 
     /** The rows of the table of calls. */
-    public List<Call<?, ?>> calls(
-            ControllerAccess controller, Barrier barrier, Supplier<List<Integer>> expectedBrokers) {
+    public List<Call<?, ?>> calls(InternalTopicCreation topics) {
         List<Call<?, ?>> calls = new GroupCalls(coordinator, messages, hints).calls();
         calls.add(new Call<>(
                 Rpc.FIND_COORDINATOR,
                 RequestKind.FIND_COORDINATOR,
                 request -> Resource.group(request.getGroup()),
                 FindCoordinatorResponse::getError,
-                new FindCoordinatorService(controller, barrier, hints, expectedBrokers)));
+                new FindCoordinatorService(topics, hints)));
         return calls;
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.lograft.base.CallType;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.request.Call;
 import io.lograft.broker.request.Hints;
 import io.lograft.broker.request.Messages;
@@ -149,7 +150,12 @@ final class GroupCalls {
     }
 
     private void fetchOffsets(FetchOffsetsRequest request, GroupReply<List<GroupOffset>> reply) {
-        coordinator.fetchOffsets(request.getGroup(), GroupMessages.partitions(request.getPartitionsList()), reply);
+        List<TopicIdPartition> partitions = GroupMessages.partitions(request.getPartitionsList());
+        if (request.getRequireStable()) {
+            coordinator.fetchStableOffsets(request.getGroup(), partitions, reply);
+        } else {
+            coordinator.fetchOffsets(request.getGroup(), partitions, reply);
+        }
     }
 
     private void commitOffsets(CommitOffsetsRequest request, GroupReply<List<RefusedOffset>> reply) {

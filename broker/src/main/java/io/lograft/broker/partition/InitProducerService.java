@@ -47,7 +47,12 @@ public final class InitProducerService implements Handler<InitProducerRequest, I
     @Override
     public void handle(InitProducerRequest request, Request context, CallReply<InitProducerResponse> reply) {
 
-        owner.run(() -> take(reply::reply));
+        allocate(reply::reply);
+    }
+
+    /** From any thread; answers on the owner's. */
+    public void allocate(Consumer<InitProducerResponse> answer) {
+        owner.run(() -> take(answer));
     }
 
     private void take(Consumer<InitProducerResponse> answer) {

@@ -26,13 +26,15 @@ record ListOffsetsService(DataPlane dataPlane, ImageHints hints)
     public void handle(ListOffsetsRequest message, Request request, CallReply<ListOffsetsResponse> reply) {
         PartitionResults.collect(
                 message.getPartitionsList(),
-                (ListOffsetsPartition wanted, Consumer<ListOffsetsResult> done) -> execute(wanted, request, done),
+                (ListOffsetsPartition wanted, Consumer<ListOffsetsResult> done) ->
+                        execute(wanted, message.getReadCommitted(), request, done),
                 results ->
                         ListOffsetsResponse.newBuilder().addAllResults(results).build(),
                 reply);
     }
 
-    private void execute(ListOffsetsPartition wanted, Request request, Consumer<ListOffsetsResult> done) {
+    private void execute(
+            ListOffsetsPartition wanted, boolean readCommitted, Request request, Consumer<ListOffsetsResult> done) {
         TopicIdPartition id = Messages.partition(wanted.getTopicId(), wanted.getPartition());
         ListOffsetsResult.Builder result =
                 ListOffsetsResult.newBuilder().setTopicId(wanted.getTopicId()).setPartition(wanted.getPartition());
@@ -67,7 +69,8 @@ record ListOffsetsService(DataPlane dataPlane, ImageHints hints)
             reply.onError(refusal.code(), refusal.message(), LeaderHint.UNKNOWN);
             return;
         }
-        Consumer<OffsetQuery> lookUp = query -> dataPlane.listOffset(id, wanted.getLeaderEpoch(), query, reply);
+        Consumer<OffsetQuery> lookUp = query ->
+                dataPlane.listOffset(id, wanted.getLeaderEpoch(), query.withReadCommitted(readCommitted), reply);
         switch (wanted.getPositionCase()) {
             case EARLIEST -> lookUp.accept(OffsetQuery.EARLIEST);
             case LATEST -> lookUp.accept(OffsetQuery.LATEST);

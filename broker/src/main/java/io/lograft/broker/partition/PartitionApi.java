@@ -13,6 +13,7 @@ import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.FetchSubscription;
 import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.api.transaction.TransactionPeers;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.InitProducerResponse;
@@ -23,8 +24,10 @@ public final class PartitionApi {
     private final RequestChain chain;
     private final DataPlane dataPlane;
     private final ImageHints hints;
+    private final TransactionPeers peers;
 
-    public PartitionApi(RequestChain chain, DataPlane dataPlane, ImageHints hints) {
+    public PartitionApi(RequestChain chain, DataPlane dataPlane, ImageHints hints, TransactionPeers peers) {
+        this.peers = peers;
         this.chain = chain;
         this.dataPlane = dataPlane;
         this.hints = hints;
@@ -55,7 +58,7 @@ public final class PartitionApi {
 
     /** A queue for one stream or connection; {@code onDrained} runs on the loop when it stops waiting for memory. */
     public ProduceQueue newProduceQueue(EventLoop loop, Runnable onDrained) {
-        return new ProduceQueue(chain, dataPlane, hints, loop, onDrained);
+        return new ProduceQueue(chain, dataPlane, hints, peers, loop, onDrained);
     }
 
     /** Starts a fetch. The front end reports to it the bytes that it sends, and the outcome. */
@@ -65,10 +68,10 @@ public final class PartitionApi {
 
     /** As {@link DataPlane#subscribe}. A refusal is reported to the first read. */
     public FetchSubscription subscribe(
-            Request fetch, TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch) {
+            Request fetch, TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch, boolean readCommitted) {
         Refusal refusal = fetch.refusal(id);
         return refusal == null
-                ? dataPlane.subscribe(id, leaderEpoch, offset, lastEpoch)
+                ? dataPlane.subscribe(id, leaderEpoch, offset, lastEpoch, readCommitted)
                 : new Refused(refusal, fetch.loop());
     }
 

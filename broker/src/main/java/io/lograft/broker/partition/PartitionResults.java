@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Collects one result for each partition of a request. The results come from any number of loops. */
-final class PartitionResults {
+public final class PartitionResults {
     private static final int PARTITIONS_MAX = 10_000;
 
     static final String MALFORMED = "topic_id is not 16 bytes, or partition too large";
@@ -19,7 +19,7 @@ final class PartitionResults {
     private PartitionResults() {}
 
     /** Runs {@code action} for each partition, and replies with the results in the same order. */
-    static <W, R, P> void collect(
+    public static <W, R, P> void collect(
             List<W> partitions, BiConsumer<W, Consumer<R>> action, Function<List<R>, P> response, CallReply<P> reply) {
         if (partitions.size() > PARTITIONS_MAX) {
             reply.fail(

@@ -10,16 +10,20 @@ import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.Request;
 import io.lograft.broker.request.RequestChain;
 import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.Acks;
 import io.lograft.dataplane.api.InvalidRecords;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.ProduceReply;
+import io.lograft.dataplane.api.TransactionalProduce;
+import io.lograft.dataplane.api.transaction.TransactionPeers;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +47,16 @@ public final class ProduceQueue {
         }
     }
 
+    /**
+     * The transaction of a request.
+     *
+     * @param addsPartitions false if the producer adds them itself, as in Kafka's transaction version 1
+     */
+    public record Transaction(String id, boolean addsPartitions) {}
+
     private record Pending(
             Request request,
+            @Nullable Verifications verifications,
             Acks acks,
             long timeoutMs,
             List<Batch> batches,
@@ -54,13 +66,21 @@ public final class ProduceQueue {
     private final RequestChain chain;
     private final DataPlane dataPlane;
     private final ImageHints hints;
+    private final TransactionPeers peers;
     private final EventLoop loop;
     private final Runnable onDrained;
 
     /** The first one waits for memory. The front end stops reading meanwhile, so there is rarely more than one. */
     private final ArrayDeque<Pending> waiting = new ArrayDeque<>(2);
 
-    ProduceQueue(RequestChain chain, DataPlane dataPlane, ImageHints hints, EventLoop loop, Runnable onDrained) {
+    ProduceQueue(
+            RequestChain chain,
+            DataPlane dataPlane,
+            ImageHints hints,
+            TransactionPeers peers,
+            EventLoop loop,
+            Runnable onDrained) {
+        this.peers = peers;
         this.chain = chain;
         this.dataPlane = dataPlane;
         this.hints = hints;
@@ -68,12 +88,18 @@ public final class ProduceQueue {
         this.onDrained = onDrained;
     }
 
-    public void submit(Caller caller, Acks acks, long timeoutMs, List<Batch> batches) {
+    public void submit(
+            Caller caller, @Nullable Transaction transaction, Acks acks, long timeoutMs, List<Batch> batches) {
         long received = 0;
         for (Batch batch : batches) {
             received += batch.bytes().remaining();
         }
-        Request request = chain.admit(caller, RequestKind.PRODUCE, List.of(), received, loop);
+        Request request = chain.admit(
+                caller,
+                RequestKind.PRODUCE,
+                transaction == null ? List.of() : List.of(new Resource.TransactionalId(transaction.id())),
+                received,
+                loop);
         request.transferred(received);
         List<Batch> admitted = new ArrayList<>(batches.size());
         long bytes = 0;
@@ -91,6 +117,7 @@ public final class ProduceQueue {
         }
         waiting.add(new Pending(
                 request,
+                transaction == null ? null : new Verifications(peers, transaction, loop),
                 acks,
                 timeoutMs,
                 admitted,
@@ -141,19 +168,38 @@ public final class ProduceQueue {
                     pending.acks(),
                     pending.timeoutMs(),
                     batch.bytes(),
-                    new Outcome(pending.request(), id, hints, pending.memory(), batch.charge(), batch.reply()));
+                    new Outcome(
+                            pending.request(),
+                            pending.verifications(),
+                            id,
+                            hints,
+                            pending.memory(),
+                            batch.charge(),
+                            batch.reply()));
         }
     }
 
     /** Called on the partition's loop. Does not hold the batch. */
     private record Outcome(
             Request request,
+            @Nullable Verifications verifications,
             TopicIdPartition id,
             ImageHints hints,
             MemoryPool.Reservation memory,
             int bytes,
             ProduceReply reply)
-            implements ProduceReply {
+            implements TransactionalProduce {
+        @Override
+        public void verify(long producerId, short producerEpoch, BiConsumer<ErrorCode, String> result) {
+            if (verifications == null) {
+                result.accept(
+                        ErrorCode.INVALID_BATCH,
+                        "the batch is transactional, and the request has no transactional id; set it");
+            } else {
+                verifications.verify(id, producerId, producerEpoch, result);
+            }
+        }
+
         @Override
         public void onAppended(long baseOffset) {
             memory.release(bytes);

@@ -36,4 +36,7 @@ public sealed interface Resource {
 
     /** A consumer group. */
     record Group(String name) implements Resource {}
+
+    /** The name of a transactional producer. */
+    record TransactionalId(String name) implements Resource {}
 }

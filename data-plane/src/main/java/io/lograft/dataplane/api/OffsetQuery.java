@@ -13,11 +13,15 @@ public record OffsetQuery(Kind kind, long timestampMs, int epoch, boolean readCo
     public static final OffsetQuery LATEST = new OffsetQuery(Kind.LATEST, -1, -1);
     public static final OffsetQuery MAX_TIMESTAMP = new OffsetQuery(Kind.MAX_TIMESTAMP, -1, -1);
 
-    public OffsetQuery(Kind kind, long timestampMs, int epoch) { this(kind, timestampMs, epoch, false); }
+    public OffsetQuery(Kind kind, long timestampMs, int epoch) {
+        this(kind, timestampMs, epoch, false);
+    }
 
-public OffsetQuery withReadCommitted(boolean committed) { return new OffsetQuery(kind, timestampMs, epoch, committed); }
+    public OffsetQuery withReadCommitted(boolean committed) {
+        return new OffsetQuery(kind, timestampMs, epoch, committed);
+    }
 
-public static OffsetQuery atTimestamp(long timestampMs) {
+    public static OffsetQuery atTimestamp(long timestampMs) {
         return new OffsetQuery(Kind.TIMESTAMP, timestampMs, -1);
     }
 

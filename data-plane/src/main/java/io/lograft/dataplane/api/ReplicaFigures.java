@@ -1,8 +1,8 @@
 package io.lograft.dataplane.api;
 
-import io.lograft.proto.v1.ActiveProducer;
 import io.lograft.base.TopicPartition;
 import io.lograft.dataplane.log.LogSize;
+import io.lograft.proto.v1.ActiveProducer;
 
 /**
  * A replica on this node as it was at a moment.
@@ -16,7 +16,14 @@ import io.lograft.dataplane.log.LogSize;
  * @param oldestTransaction null if none is open, or this node does not lead
  */
 public record ReplicaFigures(
-        TopicPartition partition, boolean leading, int replicas, int inSync, long endOffset, LogSize size, Lag lag, ActiveProducer oldestTransaction) {
+        TopicPartition partition,
+        boolean leading,
+        int replicas,
+        int inSync,
+        long endOffset,
+        LogSize size,
+        Lag lag,
+        ActiveProducer oldestTransaction) {
     /**
      * How far a replica is behind its leader.
      *

@@ -130,6 +130,18 @@ final class GroupRequests {
                         .toList();
     }
 
+    void stableOffsets(String group, List<TopicIdPartition> partitions, GroupReply<List<GroupOffset>> reply) {
+        PartitionSet unstable = shard.committed().group(group).transactions().unstable();
+        if (partitions.isEmpty() ? unstable.isEmpty() : partitions.stream().noneMatch(unstable::contains)) {
+            reply.onReply(offsets(group, partitions));
+        } else {
+            reply.onError(
+                    ErrorCode.TRANSACTION_PENDING,
+                    "group '" + group + "' has offsets in an open transaction; retry",
+                    LeaderHint.UNKNOWN);
+        }
+    }
+
     void delete(String group, GroupReply<Void> reply) {
         shard.submit(new DeleteGroup(group), new OutcomeReply(reply) {
             @Override

@@ -15,6 +15,7 @@ import io.lograft.dataplane.coordinator.Shard;
 import io.lograft.dataplane.coordinator.ShardHost;
 import io.lograft.dataplane.group.image.GroupsImage;
 import io.lograft.dataplane.group.kafka.GroupDraft;
+import io.lograft.dataplane.group.op.ExpireFences;
 import io.lograft.dataplane.group.op.ExpireGroups;
 import io.lograft.dataplane.group.op.ForgetTopic;
 import java.util.HashMap;
@@ -37,6 +38,9 @@ final class GroupShard implements ShardHost.Tenant {
     private static final Logger LOG = LogManager.getLogger(GroupShard.class);
     private static final long WARN_EVERY_MS = 60_000;
     private static final long EXPIRE_EVERY_MS = 600_000;
+    /** Far longer than offsets can be on their way after their transaction has ended. */
+    private static final long FENCE_MS = 3_600_000;
+
     private static final long RETRY_MS = 1_000;
 
     private final Shard<GroupsImage> shard;
@@ -217,6 +221,12 @@ final class GroupShard implements ShardHost.Tenant {
         }
     }
 
+    void withTransactions(String name, Consumer<TransactionalOffsets> action) {
+        LiveGroup group = group(name);
+        action.accept(new TransactionalOffsets(group, this));
+        dropIfEmpty(group);
+    }
+
     /** Updates the node's total, which includes changes in flight. */
     void recount() {
         if (!ended) {
@@ -258,6 +268,7 @@ final class GroupShard implements ShardHost.Tenant {
             // A clock that jumped ahead makes groups look idle for longer than they are.
             long aheadMs = Math.max(0, loop.clock().wallMs() - ages.wallMs());
             repeat(new ExpireGroups(limits().offsetsRetentionMs() + aheadMs));
+            repeat(new ExpireFences(ages.wallMs() - FENCE_MS));
             loop.schedule(EXPIRE_EVERY_MS, this::expireGroups);
         }
     }

@@ -23,6 +23,7 @@ import io.lograft.dataplane.api.group.MemberRequest.Synced;
 import io.lograft.dataplane.api.group.MemberResult;
 import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.dataplane.api.group.RefusedOffset;
+import io.lograft.dataplane.api.group.TransactionRef;
 import io.lograft.dataplane.group.image.GroupImage;
 import io.lograft.dataplane.group.image.PartitionSet;
 import io.lograft.dataplane.group.kafka.ClassicJoin;
@@ -216,6 +217,11 @@ final class KafkaMembers implements MemberRequest.Handler {
 
     @Override
     public void commit(Commit request, GroupReply<MemberResult<List<RefusedOffset>>> reply) {
+        TransactionRef transaction = request.transaction();
+        if (transaction != null) {
+            new TransactionalOffsets(group, owner).add(request, transaction, reply);
+            return;
+        }
         if (Fencing.generation(decisions.speculative(), request.member(), request.epoch()) == MemberError.NONE) {
             renew(request.member(), MemberProtocol.CLASSIC);
         }

@@ -3,6 +3,7 @@ package io.lograft.dataplane.group;
 import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
+import io.lograft.base.TopicId;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.GroupReply;
@@ -52,6 +53,8 @@ final class LiveGroup {
     private final Rebalancing rebalancing;
     private final Map<String, MemberSession> sessions = new TreeMap<>();
 
+    /** The members from which partitions with pending offsets are withheld. */
+    private final Set<String> waitingForOffsets = new TreeSet<>();
     /** Null until a Kafka client uses the group. */
     private KafkaMembers kafka;
 
@@ -344,6 +347,7 @@ final class LiveGroup {
         }
         if (sessions.remove(session.member(), session)) {
             owner.deadlines().forget(session);
+            waitingForOffsets.remove(session.member());
         }
         return true;
     }
@@ -388,7 +392,14 @@ final class LiveGroup {
         Assignment assignment = committed.assignments().of(session.member());
         GroupImage speculative = speculative();
         Assignment next = speculative.assignments().of(session.member());
-        PartitionSet readable = assignment.readable().and(next.readable()).minus(connection.owed());
+        PartitionSet granted = assignment.readable().and(next.readable()).minus(connection.owed());
+        // A new owner would read again what an open transaction has consumed.
+        PartitionSet withheld =
+                granted.and(speculative.transactions().unstable()).minus(connection.inUse());
+        if (!withheld.isEmpty()) {
+            waitingForOffsets.add(session.member());
+        }
+        PartitionSet readable = granted.minus(withheld);
         // An offset that is under way can only be the member's own: an older one would send it back.
         connection.assign(
                 committed.record().getTargetEpoch(),
@@ -461,6 +472,16 @@ final class LiveGroup {
             rebalanceSoon();
         }
         return accepted[0];
+    }
+
+    void onOffsetsResolved() {
+        List<String> members = List.copyOf(waitingForOffsets);
+        waitingForOffsets.clear();
+        members.forEach(this::tellMember);
+    }
+
+    Map<TopicId, Integer> firstPartitionCounts() {
+        return rebalancing.firstPartitionCounts();
     }
 
     private void tellMember(String member) {

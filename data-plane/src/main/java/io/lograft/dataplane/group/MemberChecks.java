@@ -61,7 +61,7 @@ public final class MemberChecks {
     }
 
     /** What is wrong with a client's RE2 pattern; null if nothing is. */
-public static String pattern(String pattern) {
+    public static String pattern(String pattern) {
         int bytes = pattern.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > GroupLimits.PATTERN_BYTES) {
             return "the pattern has " + bytes + " bytes, at most " + GroupLimits.PATTERN_BYTES

@@ -19,6 +19,7 @@ import io.lograft.dataplane.api.group.MemberResult;
 import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.dataplane.api.group.TopicCatalog;
+import io.lograft.dataplane.api.group.TransactionRef;
 import io.lograft.dataplane.coordinator.Shard;
 import io.lograft.dataplane.coordinator.ShardHost;
 import io.lograft.dataplane.coordinator.StateMachine;
@@ -271,5 +272,33 @@ public final class NodeGroups implements GroupCoordinator, ShardHost<GroupsImage
     @Override
     public void deleteOffsets(String group, List<TopicIdPartition> partitions, GroupReply<Void> reply) {
         ask(group, reply, shard -> shard.requests().deleteOffsets(group, partitions, reply));
+    }
+
+    @Override
+    public void fetchStableOffsets(
+            String group, List<TopicIdPartition> partitions, GroupReply<List<GroupOffset>> reply) {
+        ask(group, reply, shard -> shard.requests().stableOffsets(group, partitions, reply));
+    }
+
+    @Override
+    public void addPendingOffsets(
+            String group,
+            String member,
+            List<GroupOffset> offsets,
+            TransactionRef transaction,
+            GroupReply<Boolean> reply) {
+        ask(
+                group,
+                reply,
+                shard -> shard.withTransactions(group, pending -> pending.add(member, offsets, transaction, reply)));
+    }
+
+    @Override
+    public void endTransaction(String group, TransactionRef transaction, boolean commit, GroupReply<Boolean> reply) {
+        on(
+                partitionOf(group),
+                group,
+                shard -> shard.withTransactions(group, pending -> pending.end(transaction, commit, reply)),
+                reply::onError);
     }
 }

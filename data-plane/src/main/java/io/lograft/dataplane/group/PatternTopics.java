@@ -1,9 +1,9 @@
 package io.lograft.dataplane.group;
 
-import io.lograft.dataplane.api.transaction.TransactionCoordinator;
 import com.google.re2j.Pattern;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.group.TopicCatalog;
+import io.lograft.dataplane.api.transaction.TransactionCoordinator;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.LinkedHashSet;

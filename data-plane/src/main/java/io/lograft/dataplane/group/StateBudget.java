@@ -50,7 +50,7 @@ record StateBudget(long usedBytes, long limitBytes) {
         return fits(bytes, share) ? Outcome.DONE : throttled(refusal(share));
     }
 
-    /** Bounds a join or a change of subscription. */
+    /** Bounds a join, a change of subscription or a transaction. */
     Operation<GroupsImage, Outcome> membership(String group, Operation<GroupsImage, Outcome> operation) {
         return bounded(group, operation, StateBudget::throttled);
     }

@@ -1,8 +1,8 @@
 package io.lograft.dataplane.log;
 
+import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.v1.ActiveProducer;
 import java.util.List;
-import io.lograft.proto.batch.RecordBatch;
 
 /** Sequence state of the idempotent producers that wrote to a log; owned by the partition's loop. */
 public interface ProducerStates {
@@ -15,11 +15,11 @@ public interface ProducerStates {
     /** Null if the batch is the producer's next (or has no producer); otherwise what to answer instead of appending. */
     AppendResult check(RecordBatch batch);
 
-/** Null if the producer is not remembered. */
-ActiveProducer stateOf(long producerId);
+    /** Null if the producer is not remembered. */
+    ActiveProducer stateOf(long producerId);
 
-/** Up to this many producers: those with an open transaction first, oldest first. */
-List<ActiveProducer> describe(int countMax);
+    /** Up to this many producers: those with an open transaction first, oldest first. */
+    List<ActiveProducer> describe(int countMax);
 
-int openTransactions();
+    int openTransactions();
 }

@@ -106,12 +106,12 @@ public interface ReplicaLog {
     void read(long offset, long boundOffset, int maxBytes, ReadCallback callback);
 
     /** As {@link #read}, with empty batches in place of aborted ones. The bound is at most the last stable offset. */
-void readCommitted(long offset, long boundOffset, int maxBytes, ReadCallback callback);
+    void readCommitted(long offset, long boundOffset, int maxBytes, ReadCallback callback);
 
-/** The first offset of the oldest transaction whose marker is not below this high watermark; else the high watermark. */
-long lastStableOffset(long highWatermark);
+    /** The first offset of the oldest transaction whose marker is not below this high watermark; else the high watermark. */
+    long lastStableOffset(long highWatermark);
 
-/** Whether {@link #read} from this offset would be served from memory. */
+    /** Whether {@link #read} from this offset would be served from memory. */
     boolean inTailCache(long offset);
 
     /** The first record below {@code boundOffset} with this time stamp or a later one; -1/-1/-1 if there is none. */

@@ -1,7 +1,5 @@
 package io.lograft.dataplane.replica;
 
-import io.lograft.proto.batch.TransactionMarker;
-import io.lograft.proto.internal.v1.Marker;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.Timer;
@@ -14,6 +12,8 @@ import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.proto.batch.BatchCheck;
 import io.lograft.proto.batch.RecordBatch;
+import io.lograft.proto.batch.TransactionMarker;
+import io.lograft.proto.internal.v1.Marker;
 import java.nio.ByteBuffer;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
@@ -27,13 +27,13 @@ import java.util.function.LongConsumer;
 final class LeaderAppends {
     private static final long MARKER_TIMEOUT_MS = 5_000;
 
-private final ReplicaContext context;
+    private final ReplicaContext context;
     private final ReplicaLog log;
     private final int leaderEpoch;
     private final PartitionGauges gauges;
     private final LongConsumer onAppended;
     private final AdmissionQueue queue;
-private final TransactionGate gate;
+    private final TransactionGate gate;
     private final Waiters forPosition = new Waiters();
     private final Waiters forHighWatermark = new Waiters();
     private long highWatermark;
@@ -60,7 +60,7 @@ private final TransactionGate gate;
         this.gauges = gauges;
         this.onAppended = onAppended;
         this.queue = new AdmissionQueue(context.admissionBudget());
-this.gate = new TransactionGate(context.loop(), log, this::append, this::answer);
+        this.gate = new TransactionGate(context.loop(), log, this::append, this::answer);
     }
 
     boolean hasUnacknowledged() {
@@ -93,19 +93,28 @@ this.gate = new TransactionGate(context.loop(), log, this::append, this::answer)
             return;
         }
         submit(new PendingProduce(acks, context.nowMs() + timeoutMs, stored, reply));
-}
+    }
 
-/** A marker is appended even while replicas are missing, since its transaction is decided. */
-void writeMarker(Marker marker, ProduceReply reply) {
-short epoch = (short) (marker.getProducerEpoch() + (marker.getBumpsEpoch() ? 1 : 0));
-ByteBuffer batch = TransactionMarker.of(marker.getProducerId(), epoch, marker.getCommit(), marker.getTransactionNumber(), context.loop().clock().wallMs());
-submit(new PendingProduce(Acks.ALL, context.nowMs() + MARKER_TIMEOUT_MS, batch, reply, marker));
-}
+    /** A marker is appended even while replicas are missing, since its transaction is decided. */
+    void writeMarker(Marker marker, ProduceReply reply) {
+        short epoch = (short) (marker.getProducerEpoch() + (marker.getBumpsEpoch() ? 1 : 0));
+        ByteBuffer batch = TransactionMarker.of(
+                marker.getProducerId(),
+                epoch,
+                marker.getCommit(),
+                marker.getTransactionNumber(),
+                context.loop().clock().wallMs());
+        submit(new PendingProduce(Acks.ALL, context.nowMs() + MARKER_TIMEOUT_MS, batch, reply, marker));
+    }
 
-private void submit(PendingProduce produce) {
-ProduceReply reply = produce.reply();
-if (diskFull != null) { refuse(reply, ErrorCode.DISK_FULL, diskFull); return; }
-if (queue.isEmpty() && log.isWritable()) { gate.admit(produce);
+    private void submit(PendingProduce produce) {
+        ProduceReply reply = produce.reply();
+        if (diskFull != null) {
+            refuse(reply, ErrorCode.DISK_FULL, diskFull);
+            return;
+        }
+        if (queue.isEmpty() && log.isWritable()) {
+            gate.admit(produce);
             return;
         }
         if (!queue.offer(produce)) {
@@ -127,7 +136,11 @@ if (queue.isEmpty() && log.isWritable()) { gate.admit(produce);
                 .fromClient(produce.batch(), Integer.MAX_VALUE)
                 .good();
         AppendResult earlier = intact ? log.producers().check(RecordBatch.of(produce.batch())) : null;
-        if (earlier != null) { answer(produce, earlier); } else if (intact && (!queue.isEmpty() || gate.holds(RecordBatch.of(produce.batch()).producerId()))) {
+        if (earlier != null) {
+            answer(produce, earlier);
+        } else if (intact
+                && (!queue.isEmpty()
+                        || gate.holds(RecordBatch.of(produce.batch()).producerId()))) {
             refuse(produce.reply(), ErrorCode.THROTTLED, "an earlier attempt of the batch may still be queued; retry");
         } else if (invalid != null) {
             produce.reply().onInvalidRecords(invalid, context.hint(log.id()));
@@ -173,7 +186,7 @@ if (queue.isEmpty() && log.isWritable()) { gate.admit(produce);
         LeaderHint hint = context.hint(log.id());
         queue.drain().forEach(produce -> produce.reply().onError(code, message, hint));
         gate.drain().forEach(produce -> produce.reply().onError(code, message, hint));
-forPosition.failAll(code, message, hint);
+        forPosition.failAll(code, message, hint);
         forHighWatermark.failAll(code, message, hint);
     }
 
@@ -182,17 +195,21 @@ forPosition.failAll(code, message, hint);
         int bytes = produce.batch().remaining();
         AppendResult result = log.appendAsLeader(produce.batch(), leaderEpoch);
         answer(produce, result);
-if (result.error() == ErrorCode.NONE && !result.duplicate()) {
+        if (result.error() == ErrorCode.NONE && !result.duplicate()) {
             gauges.produced(bytes, result.endOffset() - result.baseOffset());
             onAppended.accept(oldEnd);
         }
     }
 
     private void answer(PendingProduce produce, AppendResult result) {
-if (result.error() == ErrorCode.NONE) { await(produce, result); } else { refuse(produce.reply(), result.error(), result.message()); }
-}
+        if (result.error() == ErrorCode.NONE) {
+            await(produce, result);
+        } else {
+            refuse(produce.reply(), result.error(), result.message());
+        }
+    }
 
-private void await(PendingProduce produce, AppendResult result) {
+    private void await(PendingProduce produce, AppendResult result) {
         Waiters waiters = produce.acks() == Acks.ALL ? forHighWatermark : forPosition;
         long bound = produce.acks() == Acks.ALL ? highWatermark : log.positionOffset();
         if (produce.acks() == Acks.NONE || result.endOffset() <= bound) {

@@ -75,11 +75,15 @@ final class LeaderReads {
             return;
         }
         long stableOffset = log.lastStableOffset(highWatermark);
-subscription.bounds(highWatermark, stableOffset, log.startOffset());
-long bound = subscription.readCommitted() ? stableOffset : highWatermark;
-if (offset >= bound) { park(subscription); }
-else if (subscription.readCommitted()) { log.readCommitted(offset, bound, subscription.maxBytes(), new Delivery(subscription, highWatermark)); }
-else { log.read(offset, bound, subscription.maxBytes(), new Delivery(subscription, highWatermark)); }
+        subscription.bounds(highWatermark, stableOffset, log.startOffset());
+        long bound = subscription.readCommitted() ? stableOffset : highWatermark;
+        if (offset >= bound) {
+            park(subscription);
+        } else if (subscription.readCommitted()) {
+            log.readCommitted(offset, bound, subscription.maxBytes(), new Delivery(subscription, highWatermark));
+        } else {
+            log.read(offset, bound, subscription.maxBytes(), new Delivery(subscription, highWatermark));
+        }
     }
 
     /** The high watermark moved: parked reads go on. */

@@ -1,6 +1,5 @@
 package io.lograft.dataplane.replica;
 
-import io.lograft.proto.internal.v1.Marker;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.Acks;
@@ -12,6 +11,7 @@ import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.dataplane.api.ReplicaFigures;
 import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.ReplicaLog;
+import io.lograft.proto.internal.v1.Marker;
 import java.nio.ByteBuffer;
 
 /**
@@ -115,9 +115,11 @@ final class LeaderState {
         appends.produce(acks, acks == Acks.ALL ? missingReplicas() : 0, timeoutMs, batch, state.config(), reply);
     }
 
-    void writeMarker(Marker marker, ProduceReply reply) { appends.writeMarker(marker, reply); }
+    void writeMarker(Marker marker, ProduceReply reply) {
+        appends.writeMarker(marker, reply);
+    }
 
-void read(Subscription subscription) {
+    void read(Subscription subscription) {
         reads.read(subscription);
     }
 
@@ -143,7 +145,7 @@ void read(Subscription subscription) {
             return;
         }
         long bound = query.readCommitted() ? log.lastStableOffset(highWatermark.offset()) : highWatermark.offset();
-switch (query.kind()) {
+        switch (query.kind()) {
             case EARLIEST -> reply.onOffset(log.startOffset(), -1, leaderEpoch);
             case LATEST -> reply.onOffset(bound, -1, leaderEpoch);
             case TIMESTAMP -> log.offsetForTimestamp(query.timestampMs(), bound, callbackOf(reply));

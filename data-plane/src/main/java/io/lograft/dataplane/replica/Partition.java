@@ -1,6 +1,5 @@
 package io.lograft.dataplane.replica;
 
-import io.lograft.proto.internal.v1.Marker;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
@@ -17,6 +16,7 @@ import io.lograft.dataplane.api.ReplicaFigures;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.replica.EarlyProduces.Early;
+import io.lograft.proto.internal.v1.Marker;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.logging.log4j.LogManager;
@@ -134,7 +134,10 @@ public final class Partition implements ReplicaLog.Listener {
                 metadata.isr().size(),
                 log.endOffset(),
                 log.size(),
-                leads ? leader.lag() : ReplicaFigures.Lag.NONE, leads && log.producers().openTransactions() > 0 ? log.producers().describe(1).get(0) : null);
+                leads ? leader.lag() : ReplicaFigures.Lag.NONE,
+                leads && log.producers().openTransactions() > 0
+                        ? log.producers().describe(1).get(0)
+                        : null);
     }
 
     /** Whether produces wait for an answer. */
@@ -192,11 +195,14 @@ public final class Partition implements ReplicaLog.Listener {
     }
 
     public void writeMarker(Marker marker, ProduceReply reply) {
-if (role == ReplicaState.LEADING) { leader.writeMarker(marker, reply); return; }
-reply.onError(refusalCode(-1), refusalMessage(-1), context.hint(id()));
-}
+        if (role == ReplicaState.LEADING) {
+            leader.writeMarker(marker, reply);
+            return;
+        }
+        reply.onError(refusalCode(-1), refusalMessage(-1), context.hint(id()));
+    }
 
-public void read(Subscription subscription) {
+    public void read(Subscription subscription) {
         if (role == ReplicaState.LEADING) {
             leader.read(subscription);
             return;

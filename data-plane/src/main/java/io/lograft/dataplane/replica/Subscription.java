@@ -14,7 +14,7 @@ public final class Subscription implements FetchSubscription {
     private final TopicIdPartition id;
     private final int leaderEpoch;
     private final int lastEpoch;
-private final boolean readCommitted;
+    private final boolean readCommitted;
     private final EventLoop loop;
     private final Consumer<Subscription> onRead;
     private final Consumer<Subscription> onClose;
@@ -38,14 +38,16 @@ private final boolean readCommitted;
             TopicIdPartition id,
             int leaderEpoch,
             long offset,
-            int lastEpoch, boolean readCommitted, EventLoop loop,
+            int lastEpoch,
+            boolean readCommitted,
+            EventLoop loop,
             Consumer<Subscription> onRead,
             Consumer<Subscription> onClose) {
         this.id = id;
         this.leaderEpoch = leaderEpoch;
         this.offset = offset;
         this.lastEpoch = lastEpoch;
-this.readCommitted = readCommitted;
+        this.readCommitted = readCommitted;
         this.loop = loop;
         this.onRead = onRead;
         this.onClose = onClose;
@@ -93,9 +95,11 @@ this.readCommitted = readCommitted;
         return lastEpoch;
     }
 
-    boolean readCommitted() { return readCommitted; }
+    boolean readCommitted() {
+        return readCommitted;
+    }
 
-long offset() {
+    long offset() {
         return offset;
     }
 

@@ -1,49 +1,73 @@
 package io.lograft.dataplane.transaction;
 
-import java.util.stream.Stream;
-import io.lograft.dataplane.coordinator.StateRecord;
-import org.pcollections.TreePMap;
-import org.pcollections.PSortedMap;
-import java.nio.charset.StandardCharsets;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.lograft.proto.v1.TransactionState;
-import org.jspecify.annotations.Nullable;
-import io.lograft.proto.transaction.v1.TransactionRecord;
 import io.lograft.dataplane.coordinator.StateMachine;
+import io.lograft.dataplane.coordinator.StateRecord;
+import io.lograft.proto.transaction.v1.TransactionRecord;
+import io.lograft.proto.v1.TransactionState;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
 /** The transactional ids of one partition of the internal topic, and their estimated heap use. Immutable. */
 public final class TransactionsImage {
-static final StateMachine<TransactionsImage> MACHINE = new StateMachine<>() {
-@Override public TransactionsImage empty() { return new TransactionsImage(TreePMap.empty(), 0); }
+    static final StateMachine<TransactionsImage> MACHINE = new StateMachine<>() {
+        @Override
+        public TransactionsImage empty() {
+            return new TransactionsImage(TreePMap.empty(), 0);
+        }
 
-@Override public TransactionsImage apply(TransactionsImage image, StateRecord record, long timestampMs) { return image.with(record, timestampMs); }
-};
+        @Override
+        public TransactionsImage apply(TransactionsImage image, StateRecord record, long timestampMs) {
+            return image.with(record, timestampMs);
+        }
+    };
 
-private final PSortedMap<String, Transaction> byId;
-private final long bytes;
+    private final PSortedMap<String, Transaction> byId;
+    private final long bytes;
 
-private TransactionsImage(PSortedMap<String, Transaction> byId, long bytes) { this.byId = byId; this.bytes = bytes; }
+    private TransactionsImage(PSortedMap<String, Transaction> byId, long bytes) {
+        this.byId = byId;
+        this.bytes = bytes;
+    }
 
-@Nullable Transaction get(String id) { return byId.get(id); }
+    @Nullable
+    Transaction get(String id) {
+        return byId.get(id);
+    }
 
-/** Those whose id sorts after this one, in order. */
-Stream<Transaction> after(String id) { return byId.tailMap(id, false).values().stream(); }
+    /** Those whose id sorts after this one, in order. */
+    Stream<Transaction> after(String id) {
+        return byId.tailMap(id, false).values().stream();
+    }
 
-long bytes() { return bytes; }
+    long bytes() {
+        return bytes;
+    }
 
-private TransactionsImage with(StateRecord record, long timestampMs) {
-String id = new String(record.key(), StandardCharsets.UTF_8);
-Transaction before = byId.get(id);
-long others = bytes - (before == null ? 0 : before.bytes());
-if (record.value() == null) { return new TransactionsImage(byId.minus(id), others); }
-Transaction after = new Transaction(id, parse(record.value()), timestampMs);
-return new TransactionsImage(byId.plus(id, after), others + after.bytes());
-}
+    private TransactionsImage with(StateRecord record, long timestampMs) {
+        String id = new String(record.key(), StandardCharsets.UTF_8);
+        Transaction before = byId.get(id);
+        long others = bytes - (before == null ? 0 : before.bytes());
+        if (record.value() == null) {
+            return new TransactionsImage(byId.minus(id), others);
+        }
+        Transaction after = new Transaction(id, parse(record.value()), timestampMs);
+        return new TransactionsImage(byId.plus(id, after), others + after.bytes());
+    }
 
-private static TransactionRecord parse(byte[] value) {
-try {
-TransactionRecord record = TransactionRecord.parseFrom(value);
-if (record.getState() == TransactionState.UNRECOGNIZED) { throw new IllegalStateException("a transaction has the unknown state " + record.getStateValue() + "; run the newer version that wrote it"); }
-return record;
-} catch (InvalidProtocolBufferException unreadable) { throw new IllegalStateException("a transaction record cannot be parsed", unreadable); }
-}
+    private static TransactionRecord parse(byte[] value) {
+        try {
+            TransactionRecord record = TransactionRecord.parseFrom(value);
+            if (record.getState() == TransactionState.UNRECOGNIZED) {
+                throw new IllegalStateException("a transaction has the unknown state " + record.getStateValue()
+                        + "; run the newer version that wrote it");
+            }
+            return record;
+        } catch (InvalidProtocolBufferException unreadable) {
+            throw new IllegalStateException("a transaction record cannot be parsed", unreadable);
+        }
+    }
 }

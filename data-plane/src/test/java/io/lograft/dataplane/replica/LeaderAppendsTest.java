@@ -1,6 +1,5 @@
 package io.lograft.dataplane.replica;
 
-import io.lograft.proto.v1.ActiveProducer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lograft.base.ErrorCode;
@@ -20,6 +19,7 @@ import io.lograft.dataplane.log.ProducerStates;
 import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.batch.BatchLayout;
 import io.lograft.proto.batch.RecordBatch;
+import io.lograft.proto.v1.ActiveProducer;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,11 +103,20 @@ class LeaderAppendsTest {
     }
 
     private record Verdict(AppendResult result) implements ProducerStates {
-@Override public ActiveProducer stateOf(long producerId) { return null; }
+        @Override
+        public ActiveProducer stateOf(long producerId) {
+            return null;
+        }
 
-@Override public List<ActiveProducer> describe(int countMax) { return List.of(); }
+        @Override
+        public List<ActiveProducer> describe(int countMax) {
+            return List.of();
+        }
 
-@Override public int openTransactions() { return 0; }
+        @Override
+        public int openTransactions() {
+            return 0;
+        }
 
         @Override
         public int size() {

@@ -89,7 +89,8 @@ class LeaderReadsTest {
     }
 
     private void begin(long offset, int lastEpoch) {
-        Subscription subscription = new Subscription(ID, EPOCH, offset, lastEpoch, loop, reads::read, reads::forget);
+        Subscription subscription =
+                new Subscription(ID, EPOCH, offset, lastEpoch, false, loop, reads::read, reads::forget);
         subscription.read(1_000, new FetchSubscription.Reader() {
             @Override
             public void onBatches(List<ByteBuffer> batches, long next, long highWatermark, long logStartOffset) {

@@ -266,7 +266,13 @@ final class StuckLogs implements LogStore, ReplicaLog {
         return new AssertionError("not expected here");
     }
 
-@Override public void readCommitted(long offset, long boundOffset, int maxBytes, ReadCallback callback) { read(offset, boundOffset, maxBytes, callback); }
+    @Override
+    public void readCommitted(long offset, long boundOffset, int maxBytes, ReadCallback callback) {
+        read(offset, boundOffset, maxBytes, callback);
+    }
 
-@Override public long lastStableOffset(long bound) { return bound; }
+    @Override
+    public long lastStableOffset(long bound) {
+        return bound;
+    }
 }

@@ -200,7 +200,12 @@ final class FetchCall {
         long offset = result.part(partition).nextOffset;
         int lastEpoch = offset == partition.wanted.fetchOffset() ? partition.wanted.lastFetchedEpoch() : -1;
         FetchSubscription source = broker.subscribe(
-                fetch, found.id(), found.leaderEpoch(partition.wanted.currentLeaderEpoch()), offset, lastEpoch);
+                fetch,
+                found.id(),
+                found.leaderEpoch(partition.wanted.currentLeaderEpoch()),
+                offset,
+                lastEpoch,
+                result.readCommitted());
         reads++;
         promisedBytes += memoryBytes;
         partition.read = new PartitionRead(partition, source, request.loop(), memory, session.waker(partition));

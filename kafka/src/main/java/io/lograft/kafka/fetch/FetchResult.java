@@ -31,7 +31,7 @@ final class FetchResult {
         int bytes;
         long nextOffset;
 
-        /** The last batch that compaction emptied. It is sent only if no records follow, to move the consumer to the end. */
+        /** The last batch that was compacted away or aborted. It is sent only if no records follow, to move the consumer to the end. */
         @Nullable
         ByteBuffer emptyBatch;
 
@@ -55,6 +55,10 @@ final class FetchResult {
         this.readCommitted = readCommitted;
         this.listed = listed;
         this.response = new FetchResponseData().setSessionId(sessionId);
+    }
+
+    boolean readCommitted() {
+        return readCommitted;
     }
 
     Part part(SessionPartition partition) {
@@ -147,7 +151,7 @@ final class FetchResult {
         return part.data
                 .setPartitionIndex(partition.key.index())
                 .setHighWatermark(highWatermark)
-                .setLastStableOffset(highWatermark)
+                .setLastStableOffset(failed ? -1 : partition.lastStableOffset)
                 .setLogStartOffset(failed ? -1 : partition.logStartOffset)
                 .setAbortedTransactions(readCommitted ? List.of() : null)
                 .setRecords(new StoredBatches(part.batches, part.bytes));

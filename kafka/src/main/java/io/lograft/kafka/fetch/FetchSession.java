@@ -46,6 +46,7 @@ public final class FetchSession implements ConnectionState {
     private int lastId;
     private int nextEpoch;
     private boolean byId;
+    private boolean readCommitted;
 
     private FetchSession(ClientConnection connection) {
         this.memory = connection.broker().memory();
@@ -70,6 +71,10 @@ public final class FetchSession implements ConnectionState {
             return CompletableFuture.completedFuture(new FetchResponseData().setErrorCode(request.error(error)));
         }
         byId = usesIds;
+        if (readCommitted != (message.isolationLevel() != 0)) {
+            readCommitted = !readCommitted;
+            partitions.values().forEach(this::rewind);
+        }
         Set<SessionPartition> listed = update(message, full);
         if (partitions.isEmpty() || message.sessionEpoch() == NO_SESSION) {
             id = 0;
@@ -78,7 +83,7 @@ public final class FetchSession implements ConnectionState {
             id = lastId;
         }
         nextEpoch = next(message.sessionEpoch());
-        FetchResult result = new FetchResult(request, message.isolationLevel() != 0, id, full ? listed : null);
+        FetchResult result = new FetchResult(request, readCommitted, id, full ? listed : null);
         // An equal part of half the pool, so that consumers that stop reading cannot fill it.
         long share = memory.responses().limitBytes()
                 / 2

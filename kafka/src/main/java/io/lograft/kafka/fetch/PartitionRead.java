@@ -40,6 +40,7 @@ final class PartitionRead implements FetchSubscription.Reader {
     // Owned by the partition's loop.
     private long highWatermark = -1;
     private long logStartOffset = -1;
+    private long lastStableOffset = -1;
 
     PartitionRead(
             SessionPartition partition,
@@ -90,7 +91,8 @@ final class PartitionRead implements FetchSubscription.Reader {
     }
 
     @Override
-    public void onBounds(long newHighWatermark, long newLogStartOffset) {
+    public void onBounds(long newHighWatermark, long newLastStableOffset, long newLogStartOffset) {
+        lastStableOffset = newLastStableOffset;
         highWatermark = newHighWatermark;
         logStartOffset = newLogStartOffset;
     }
@@ -109,26 +111,27 @@ final class PartitionRead implements FetchSubscription.Reader {
 
     @Override
     public void onBatches(List<ByteBuffer> batches, long nextOffset, long newHighWatermark, long newLogStartOffset) {
-        onBounds(newHighWatermark, newLogStartOffset);
+        onBounds(newHighWatermark, lastStableOffset, newLogStartOffset);
         report(false, receiver -> receiver.onBatches(batches, nextOffset, memory));
     }
 
     @Override
     public void onEnd(FetchSubscription.End end) {
         releaseMemory();
-        onBounds(-1, -1);
+        onBounds(-1, -1, -1);
         report(false, receiver -> receiver.onEnd(end));
     }
 
     private void report(boolean parked, Consumer<Outcome> event) {
         long seenHighWatermark = highWatermark;
+        long seenLastStableOffset = lastStableOffset;
         long seenLogStartOffset = logStartOffset;
         loop.execute(() -> {
             if (cancelled) {
                 return;
             }
             if (seenHighWatermark >= 0) {
-                partition.onBounds(seenHighWatermark, seenLogStartOffset);
+                partition.onBounds(seenHighWatermark, seenLastStableOffset, seenLogStartOffset);
             } else {
                 partition.checked = false;
             }

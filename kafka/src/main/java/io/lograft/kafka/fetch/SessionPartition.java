@@ -32,6 +32,7 @@ final class SessionPartition {
     long turn;
 
     long highWatermark = -1;
+    long lastStableOffset = -1;
     long logStartOffset = -1;
 
     /** Whether the next incremental response must list this partition even without records. */
@@ -42,9 +43,12 @@ final class SessionPartition {
         this.wanted = wanted;
     }
 
-    void onBounds(long newHighWatermark, long newLogStartOffset) {
-        changed |= newHighWatermark != highWatermark || newLogStartOffset != logStartOffset;
+    void onBounds(long newHighWatermark, long newLastStableOffset, long newLogStartOffset) {
+        changed |= newHighWatermark != highWatermark
+                || newLastStableOffset != lastStableOffset
+                || newLogStartOffset != logStartOffset;
         highWatermark = newHighWatermark;
+        lastStableOffset = newLastStableOffset;
         logStartOffset = newLogStartOffset;
         checked = true;
     }

@@ -11,14 +11,11 @@ import io.lograft.dataplane.api.group.GroupSummary;
 import io.lograft.dataplane.api.group.MemberRequest;
 import io.lograft.dataplane.api.group.MemberResult;
 import io.lograft.kafka.request.KafkaRequest;
-import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -67,19 +64,6 @@ final class CoordinatorCalls {
         };
         request.loop().execute(() -> start.accept(call));
         return result;
-    }
-
-    /** Runs the steps one after the other, so that a request for many groups has one call in progress. Stops if the connection closes. */
-    static <E, R> CompletableFuture<R> forEach(
-            KafkaRequest request, Collection<E> elements, R response, Function<E, CompletableFuture<Void>> step) {
-        CompletableFuture<Void> previous = CompletableFuture.completedFuture(null);
-        AtomicBoolean finished = new AtomicBoolean();
-        request.whenFinished(() -> finished.set(true));
-        for (E element : new LinkedHashSet<>(elements)) {
-            previous = previous.thenComposeAsync(
-                    done -> finished.get() ? new CompletableFuture<Void>() : step.apply(element), request.loop());
-        }
-        return previous.thenApply(done -> response);
     }
 
     /** The client's IP address as Kafka shows it, without the port. */

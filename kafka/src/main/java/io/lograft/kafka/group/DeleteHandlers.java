@@ -29,11 +29,8 @@ final class DeleteHandlers {
 
     static CompletableFuture<DeleteGroupsResponseData> groups(DeleteGroupsRequestData message, KafkaRequest request) {
         DeleteGroupsResponseData response = new DeleteGroupsResponseData();
-        return CoordinatorCalls.forEach(
-                request,
-                message.groupsNames(),
-                response,
-                id -> delete(id, request).thenAccept(response.results()::add));
+        return request.forEach(
+                message.groupsNames(), response, id -> delete(id, request).thenAccept(response.results()::add));
     }
 
     private static CompletableFuture<DeletableGroupResult> delete(String id, KafkaRequest request) {

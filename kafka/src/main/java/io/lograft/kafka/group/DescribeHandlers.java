@@ -10,6 +10,7 @@ import io.lograft.dataplane.api.group.GroupType;
 import io.lograft.dataplane.api.group.MemberProtocol;
 import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.kafka.request.KafkaRequest;
+import io.lograft.kafka.request.ResponseBudget;
 import io.lograft.kafka.request.TopicRef;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
@@ -79,8 +80,7 @@ final class DescribeHandlers {
             DescribeGroupsRequestData message, KafkaRequest request) {
         DescribeGroupsResponseData response = new DescribeGroupsResponseData();
         ResponseBudget budget = new ResponseBudget(request);
-        return CoordinatorCalls.forEach(
-                request,
+        return request.forEach(
                 message.groups(),
                 response,
                 id -> describe(id, GroupType.CLASSIC, request).thenAccept(answer -> {
@@ -130,8 +130,7 @@ final class DescribeHandlers {
             ConsumerGroupDescribeRequestData message, KafkaRequest request) {
         var response = new ConsumerGroupDescribeResponseData();
         ResponseBudget budget = new ResponseBudget(request);
-        return CoordinatorCalls.forEach(
-                request,
+        return request.forEach(
                 message.groupIds(),
                 response,
                 id -> describe(id, GroupType.CONSUMER, request).thenAccept(answer -> {

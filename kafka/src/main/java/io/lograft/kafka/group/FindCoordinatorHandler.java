@@ -4,16 +4,19 @@ import io.lograft.base.ErrorCode;
 import io.lograft.broker.request.Messages;
 import io.lograft.kafka.request.KafkaHandler;
 import io.lograft.kafka.request.KafkaRequest;
+import io.lograft.kafka.request.TransactionCalls;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.FindCoordinatorRequest;
 import io.lograft.proto.v1.FindCoordinatorResponse;
+import io.lograft.proto.v1.FindTransactionCoordinatorRequest;
+import io.lograft.proto.v1.LeaderHint;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Finds the coordinators of groups. */
+/** Finds the coordinators of groups and transactional ids. */
 final class FindCoordinatorHandler implements KafkaHandler<FindCoordinatorRequestData> {
     private static final byte GROUP = 0;
     private static final byte TRANSACTION = 1;
@@ -23,8 +26,7 @@ final class FindCoordinatorHandler implements KafkaHandler<FindCoordinatorReques
             FindCoordinatorRequestData message, KafkaRequest request) {
         FindCoordinatorResponseData response = new FindCoordinatorResponseData();
         if (request.version() >= 4) {
-            return CoordinatorCalls.forEach(
-                    request,
+            return request.forEach(
                     message.coordinatorKeys(),
                     response,
                     key -> find(message.keyType(), key, request).thenAccept(response.coordinators()::add));
@@ -39,18 +41,24 @@ final class FindCoordinatorHandler implements KafkaHandler<FindCoordinatorReques
 
     private static CompletableFuture<Coordinator> find(byte type, String key, KafkaRequest request) {
         Coordinator result = new Coordinator().setKey(key).setNodeId(-1).setPort(-1);
+        if (type == TRANSACTION) {
+            return TransactionCalls.call(
+                            request,
+                            Rpc.FIND_TRANSACTION_COORDINATOR,
+                            FindTransactionCoordinatorRequest.newBuilder()
+                                    .setTransactionalId(key)
+                                    .build())
+                    .thenApply(found -> found.hasError()
+                            ? result.setErrorCode(
+                                            request.error(transactionError(Messages.code(found.getError()), request)))
+                                    .setErrorMessage(
+                                            GroupAnswer.cut(found.getError().getMessage()))
+                            : at(result, found.getCoordinator()));
+        }
         if (type != GROUP) {
-            // librdkafka retries everything but an authorization error here, while Java shows the message only for
-            // other errors.
-            Errors error = type == TRANSACTION && !request.connection().isJavaClient()
-                    ? Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED
-                    : Errors.INVALID_REQUEST;
-            return CompletableFuture.completedFuture(result.setErrorCode(request.error(error))
-                    .setErrorMessage(
-                            type == TRANSACTION
-                                    ? "Lograft does not support transactions; remove transactional.id"
-                                    : "Lograft does not support coordinator key type " + type
-                                            + "; use a consumer group instead of a share group"));
+            return CompletableFuture.completedFuture(result.setErrorCode(request.error(Errors.INVALID_REQUEST))
+                    .setErrorMessage("Lograft does not support coordinator key type " + type
+                            + "; use a consumer group instead of a share group"));
         }
         return request.call(
                         Rpc.FIND_COORDINATOR,
@@ -69,10 +77,23 @@ final class FindCoordinatorHandler implements KafkaHandler<FindCoordinatorReques
                                 .setErrorMessage(
                                         GroupAnswer.cut(found.getError().getMessage()));
                     }
-                    var coordinator = found.getCoordinator();
-                    return result.setNodeId(coordinator.getLeader())
-                            .setHost(coordinator.getAddress().getHost())
-                            .setPort(coordinator.getAddress().getPort());
+                    return at(result, found.getCoordinator());
                 });
+    }
+
+    private static Coordinator at(Coordinator result, LeaderHint leader) {
+        return result.setNodeId(leader.getLeader())
+                .setHost(leader.getAddress().getHost())
+                .setPort(leader.getAddress().getPort());
+    }
+
+    /** librdkafka retries everything but an authorization error, while Java shows the message only for other errors. */
+    private static Errors transactionError(ErrorCode code, KafkaRequest request) {
+        if (code.retriable()) {
+            return Errors.COORDINATOR_NOT_AVAILABLE;
+        }
+        return code == ErrorCode.NOT_ALLOWED || !request.connection().isJavaClient()
+                ? Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED
+                : Errors.INVALID_REQUEST;
     }
 }

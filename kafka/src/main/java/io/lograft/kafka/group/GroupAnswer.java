@@ -30,6 +30,7 @@ record GroupAnswer<T>(
             case NOT_COORDINATOR, NOT_LEADER, NO_LEADER, SHUTTING_DOWN, DISK_FULL, STORAGE_ERROR ->
                 Errors.NOT_COORDINATOR;
             case UNKNOWN_GROUP, INVALID_GROUP -> Errors.GROUP_ID_NOT_FOUND;
+            case INVALID_TRANSACTION_STATE -> Errors.INVALID_PRODUCER_EPOCH;
             case GROUP_NOT_EMPTY -> Errors.NON_EMPTY_GROUP;
             case NOT_ALLOWED -> Errors.GROUP_AUTHORIZATION_FAILED;
             case INVALID_REQUEST -> Errors.INVALID_REQUEST;

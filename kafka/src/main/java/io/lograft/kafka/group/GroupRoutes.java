@@ -16,6 +16,7 @@ import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 
 /** The rows of the table of APIs. */
 public final class GroupRoutes {
@@ -25,6 +26,7 @@ public final class GroupRoutes {
         return List.of(
                 new Route<>(KafkaApi.FIND_COORDINATOR, FindCoordinatorRequestData::new, new FindCoordinatorHandler()),
                 new Route<>(KafkaApi.OFFSET_COMMIT, OffsetCommitRequestData::new, new OffsetCommitHandler()),
+                new Route<>(KafkaApi.TXN_OFFSET_COMMIT, TxnOffsetCommitRequestData::new, new TxnOffsetCommitHandler()),
                 new Route<>(KafkaApi.OFFSET_FETCH, OffsetFetchRequestData::new, new OffsetFetchHandler()),
                 new Route<>(KafkaApi.JOIN_GROUP, JoinGroupRequestData::new, ClassicHandlers::join),
                 new Route<>(KafkaApi.SYNC_GROUP, SyncGroupRequestData::new, ClassicHandlers::sync),

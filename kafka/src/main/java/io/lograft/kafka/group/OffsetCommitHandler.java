@@ -75,7 +75,7 @@ final class OffsetCommitHandler implements KafkaHandler<OffsetCommitRequestData>
                 });
     }
 
-    private static Map<TopicIdPartition, Errors> refused(@Nullable List<RefusedOffset> offsets) {
+    static Map<TopicIdPartition, Errors> refused(@Nullable List<RefusedOffset> offsets) {
         Map<TopicIdPartition, Errors> errors = new HashMap<>();
         if (offsets != null) {
             offsets.forEach(offset -> errors.put(

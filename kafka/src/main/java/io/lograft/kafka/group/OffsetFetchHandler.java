@@ -6,6 +6,7 @@ import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.MemberRequest;
 import io.lograft.kafka.request.KafkaHandler;
 import io.lograft.kafka.request.KafkaRequest;
+import io.lograft.kafka.request.ResponseBudget;
 import io.lograft.kafka.request.TopicRef;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
@@ -31,15 +32,14 @@ final class OffsetFetchHandler implements KafkaHandler<OffsetFetchRequestData> {
     @Override
     public CompletableFuture<OffsetFetchResponseData> handle(OffsetFetchRequestData message, KafkaRequest request) {
         if (request.version() < 8) {
-            return fetch(batched(message), request).thenApply(OffsetFetchHandler::unbatched);
+            return fetch(batched(message), message.requireStable(), request).thenApply(OffsetFetchHandler::unbatched);
         }
         OffsetFetchResponseData response = new OffsetFetchResponseData();
         ResponseBudget budget = new ResponseBudget(request);
-        return CoordinatorCalls.forEach(
-                request,
+        return request.forEach(
                 message.groups(),
                 response,
-                group -> fetch(group, request).thenAccept(found -> {
+                group -> fetch(group, message.requireStable(), request).thenAccept(found -> {
                     if (!budget.admits(found)) {
                         found.setTopics(List.of()).setErrorCode(request.error(Errors.COORDINATOR_LOAD_IN_PROGRESS));
                     }
@@ -48,7 +48,7 @@ final class OffsetFetchHandler implements KafkaHandler<OffsetFetchRequestData> {
     }
 
     private static CompletableFuture<OffsetFetchResponseGroup> fetch(
-            OffsetFetchRequestGroup group, KafkaRequest request) {
+            OffsetFetchRequestGroup group, boolean requireStable, KafkaRequest request) {
         var response = new OffsetFetchResponseGroup().setGroupId(group.groupId());
         Map<TopicIdPartition, OffsetFetchResponsePartitions> wanted = new LinkedHashMap<>();
         boolean all = group.topics() == null;
@@ -56,7 +56,11 @@ final class OffsetFetchHandler implements KafkaHandler<OffsetFetchRequestData> {
             group.topics().forEach(topic -> response.topics().add(withoutOffsets(topic, wanted, request)));
         }
         var fetch = new MemberRequest.FetchOffsets(
-                group.groupId(), group.memberId(), group.memberEpoch(), all ? null : List.copyOf(wanted.keySet()));
+                group.groupId(),
+                group.memberId(),
+                group.memberEpoch(),
+                all ? null : List.copyOf(wanted.keySet()),
+                requireStable);
         return CoordinatorCalls.serve(request, RequestKind.FETCH_OFFSETS, fetch).thenApply(answer -> {
             List<GroupOffset> offsets = answer.value();
             if (offsets == null) {
@@ -119,8 +123,10 @@ final class OffsetFetchHandler implements KafkaHandler<OffsetFetchRequestData> {
     }
 
     private static OffsetFetchResponsePartitions fill(OffsetFetchResponsePartitions entry, GroupOffset offset) {
+        boolean unstable = offset.offset() == MemberRequest.FetchOffsets.UNSTABLE;
         return entry.setPartitionIndex(offset.id().partition())
-                .setCommittedOffset(offset.offset())
+                .setErrorCode((unstable ? Errors.UNSTABLE_OFFSET_COMMIT : Errors.NONE).code())
+                .setCommittedOffset(unstable ? -1 : offset.offset())
                 .setCommittedLeaderEpoch(offset.leaderEpoch())
                 .setMetadata(offset.metadata());
     }

@@ -52,8 +52,12 @@ public record ApiVersionsHandler(Supplier<List<KafkaApi>> served) implements Kaf
 
     /** The features of a cluster at this level. */
     static Map<String, Integer> features(FeatureLevel level) {
-        return new TreeMap<>(
+        Map<String, Integer> features = new TreeMap<>(
                 Map.of(LEVEL_FEATURE, level.number(), "group.version", 1, "eligible.leader.replicas.version", 1));
+        if (level.number() >= FeatureLevel.TRANSACTIONS) {
+            features.put("transaction.version", 2);
+        }
+        return features;
     }
 
     /** The response, in version 0, to a client that is newer than the broker. */

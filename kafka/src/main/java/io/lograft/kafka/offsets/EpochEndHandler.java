@@ -19,7 +19,7 @@ final class EpochEndHandler implements KafkaHandler<OffsetForLeaderEpochRequestD
     public CompletableFuture<OffsetForLeaderEpochResponseData> handle(
             OffsetForLeaderEpochRequestData message, KafkaRequest request) {
         OffsetForLeaderEpochResponseData response = new OffsetForLeaderEpochResponseData();
-        var lookups = PartitionCalls.listOffsets(request);
+        var lookups = PartitionCalls.listOffsets(request, false);
         for (var topic : message.topics()) {
             OffsetForLeaderTopicResult results = new OffsetForLeaderTopicResult().setTopic(topic.topic());
             response.topics().add(results);

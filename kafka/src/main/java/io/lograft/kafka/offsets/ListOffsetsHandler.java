@@ -31,7 +31,7 @@ final class ListOffsetsHandler implements KafkaHandler<ListOffsetsRequestData> {
     @Override
     public CompletableFuture<ListOffsetsResponseData> handle(ListOffsetsRequestData message, KafkaRequest request) {
         ListOffsetsResponseData response = new ListOffsetsResponseData();
-        var lookups = PartitionCalls.listOffsets(request);
+        var lookups = PartitionCalls.listOffsets(request, message.isolationLevel() != 0);
         Map<Map.Entry<String, Integer>, Long> counts = message.topics().stream()
                 .flatMap(topic ->
                         topic.partitions().stream().map(wanted -> Map.entry(topic.name(), wanted.partitionIndex())))

@@ -31,10 +31,14 @@ final class PartitionCalls<W, R> {
         this.call = call;
     }
 
-    static PartitionCalls<ListOffsetsPartition, ListOffsetsResult> listOffsets(KafkaRequest request) {
+    static PartitionCalls<ListOffsetsPartition, ListOffsetsResult> listOffsets(
+            KafkaRequest request, boolean readCommitted) {
         return new PartitionCalls<>(slice -> request.call(
                         Rpc.LIST_OFFSETS,
-                        ListOffsetsRequest.newBuilder().addAllPartitions(slice).build(),
+                        ListOffsetsRequest.newBuilder()
+                                .setReadCommitted(readCommitted)
+                                .addAllPartitions(slice)
+                                .build(),
                         error -> ListOffsetsResponse.newBuilder()
                                 .addAllResults(Collections.nCopies(
                                         slice.size(),

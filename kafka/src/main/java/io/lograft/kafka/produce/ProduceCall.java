@@ -30,6 +30,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 /** One produce request, answered when all its batches are. Owned by the connection's loop. */
 final class ProduceCall {
     private static final int FIRST_HINT_VERSION = 10;
+    private static final int FIRST_IMPLICIT_ADD_VERSION = 12;
     private static final int FIRST_TOPIC_ID_VERSION = 13;
     private static final long TIMEOUT_MAX_MS = 3_600_000;
 
@@ -77,7 +78,15 @@ final class ProduceCall {
         }
         long timeoutMs =
                 Math.max(acks == Acks.ALL ? 1 : LOCAL_TIMEOUT_MIN_MS, Math.min(TIMEOUT_MAX_MS, message.timeoutMs()));
-        session.submit(request.caller(), acks, timeoutMs, batches);
+        session.submit(
+                request.caller(),
+                message.transactionalId() == null
+                        ? null
+                        : new ProduceQueue.Transaction(
+                                message.transactionalId(), request.version() >= FIRST_IMPLICIT_ADD_VERSION),
+                acks,
+                timeoutMs,
+                batches);
         return done;
     }
 

@@ -3,6 +3,7 @@ package io.lograft.kafka.produce;
 import io.lograft.broker.request.Messages;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.Route;
+import io.lograft.kafka.transaction.ProducerHandlers;
 import io.lograft.kafka.wire.KafkaApi;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.InitProducerRequest;
@@ -34,7 +35,7 @@ public final class ProduceRoutes {
             return CompletableFuture.completedFuture(response.setErrorCode(request.error(Errors.INVALID_REQUEST)));
         }
         if (message.transactionalId() != null) {
-            return CompletableFuture.completedFuture(response.setErrorCode(request.error(Errors.UNSUPPORTED_VERSION)));
+            return ProducerHandlers.init(message, request);
         }
         return request.call(
                         Rpc.INIT_PRODUCER,

@@ -7,6 +7,7 @@ import io.lograft.kafka.request.ClientConnection;
 import io.lograft.kafka.request.ClientConnection.Intake;
 import io.lograft.kafka.request.ConnectionState;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Passes one connection's produce requests to the broker, and pauses the connection while they wait for memory. */
 final class ProduceSession implements ConnectionState {
@@ -30,13 +31,18 @@ final class ProduceSession implements ConnectionState {
      * Appends in a task of its own, so that a broken invariant in the log stops the node instead of closing the connection. The socket is
      * read meanwhile, so that the requests already in it share one sync and one push to each follower.
      */
-    void submit(Caller caller, Acks acks, long timeoutMs, List<ProduceQueue.Batch> batches) {
+    void submit(
+            Caller caller,
+            ProduceQueue.@Nullable Transaction transaction,
+            Acks acks,
+            long timeoutMs,
+            List<ProduceQueue.Batch> batches) {
         unsubmitted++;
         connection.loop().execute(() -> {
             if (closed) {
                 return;
             }
-            queue.submit(caller, acks, timeoutMs, batches);
+            queue.submit(caller, transaction, acks, timeoutMs, batches);
             unsubmitted--;
             updateIntake();
         });

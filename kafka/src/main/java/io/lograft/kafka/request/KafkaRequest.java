@@ -10,6 +10,8 @@ import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Messages;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.proto.v1.Error;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.kafka.common.protocol.Errors;
@@ -122,5 +124,16 @@ public final class KafkaRequest {
         };
         loop().execute(() -> broker().call(caller, type, message, loop(), reply));
         return result;
+    }
+
+    /** Runs the steps one after the other, so that a request for many things has one call in progress. Stops if the connection closes. */
+    public <E, R> CompletableFuture<R> forEach(
+            Collection<E> elements, R response, Function<E, CompletableFuture<Void>> step) {
+        CompletableFuture<Void> previous = CompletableFuture.completedFuture(null);
+        for (E element : new LinkedHashSet<>(elements)) {
+            previous = previous.thenComposeAsync(
+                    done -> finished ? new CompletableFuture<Void>() : step.apply(element), loop());
+        }
+        return previous.thenApply(done -> response);
     }
 }

@@ -10,14 +10,16 @@ public final class PartitionErrors {
     public static Errors ofProduce(ErrorCode code, short version) {
         return switch (code) {
             case UNKNOWN_OUTCOME, TIMED_OUT -> Errors.REQUEST_TIMED_OUT;
-            case NOT_ENOUGH_REPLICAS, THROTTLED -> Errors.NOT_ENOUGH_REPLICAS;
+            case NOT_ENOUGH_REPLICAS, THROTTLED, TRANSACTION_PENDING -> Errors.NOT_ENOUGH_REPLICAS;
             case BATCH_TOO_LARGE -> Errors.MESSAGE_TOO_LARGE;
             case CORRUPT_BATCH -> Errors.CORRUPT_MESSAGE;
             case INVALID_BATCH -> Errors.INVALID_RECORD;
             case UNSUPPORTED_COMPRESSION -> Errors.UNSUPPORTED_COMPRESSION_TYPE;
             // Clients report DUPLICATE_SEQUENCE_NUMBER as success, which the log cannot vouch for.
             case OUT_OF_ORDER_SEQUENCE, DUPLICATE_SEQUENCE -> Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
-            case FENCED_PRODUCER -> Errors.INVALID_PRODUCER_EPOCH;
+            case UNKNOWN_TRANSACTIONAL_ID -> Errors.INVALID_PRODUCER_ID_MAPPING;
+            case INVALID_TRANSACTION_STATE -> version == 11 ? Errors.TRANSACTION_ABORTABLE : Errors.INVALID_TXN_STATE;
+            case FENCED_PRODUCER, TRANSACTION_ABORTED -> Errors.INVALID_PRODUCER_EPOCH;
             case DISK_FULL, STORAGE_ERROR -> version >= 4 ? Errors.KAFKA_STORAGE_ERROR : Errors.NOT_LEADER_OR_FOLLOWER;
             default -> ofRead(code, -1);
         };

@@ -4,6 +4,7 @@ import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
+import io.lograft.metadata.op.InternalTopics;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ public record TopicRef(String name, Uuid id, boolean byId) {
     }
 
     public static boolean isInternal(String name) {
-        return name.equals("__consumer_offsets");
+        return InternalTopics.isInternal(name);
     }
 
     public @Nullable TopicImage find(ClusterImage image) {

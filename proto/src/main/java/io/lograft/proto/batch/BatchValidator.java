@@ -87,7 +87,10 @@ public final class BatchValidator {
         if (batch.isControl()) {
             return BatchCheck.invalid("the batch is marked as a control batch; only brokers write those");
         }
-        if (batch.isTransactional() && !batch.hasProducerId()) { return BatchCheck.invalid("the batch is marked as transactional and has no producer id; initialize transactions first"); }
+        if (batch.isTransactional() && !batch.hasProducerId()) {
+            return BatchCheck.invalid(
+                    "the batch is marked as transactional and has no producer id; initialize transactions first");
+        }
         if (batch.isLogAppendTime()) {
             return BatchCheck.invalid("the batch is marked with log-append time; only the broker sets that");
         }

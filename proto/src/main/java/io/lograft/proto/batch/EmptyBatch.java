@@ -8,17 +8,17 @@ import java.nio.ByteBuffer;
  */
 public final class EmptyBatch {
     private static final long NO_TIMESTAMP = -1;
-private static final long REMOVED_MARKER = -2;
+    private static final long REMOVED_MARKER = -2;
 
     private EmptyBatch() {}
 
     /** A batch for the offsets from {@code baseOffset} to before {@code nextOffset}: one to 2^31-1 of them. */
     public static ByteBuffer of(long baseOffset, long nextOffset, int leaderEpoch) {
-return of(baseOffset, nextOffset, leaderEpoch, false);
-}
+        return of(baseOffset, nextOffset, leaderEpoch, false);
+    }
 
-/** As above; see {@link #endsTransactions}. */
-public static ByteBuffer of(long baseOffset, long nextOffset, int leaderEpoch, boolean endsTransactions) {
+    /** As above; see {@link #endsTransactions}. */
+    public static ByteBuffer of(long baseOffset, long nextOffset, int leaderEpoch, boolean endsTransactions) {
         long delta = nextOffset - baseOffset - 1;
         if (delta < 0 || delta >= Integer.MAX_VALUE) {
             throw new IllegalArgumentException("no batch has offsets " + baseOffset + " to before " + nextOffset);
@@ -40,9 +40,11 @@ public static ByteBuffer of(long baseOffset, long nextOffset, int leaderEpoch, b
         return batch.recordCount() == 0 && !batch.hasProducerId() && !batch.isControl();
     }
 
-/**
- * Whether the batch replaces a transaction marker. Compaction removes a marker only where it has also removed the records of every
- * transaction open at that offset, so a replica that still has such records discards them.
- */
-public static boolean endsTransactions(RecordBatch batch) { return is(batch) && batch.baseTimestamp() == REMOVED_MARKER; }
+    /**
+     * Whether the batch replaces a transaction marker. Compaction removes a marker only where it has also removed the records of every
+     * transaction open at that offset, so a replica that still has such records discards them.
+     */
+    public static boolean endsTransactions(RecordBatch batch) {
+        return is(batch) && batch.baseTimestamp() == REMOVED_MARKER;
+    }
 }

@@ -150,9 +150,11 @@ public final class RecordBatch {
     }
 
     /** Whether the batch has records that a transaction marker must decide on. */
-public boolean hasTransactionalRecords() { return isTransactional() && !isControl() && recordCount() > 0; }
+    public boolean hasTransactionalRecords() {
+        return isTransactional() && !isControl() && recordCount() > 0;
+    }
 
-public boolean isControl() {
+    public boolean isControl() {
         return (attributes() & BatchLayout.CONTROL_FLAG) != 0;
     }
 
@@ -248,14 +250,16 @@ public boolean isControl() {
     }
 
     /** Makes the batch part of its producer's transaction, in place, and updates the CRC. */
-public void setTransactional() { setAttribute(BatchLayout.TRANSACTIONAL_FLAG); }
+    public void setTransactional() {
+        setAttribute(BatchLayout.TRANSACTIONAL_FLAG);
+    }
 
-void setAttribute(int flags) {
-buffer.putShort(start + BatchLayout.ATTRIBUTES, (short) (attributes() | flags));
-buffer.putInt(start + BatchLayout.CRC, computeCrc());
-}
+    void setAttribute(int flags) {
+        buffer.putShort(start + BatchLayout.ATTRIBUTES, (short) (attributes() | flags));
+        buffer.putInt(start + BatchLayout.CRC, computeCrc());
+    }
 
-/** Sets, in place, who produced the batch, and the CRC anew. For a producer that starts over under another epoch. */
+    /** Sets, in place, who produced the batch, and the CRC anew. For a producer that starts over under another epoch. */
     public void setProducer(long producerId, short producerEpoch, int baseSequence) {
         buffer.putLong(start + BatchLayout.PRODUCER_ID, producerId);
         buffer.putShort(start + BatchLayout.PRODUCER_EPOCH, producerEpoch);

@@ -5,6 +5,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicId;
 import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.v1.CreateTopicRequest;
 import java.util.ArrayList;
@@ -32,7 +33,9 @@ public final class CreateInternalTopic {
     /** INVALID_TOPIC, INVALID_PARTITIONS, NOT_READY: too few brokers are known, or none is in service. */
     public static Decision<MetadataRecord, Outcome> decide(ClusterImage image, Request request, long nowMs) {
         CreateTopicRequest definition = InternalTopics.definition(request.name());
-        if (definition == null) {
+        if (definition == null
+                || (request.name().equals(InternalTopics.TRANSACTION_STATE)
+                        && image.level().number() < FeatureLevel.TRANSACTIONS)) {
             return Decision.noChange(Outcome.of(
                     ErrorCode.INVALID_TOPIC,
                     "this version has no internal topic '" + request.name() + "'; upgrade the controllers first"));

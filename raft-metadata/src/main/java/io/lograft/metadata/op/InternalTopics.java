@@ -13,8 +13,10 @@ public final class InternalTopics {
     /** Members, assignments and committed offsets of consumer groups. */
     public static final String CONSUMER_OFFSETS = "__consumer_offsets";
 
+    public static final String TRANSACTION_STATE = "__transaction_state";
+
     private static final Set<String> RESERVED =
-            Set.of(CONSUMER_OFFSETS, "__transaction_state", "__share_group_state", "__cluster_metadata");
+            Set.of(CONSUMER_OFFSETS, TRANSACTION_STATE, "__share_group_state", "__cluster_metadata");
 
     /** A group's state is small; small segments let compaction keep the log close to it. */
     private static final CreateTopicRequest GROUPS = CreateTopicRequest.newBuilder()
@@ -29,7 +31,11 @@ public final class InternalTopics {
 
     /** How the topic is created, the numbers of its partitions and copies apart; null if there is no such internal topic. */
     static CreateTopicRequest definition(String name) {
-        return name.equals(CONSUMER_OFFSETS) ? GROUPS : null;
+        return isInternal(name) ? GROUPS.toBuilder().setName(name).build() : null;
+    }
+
+    public static boolean isInternal(String name) {
+        return name.equals(CONSUMER_OFFSETS) || name.equals(TRANSACTION_STATE);
     }
 
     /** {@code NOT_ALLOWED} if clients may not change or delete this topic; the data plane refuses their records. */
@@ -39,8 +45,8 @@ public final class InternalTopics {
                 : Outcome.of(
                         ErrorCode.NOT_ALLOWED,
                         "topic '" + name
-                                + "' holds the consumer groups of this cluster and can only be read, or moved to"
-                                + " other brokers; to change what it holds, commit or delete offsets of a group");
+                                + "' holds the consumer groups or transactions of this cluster and can only be read, or moved to"
+                                + " other brokers; to change what it holds, use the group and transaction commands");
     }
 
     /** {@code INVALID_TOPIC} if clients may not create a topic of this name. */

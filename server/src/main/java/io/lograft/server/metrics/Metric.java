@@ -341,6 +341,26 @@ public enum Metric {
             GAUGE,
             "lograft_group_state_bytes",
             "Estimated memory of the groups that this node coordinates or replicates."),
+    TRANSACTIONS_ACTIVE(
+            MetricSection.TRANSACTIONS,
+            GAUGE,
+            "lograft_transactions_active",
+            "Transactions of this coordinator that are open or whose markers are being written."),
+    TRANSACTIONS_COMMITTED(
+            MetricSection.TRANSACTIONS,
+            COUNTER,
+            "lograft_transactions_committed_total",
+            "Transactions whose commit this coordinator completed."),
+    TRANSACTIONS_ABORTED(
+            MetricSection.TRANSACTIONS,
+            COUNTER,
+            "lograft_transactions_aborted_total",
+            "Transactions whose abort this coordinator completed, including timeouts."),
+    TRANSACTION_AGE(
+            MetricSection.TRANSACTIONS,
+            GAUGE,
+            "lograft_transaction_oldest_open_seconds",
+            "Age of the oldest open transaction in the partitions that this node leads. It holds back read_committed consumers."),
 
     MEMORY_USED(MetricSection.MEMORY, GAUGE, "lograft_memory_pool_used_bytes", "Bytes reserved or in use.", "pool"),
     MEMORY_LIMIT(MetricSection.MEMORY, GAUGE, "lograft_memory_pool_limit_bytes", "Size of the pool.", "pool"),

@@ -19,6 +19,7 @@ public enum MetricSection {
             "Consumer groups",
             "Reported by the group coordinator. Members and lag are sampled every ten seconds."
                     + " Each lag metric has at most `group.lag.series.max` series."),
+    TRANSACTIONS("Transactions"),
     GATEWAY("Gateway"),
     PROCESS("JVM and process", "Most of these come from Micrometer's JVM binders.");
 

@@ -6,6 +6,7 @@ import io.lograft.dataplane.api.ReplicaFigures;
 import io.lograft.dataplane.api.TopicTraffic;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
@@ -42,6 +43,7 @@ public final class ReplicaMetrics {
         metrics.bindAll(
                 Metric.REPLICATION_LAG_SECONDS, into -> into.value(greatestLag().ms() / MS_PER_SECOND));
         metrics.bind(Metric.TOPICS_LEFT_OUT, () -> leftOut);
+        metrics.bindAll(Metric.TRANSACTION_AGE, into -> into.value(oldestTransactionMs() / MS_PER_SECOND));
         bindTraffic(metrics);
         bindTopics(metrics);
         if (settings.partitions()) {
@@ -131,5 +133,14 @@ public final class ReplicaMetrics {
 
     private ReplicaFigures.Lag greatestLag() {
         return replicas.stream().map(ReplicaFigures::lag).reduce(ReplicaFigures.Lag.NONE, ReplicaFigures.Lag::max);
+    }
+
+    private long oldestTransactionMs() {
+        long nowMs = http.clock().wallMs();
+        return replicas.stream()
+                .map(ReplicaFigures::oldestTransaction)
+                .filter(Objects::nonNull)
+                .mapToLong(open -> nowMs - open.getTransactionStartedAtMs())
+                .reduce(0, Math::max);
     }
 }

@@ -23,6 +23,7 @@ public final class NodeOptions {
             LimitOptions.SECTION,
             TopicOptions.SECTION,
             GroupOptions.SECTION,
+            TransactionOptions.SECTION,
             MetricsOptions.SECTION));
 
     private final OptionValues values;

@@ -62,7 +62,8 @@ final class FetchPosition {
         if (source == null) {
             // Nothing was consumed under another epoch since the client asked: only its own word can have diverged.
             int lastEpoch = nextOffset == request.getOffset() ? request.getLastEpoch() : -1;
-            source = partitions.subscribe(fetch, id, request.getLeaderEpoch(), nextOffset, lastEpoch);
+            source = partitions.subscribe(
+                    fetch, id, request.getLeaderEpoch(), nextOffset, lastEpoch, request.getReadCommitted());
         }
         // A read that waited must not ask for more than it waited for.
         int bytes = neededBytes == 0 ? bytesMax : Math.min(bytesMax, neededBytes);
@@ -110,6 +111,7 @@ final class FetchPosition {
     private final class Reader implements FetchSubscription.Reader {
         private final FetchWindow.Lease memory;
         private volatile int askedBytes;
+        private long stableOffset;
 
         private Reader(FetchWindow.Lease memory) {
             this.memory = memory;
@@ -119,6 +121,11 @@ final class FetchPosition {
         public boolean reserve(int bytes) {
             askedBytes = bytes;
             return memory.tryGrowTo(bytes);
+        }
+
+        @Override
+        public void onBounds(long highWatermark, long lastStableOffset, long logStartOffset) {
+            stableOffset = lastStableOffset;
         }
 
         @Override
@@ -146,6 +153,9 @@ final class FetchPosition {
                     .setLogStartOffset(logStartOffset)
                     .setBatches(joined)
                     .setDivergedEndOffset(-1);
+            if (request.getReadCommitted()) {
+                data.setLastStableOffset(stableOffset);
+            }
             stream.loop().run(() -> onData(data, next));
         }
 

@@ -15,6 +15,18 @@ import org.jspecify.annotations.NullMarked;
 /** Registers the broker's API with a gRPC port. Thread-safe. */
 @NullMarked
 public final class GrpcFrontEnd {
+    /** The calls that gateways make on the node port. */
+    public static final List<CallType<? extends Message, ? extends Message>> GATEWAY_CALLS = List.of(
+            Rpc.LIST_OFFSETS,
+            Rpc.INIT_PRODUCER,
+            Rpc.FIND_COORDINATOR,
+            Rpc.FETCH_OFFSETS,
+            Rpc.INIT_TRANSACTIONS,
+            Rpc.ADD_TO_TRANSACTION,
+            Rpc.ADD_OFFSETS_TO_TRANSACTION,
+            Rpc.END_TRANSACTION,
+            Rpc.DESCRIBE_TRANSACTION);
+
     private final BrokerApi broker;
     private final Listener listener;
 
@@ -30,7 +42,7 @@ public final class GrpcFrontEnd {
 
     /** Serves what the gateways of other nodes forward. */
     public void serveGateways(NetServer port) {
-        serve(port, List.of(Rpc.LIST_OFFSETS, Rpc.INIT_PRODUCER, Rpc.FIND_COORDINATOR));
+        serve(port, GATEWAY_CALLS);
     }
 
     public <Q extends Message, P extends Message> CallAcceptor<Q, P> acceptor(CallType<Q, P> type) {

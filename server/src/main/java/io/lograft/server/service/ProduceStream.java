@@ -65,7 +65,14 @@ final class ProduceStream implements LinkHandler<ProduceRequest> {
                     Payloads.arrayOf(batch.getBatch()),
                     new Reply(request.getCorrelationId(), batch, acks)));
         }
-        queue.submit(caller, acks, Integer.toUnsignedLong(request.getTimeoutMs()), batches);
+        queue.submit(
+                caller,
+                request.getTransactionalId().isEmpty()
+                        ? null
+                        : new ProduceQueue.Transaction(request.getTransactionalId(), true),
+                acks,
+                Integer.toUnsignedLong(request.getTimeoutMs()),
+                batches);
         gateReading();
     }
 

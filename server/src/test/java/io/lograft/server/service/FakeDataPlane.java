@@ -14,11 +14,16 @@ import io.lograft.dataplane.api.OffsetReply;
 import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.dataplane.api.ReplicaFigures;
 import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.dataplane.api.transaction.TransactionCoordinator;
+import io.lograft.dataplane.transaction.NodeTransactions;
+import io.lograft.proto.internal.v1.Marker;
+import io.lograft.proto.v1.ActiveProducer;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -78,7 +83,8 @@ public final class FakeDataPlane implements DataPlane {
     }
 
     @Override
-    public FetchSubscription subscribe(TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch) {
+    public FetchSubscription subscribe(
+            TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch, boolean readCommitted) {
         Reads reads = new Reads(id, offset);
         opened.add(reads);
         return reads;
@@ -187,5 +193,20 @@ public final class FakeDataPlane implements DataPlane {
         public void close() {
             closed = true;
         }
+    }
+
+    @Override
+    public void writeMarker(TopicIdPartition id, Marker marker, ProduceReply reply) {
+        throw new UnsupportedOperationException("this fake has no transactions");
+    }
+
+    @Override
+    public void describeProducers(TopicIdPartition id, int countMax, Consumer<Optional<List<ActiveProducer>>> reply) {
+        reply.accept(Optional.empty());
+    }
+
+    @Override
+    public TransactionCoordinator transactions() {
+        return new NodeTransactions(1);
     }
 }

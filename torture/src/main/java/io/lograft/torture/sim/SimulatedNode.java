@@ -193,6 +193,7 @@ final class SimulatedNode {
         session.serve(nodePort);
         DeferredServices deferred = new DeferredServices();
         deferred.defer(nodePort, Rpc.REPLICATE);
+        deferred.defer(nodePort, Rpc.RUN_TRANSACTION_STEPS);
         nodePort.start();
         view = newView;
         session.startFollowing();
@@ -257,13 +258,15 @@ final class SimulatedNode {
         view.watch(catchUp, catchUp::begin);
         dataPlane = made;
         SimNetServer clientPort = cluster.network().server(node, clientAddress(), data);
-        serveClients(clientPort, made, session, intake, net);
+        BrokerApi broker = requests(made, session, intake, net);
+        broker.servePeers(deferred);
+        new GrpcFrontEnd(broker, Listener.DEFAULT).serveClients(clientPort);
         clientPort.start();
         session.startSession();
         serving = true;
     }
 
-    private void serveClients(SimNetServer port, NodeDataPlane plane, BrokerSession session, SimLoop intake, Net net) {
+    private BrokerApi requests(NodeDataPlane plane, BrokerSession session, SimLoop intake, Net net) {
 
         // The response pool is small enough that fetches wait for each other.
         NodeMemory memory = new NodeMemory(IN_FLIGHT_BYTES, 256 << 10, IN_FLIGHT_BYTES, IN_FLIGHT_BYTES);
@@ -276,7 +279,7 @@ final class SimulatedNode {
                 (image, asking, then) -> then.accept(Map.of()),
                 cluster::nodeIds,
                 cluster::nodeIds);
-        new GrpcFrontEnd(new BrokerApi(chain, plane, access, intake, intake), Listener.DEFAULT).serveClients(port);
+        return new BrokerApi(chain, plane, access, intake, intake);
     }
 
     private void gone() {

@@ -59,4 +59,18 @@ public interface GroupCoordinator {
 
     /** Forgets offsets of partitions that no member reads; {@code UNKNOWN_GROUP}, {@code GROUP_NOT_EMPTY}. */
     void deleteOffsets(String group, List<TopicIdPartition> partitions, GroupReply<Void> reply);
+
+    /** As {@link #fetchOffsets}; {@code TRANSACTION_PENDING} while one of the partitions has a pending offset. */
+    void fetchStableOffsets(String group, List<TopicIdPartition> partitions, GroupReply<List<GroupOffset>> reply);
+
+    /** Stores all offsets as pending, or none. The member is empty for a group without members. */
+    void addPendingOffsets(
+            String group,
+            String member,
+            List<GroupOffset> offsets,
+            TransactionRef transaction,
+            GroupReply<Boolean> reply);
+
+    /** Commits or drops the transaction's pending offsets. Idempotent. */
+    void endTransaction(String group, TransactionRef transaction, boolean commit, GroupReply<Boolean> reply);
 }

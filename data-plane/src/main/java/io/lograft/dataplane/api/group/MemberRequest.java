@@ -104,9 +104,20 @@ public sealed interface MemberRequest<T> {
         }
     }
 
-    /** OffsetCommit. The epoch is the generation or member epoch, or negative from outside the group. */
-    record Commit(String group, Identity member, int epoch, boolean supportsMemberEpochs, List<GroupOffset> offsets)
+    /** OffsetCommit or TxnOffsetCommit. The epoch is the generation or member epoch, or negative from outside the group. */
+    record Commit(
+            String group,
+            Identity member,
+            int epoch,
+            boolean supportsMemberEpochs,
+            List<GroupOffset> offsets,
+            @Nullable TransactionRef transaction)
             implements MemberRequest<List<RefusedOffset>> {
+        public Commit(
+                String group, Identity member, int epoch, boolean supportsMemberEpochs, List<GroupOffset> offsets) {
+            this(group, member, epoch, supportsMemberEpochs, offsets, null);
+        }
+
         @Override
         public void dispatch(Handler handler, GroupReply<MemberResult<List<RefusedOffset>>> reply) {
             handler.commit(this, reply);
@@ -118,7 +129,17 @@ public sealed interface MemberRequest<T> {
             String group,
             @Nullable String memberId,
             int epoch,
-            @Nullable List<TopicIdPartition> partitions) implements MemberRequest<List<GroupOffset>> {
+            @Nullable List<TopicIdPartition> partitions,
+            boolean requireStable)
+            implements MemberRequest<List<GroupOffset>> {
+        /** With {@code requireStable}, the offset of a partition that has a pending one. */
+        public static final long UNSTABLE = -2;
+
+        public FetchOffsets(
+                String group, @Nullable String memberId, int epoch, @Nullable List<TopicIdPartition> partitions) {
+            this(group, memberId, epoch, partitions, false);
+        }
+
         @Override
         public void dispatch(Handler handler, GroupReply<MemberResult<List<GroupOffset>>> reply) {
             handler.fetchOffsets(this, reply);

@@ -15,10 +15,11 @@ import io.lograft.proto.group.v1.GroupRecord;
  * @param assignments what they have and shall have
  * @param offsets how far it has come
  */
-public record GroupImage(GroupRecord record, Members members, Assignments assignments, Offsets offsets) {
+public record GroupImage(
+        GroupRecord record, Members members, Assignments assignments, Offsets offsets, GroupTransactions transactions) {
     /** A group that does not exist. */
-    public static final GroupImage NONE =
-            new GroupImage(GroupRecord.getDefaultInstance(), Members.NONE, Assignments.NONE, Offsets.NONE);
+    public static final GroupImage NONE = new GroupImage(
+            GroupRecord.getDefaultInstance(), Members.NONE, Assignments.NONE, Offsets.NONE, GroupTransactions.NONE);
 
     /** The protocol type of consumers. */
     public static final String CONSUMER_TYPE = "consumer";
@@ -111,26 +112,35 @@ public record GroupImage(GroupRecord record, Members members, Assignments assign
                         + HeapBytes.of(name) * (2 + offsets.topics().size())
                         + HeapBytes.of(record.getClassic().getProtocolType())
                         + membershipBytes()
-                        + offsets.bytes();
+                        + offsets.bytes()
+                        + transactions.bytes();
     }
 
     boolean isNone() {
-        return !exists() && members.isEmpty() && assignments.isEmpty() && offsets.size() == 0;
+        return !exists()
+                && members.isEmpty()
+                && assignments.isEmpty()
+                && offsets.size() == 0
+                && transactions.bytes() == 0;
     }
 
     GroupImage with(GroupRecord changed) {
-        return new GroupImage(changed, members, assignments, offsets);
+        return new GroupImage(changed, members, assignments, offsets, transactions);
     }
 
     GroupImage with(Members changed) {
-        return new GroupImage(record, changed, assignments, offsets);
+        return new GroupImage(record, changed, assignments, offsets, transactions);
     }
 
     GroupImage with(Assignments changed) {
-        return new GroupImage(record, members, changed, offsets);
+        return new GroupImage(record, members, changed, offsets, transactions);
     }
 
     GroupImage with(Offsets changed) {
-        return new GroupImage(record, members, assignments, changed);
+        return new GroupImage(record, members, assignments, changed, transactions);
+    }
+
+    GroupImage with(GroupTransactions changed) {
+        return new GroupImage(record, members, assignments, offsets, changed);
     }
 }

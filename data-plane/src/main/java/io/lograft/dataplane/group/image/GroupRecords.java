@@ -1,10 +1,12 @@
 package io.lograft.dataplane.group.image;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.MemberStart;
+import io.lograft.dataplane.api.group.TransactionRef;
 import io.lograft.dataplane.coordinator.StateRecord;
 import io.lograft.proto.group.v1.AssignedTopic;
 import io.lograft.proto.group.v1.AssignmentRecord;
@@ -12,10 +14,13 @@ import io.lograft.proto.group.v1.ClassicMember;
 import io.lograft.proto.group.v1.GroupRecord;
 import io.lograft.proto.group.v1.GroupRecordKey;
 import io.lograft.proto.group.v1.GroupRecordKind;
+import io.lograft.proto.group.v1.GroupTransactionRecord;
 import io.lograft.proto.group.v1.MemberRecord;
 import io.lograft.proto.group.v1.OffsetRecord;
+import io.lograft.proto.group.v1.PendingOffset;
 import io.lograft.proto.group.v1.ReconciliationRecord;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /** The records of groups, as operations write them. Pure; {@link GroupStateMachine} reads them. */
@@ -105,6 +110,54 @@ public final class GroupRecords {
     /** A committed offset is gone. */
     public static StateRecord noOffset(String group, TopicIdPartition id) {
         return new StateRecord(offsetKey(group, id), null);
+    }
+
+    /** The record that commits a pending offset. */
+    public static StateRecord committed(String group, PendingOffset offset) {
+        return new StateRecord(
+                offsetKey(group, GroupTransactions.partitionOf(offset)),
+                offset.hasValue() ? offset.getValue().toByteArray() : null);
+    }
+
+    /** The inverse of {@link #committed}; null if the record is not about an offset. */
+    public static PendingOffset pending(StateRecord record, long order) {
+        try {
+            GroupRecordKey key = GroupRecordKey.parseFrom(record.key());
+            if (key.getKind() != GroupRecordKind.GROUP_RECORD_KIND_OFFSET) {
+                return null;
+            }
+            PendingOffset.Builder offset = PendingOffset.newBuilder()
+                    .setTopicId(key.getTopicId())
+                    .setPartition(key.getPartition())
+                    .setOrder(order);
+            return (record.value() == null ? offset : offset.setValue(OffsetRecord.parseFrom(record.value()))).build();
+        } catch (InvalidProtocolBufferException foreign) {
+            throw new IllegalArgumentException("not a group record", foreign);
+        }
+    }
+
+    /** A transaction with these pending offsets; without any, one that has ended. */
+    public static StateRecord transaction(String group, TransactionRef transaction, Collection<PendingOffset> offsets) {
+        return new StateRecord(
+                transactionKey(group, transaction.producerId()),
+                GroupTransactionRecord.newBuilder()
+                        .setTransactionNumber(transaction.number())
+                        .addAllOffsets(offsets)
+                        .build()
+                        .toByteArray());
+    }
+
+    public static StateRecord noTransaction(String group, long producerId) {
+        return new StateRecord(transactionKey(group, producerId), null);
+    }
+
+    private static byte[] transactionKey(String group, long producerId) {
+        return GroupRecordKey.newBuilder()
+                .setGroup(group)
+                .setKind(GroupRecordKind.GROUP_RECORD_KIND_TRANSACTION)
+                .setProducerId(producerId)
+                .build()
+                .toByteArray();
     }
 
     private static List<AssignedTopic> topics(PartitionSet partitions) {

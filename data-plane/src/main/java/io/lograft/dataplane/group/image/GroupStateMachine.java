@@ -11,6 +11,7 @@ import io.lograft.proto.group.v1.AssignedTopic;
 import io.lograft.proto.group.v1.AssignmentRecord;
 import io.lograft.proto.group.v1.GroupRecord;
 import io.lograft.proto.group.v1.GroupRecordKey;
+import io.lograft.proto.group.v1.GroupTransactionRecord;
 import io.lograft.proto.group.v1.GroupType;
 import io.lograft.proto.group.v1.MemberRecord;
 import io.lograft.proto.group.v1.OffsetRecord;
@@ -40,8 +41,25 @@ public final class GroupStateMachine implements StateMachine<GroupsImage> {
                     image.with(key.getGroup(), group.with(assignments(group, key, value)));
                 case GROUP_RECORD_KIND_OFFSET -> {
                     TopicId topic = TopicId.fromBytes(key.getTopicId().toByteArray());
-                    yield image.with(key.getGroup(), offsets(group, topic, key, value, timestampMs), topic);
+                    GroupsImage base = group.transactions().open().isEmpty()
+                            ? image
+                            : image.with(
+                                    key.getGroup(),
+                                    group.with(group.transactions()
+                                            .superseded(new TopicIdPartition(topic, key.getPartition()))));
+                    yield base.with(key.getGroup(), offsets(group, topic, key, value, timestampMs), topic);
                 }
+                case GROUP_RECORD_KIND_TRANSACTION ->
+                    image.with(
+                            key.getGroup(),
+                            group.with(
+                                    value == null
+                                            ? group.transactions().without(key.getProducerId())
+                                            : group.transactions()
+                                                    .with(
+                                                            key.getProducerId(),
+                                                            GroupTransactionRecord.parseFrom(value),
+                                                            timestampMs)));
                 case GROUP_RECORD_KIND_UNSPECIFIED, UNRECOGNIZED ->
                     throw new IllegalStateException("a record of __consumer_offsets has the kind " + key.getKindValue()
                             + ", which this version does not know; run the newer version again that wrote it");

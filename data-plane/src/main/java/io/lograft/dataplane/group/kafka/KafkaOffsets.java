@@ -8,6 +8,7 @@ import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.GroupPhase;
 import io.lograft.dataplane.api.group.MemberError;
 import io.lograft.dataplane.api.group.MemberProtocol;
+import io.lograft.dataplane.api.group.MemberRequest;
 import io.lograft.dataplane.api.group.MemberRequest.Commit;
 import io.lograft.dataplane.api.group.MemberRequest.FetchOffsets;
 import io.lograft.dataplane.api.group.MemberResult;
@@ -16,6 +17,7 @@ import io.lograft.dataplane.group.image.GroupImage;
 import io.lograft.dataplane.group.image.GroupRecords;
 import io.lograft.dataplane.group.image.Member;
 import io.lograft.dataplane.group.image.Offsets;
+import io.lograft.dataplane.group.image.PartitionSet;
 import io.lograft.dataplane.group.image.Reconciliation;
 import io.lograft.dataplane.group.op.CheckedOffsets;
 import io.lograft.dataplane.group.op.Outcome;
@@ -89,7 +91,10 @@ public final class KafkaOffsets {
     }
 
     private static MemberError checkCommit(GroupImage group, Commit request) {
-        if (request.epoch() < 0 && group.members().isEmpty()) {
+        boolean transactional = request.transaction() != null;
+        // Before KIP-447, a producer did not name the member.
+        boolean anonymous = transactional && request.member().equals(new MemberRequest.Identity("", ""));
+        if (request.epoch() < 0 && (anonymous || group.members().isEmpty())) {
             return MemberError.NONE;
         }
         if (!group.exists()) {
@@ -97,7 +102,7 @@ public final class KafkaOffsets {
         }
         if (group.isClassic()) {
             MemberError error = Fencing.generation(group, request.member(), request.epoch());
-            return error == MemberError.NONE && group.phase() == GroupPhase.COMPLETING_REBALANCE
+            return error == MemberError.NONE && !transactional && group.phase() == GroupPhase.COMPLETING_REBALANCE
                     ? MemberError.REBALANCE_IN_PROGRESS
                     : error;
         }
@@ -130,13 +135,14 @@ public final class KafkaOffsets {
             }
         }
         List<TopicIdPartition> partitions = request.partitions();
+        PartitionSet unstable = request.requireStable() ? group.transactions().unstable() : PartitionSet.EMPTY;
         return MemberResult.of(
-                partitions == null
-                        ? group.offsets().all()
-                        : partitions.stream()
-                                .map(group.offsets()::get)
-                                .filter(Objects::nonNull)
-                                .toList());
+                (partitions == null ? group.offsets().all().stream().map(GroupOffset::id) : partitions.stream())
+                        .map(partition -> unstable.contains(partition)
+                                ? new GroupOffset(partition, FetchOffsets.UNSTABLE, -1, "", 0)
+                                : group.offsets().get(partition))
+                        .filter(Objects::nonNull)
+                        .toList());
     }
 
     private static MemberError stale(Member member) {

@@ -1,16 +1,16 @@
 package io.lograft.dataplane.log.compaction;
 
-import io.lograft.proto.batch.TransactionMarker;
-import java.util.Set;
-import java.util.HashSet;
 import io.lograft.proto.batch.BatchRewriter;
 import io.lograft.proto.batch.EmptyBatch;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordCursor;
+import io.lograft.proto.batch.TransactionMarker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Decides what is left of each batch of a log, in order: records that are the last of their key, tombstones until they
@@ -27,12 +27,12 @@ public final class BatchCompactor implements AutoCloseable {
     private final BitSet kept = new BitSet();
 
     /** The producers whose current transaction has kept records. */
-private final Set<Long> inTransaction = new HashSet<>();
+    private final Set<Long> inTransaction = new HashSet<>();
 
-private long gapStart = -1;
+    private long gapStart = -1;
     private long gapEnd;
     private int gapEpoch;
-private boolean gapEndsTransactions;
+    private boolean gapEndsTransactions;
     private RecordCursor cursor;
     private int records;
     private boolean tombstones;
@@ -54,12 +54,23 @@ private boolean gapEndsTransactions;
 
     /** Takes the next batch; the one before must end where it begins. */
     public void add(RecordBatch batch) throws IOException {
-        if (batch.baseOffset() >= rules.mappedEnd()) { keep(batch); return; }
-if (batch.isControl()) { addControl(batch); return; }
-cursor = bounded.of(batch);
-if (cursor == null) { addUnread(batch); return; }
-choose(batch);
-if (batch.isTransactional() && !kept.isEmpty()) { inTransaction.add(batch.producerId()); }
+        if (batch.baseOffset() >= rules.mappedEnd()) {
+            keep(batch);
+            return;
+        }
+        if (batch.isControl()) {
+            addControl(batch);
+            return;
+        }
+        cursor = bounded.of(batch);
+        if (cursor == null) {
+            addUnread(batch);
+            return;
+        }
+        choose(batch);
+        if (batch.isTransactional() && !kept.isEmpty()) {
+            inTransaction.add(batch.producerId());
+        }
         if (kept.isEmpty() && !isRemembered(batch)) {
             remove(batch);
             return;
@@ -81,18 +92,28 @@ if (batch.isTransactional() && !kept.isEmpty()) { inTransaction.add(batch.produc
     }
 
     /** See {@link EmptyBatch#endsTransactions} for why no other transaction may be open. */
-private void addControl(RecordBatch batch) throws IOException {
-if (TransactionMarker.is(batch) && inTransaction.isEmpty()) { remove(batch); } else { inTransaction.remove(batch.producerId()); keep(batch); }
-}
+    private void addControl(RecordBatch batch) throws IOException {
+        if (TransactionMarker.is(batch) && inTransaction.isEmpty()) {
+            remove(batch);
+        } else {
+            inTransaction.remove(batch.producerId());
+            keep(batch);
+        }
+    }
 
-private void addUnread(RecordBatch batch) throws IOException {
-if (rules.aborted().contains(batch)) { remove(batch); return; }
-if (batch.isTransactional()) { inTransaction.add(batch.producerId()); }
-passedUnread = true;
-keep(batch);
-}
+    private void addUnread(RecordBatch batch) throws IOException {
+        if (rules.aborted().contains(batch)) {
+            remove(batch);
+            return;
+        }
+        if (batch.isTransactional()) {
+            inTransaction.add(batch.producerId());
+        }
+        passedUnread = true;
+        keep(batch);
+    }
 
-/** Hands out what is held back: to be called at a segment's end. */
+    /** Hands out what is held back: to be called at a segment's end. */
     public void flush() throws IOException {
         endGap();
     }
@@ -122,8 +143,10 @@ keep(batch);
         kept.clear();
         records = batch.recordCount();
         tombstones = false;
-if (rules.aborted().contains(batch)) { return; }
-for (int i = 0; cursor.next(); i++) {
+        if (rules.aborted().contains(batch)) {
+            return;
+        }
+        for (int i = 0; cursor.next(); i++) {
             if (staying(batch)) {
                 kept.set(i);
                 tombstones |= cursor.valueLength() < 0 && cursor.offset() < rules.mappedEnd();
@@ -176,13 +199,13 @@ for (int i = 0; cursor.next(); i++) {
             gapEpoch = batch.leaderEpoch();
         }
         gapEnd = batch.nextOffset();
-gapEndsTransactions |= batch.isControl() || EmptyBatch.endsTransactions(batch);
+        gapEndsTransactions |= batch.isControl() || EmptyBatch.endsTransactions(batch);
     }
 
     private void endGap() throws IOException {
         if (gapStart >= 0) {
             target.accept(EmptyBatch.of(gapStart, gapEnd, gapEpoch, gapEndsTransactions));
-gapEndsTransactions = false;
+            gapEndsTransactions = false;
             gapStart = -1;
         }
     }

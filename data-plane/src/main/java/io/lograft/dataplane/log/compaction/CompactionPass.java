@@ -174,8 +174,13 @@ final class CompactionPass implements AutoCloseable {
 
     /** False if there is no room for a key; the map ends before its record then. */
     private boolean mapKeys(RecordBatch batch) {
-        if (batch.baseOffset() >= plan.aborted().endOffset()) { mappedEnd = batch.baseOffset(); return false; }
-if (batch.nextOffset() <= plan.cleanedTo() || batch.isControl() || plan.aborted().contains(batch)) {
+        if (batch.baseOffset() >= plan.aborted().endOffset()) {
+            mappedEnd = batch.baseOffset();
+            return false;
+        }
+        if (batch.nextOffset() <= plan.cleanedTo()
+                || batch.isControl()
+                || plan.aborted().contains(batch)) {
             return true;
         }
         RecordCursor cursor = bounded.of(batch);
@@ -211,7 +216,8 @@ if (batch.nextOffset() <= plan.cleanedTo() || batch.isControl() || plan.aborted(
                 mappedEnd,
                 plan.nowMs(),
                 plan.config().compaction().deleteRetentionMs(),
-                plan.producerBatches(), plan.aborted());
+                plan.producerBatches(),
+                plan.aborted());
         compactor = new BatchCompactor(keys, rules, batch -> staged.add(batch));
     }
 

@@ -1,10 +1,10 @@
 package io.lograft.dataplane.log.compaction;
 
-import io.lograft.dataplane.log.transaction.AbortedRange;
 import io.lograft.base.EventLoop;
 import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.segment.LogFiles;
 import io.lograft.dataplane.log.segment.Segment;
+import io.lograft.dataplane.log.transaction.AbortedRange;
 import java.util.List;
 
 /**
@@ -30,7 +30,8 @@ public record CompactionPlan(
         long startOffset,
         long cleanedTo,
         long nowMs,
-        long[] producerBatches, AbortedRange aborted,
+        long[] producerBatches,
+        AbortedRange aborted,
         boolean scanOnly) {
 
     /** Offset after the last record that may be touched. */

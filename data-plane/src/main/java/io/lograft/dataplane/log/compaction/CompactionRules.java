@@ -1,6 +1,7 @@
 package io.lograft.dataplane.log.compaction;
 
 import io.lograft.dataplane.log.transaction.AbortedRange;
+
 /**
  * What one pass of compaction goes by.
  *
@@ -12,4 +13,9 @@ import io.lograft.dataplane.log.transaction.AbortedRange;
  * @param aborted the aborted transactions that earlier passes have not removed
  */
 public record CompactionRules(
-        long startOffset, long mappedEnd, long nowMs, long deleteRetentionMs, long[] producerBatches, AbortedRange aborted) {}
+        long startOffset,
+        long mappedEnd,
+        long nowMs,
+        long deleteRetentionMs,
+        long[] producerBatches,
+        AbortedRange aborted) {}

@@ -20,7 +20,7 @@ public final class ProducerEntry {
     long transactionFirstOffset = -1;
 
     /** The number of its last ended transaction, -1 if none. */
-int transactionNumber = -1;
+    int transactionNumber = -1;
 
     private final int[] sequences = new int[BATCHES];
     private final int[] deltas = new int[BATCHES];
@@ -33,9 +33,11 @@ int transactionNumber = -1;
         this.epoch = epoch;
     }
 
-    boolean isInTransaction() { return transactionFirstOffset >= 0; }
+    boolean isInTransaction() {
+        return transactionFirstOffset >= 0;
+    }
 
-public int batches() {
+    public int batches() {
         return count;
     }
 

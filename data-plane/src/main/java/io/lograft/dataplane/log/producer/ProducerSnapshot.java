@@ -1,8 +1,8 @@
 package io.lograft.dataplane.log.producer;
 
-import io.lograft.dataplane.log.transaction.TransactionIndex;
 import io.lograft.dataplane.log.disk.CorruptFileException;
 import io.lograft.dataplane.log.disk.FileFormat;
+import io.lograft.dataplane.log.transaction.TransactionIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -14,10 +14,11 @@ public final class ProducerSnapshot {
     private static final int ENTRY_BYTES = 3 * Long.BYTES + Short.BYTES + Integer.BYTES + 1;
     private static final int BATCH_BYTES = 2 * Integer.BYTES + Long.BYTES;
     private static final int RANGE_BYTES = 3 * Long.BYTES;
-private static final int TRANSACTION_BYTES_MAX = 64 << 20;
+    private static final int TRANSACTION_BYTES_MAX = 64 << 20;
 
     /** As many producers as a table holds, each with all its batches. */
-    public static final int MAX_BYTES = HEADER_BYTES + TRANSACTION_BYTES_MAX
+    public static final int MAX_BYTES = HEADER_BYTES
+            + TRANSACTION_BYTES_MAX
             + ProducerTable.MAX_PRODUCERS * (ENTRY_BYTES + ProducerEntry.BATCHES * BATCH_BYTES)
             + EvictedProducers.RANGES_MAX * RANGE_BYTES
             + Integer.BYTES;
@@ -33,12 +34,14 @@ private static final int TRANSACTION_BYTES_MAX = 64 << 20;
             bytes += ENTRY_BYTES + entry.batches() * BATCH_BYTES;
         }
         // A log without transactions keeps the format that lower feature levels read.
-TransactionIndex transactions = producers.transactions();
-ByteBuffer target = ByteBuffer.allocate(bytes + transactions.encodedBytes());
-if (transactions.isEmpty()) { FileFormat.putPreamble(target, FileFormat.PRODUCERS_MAGIC); } else {
-FileFormat.putPreamble(target, FileFormat.TRANSACTIONAL_PRODUCERS_MAGIC);
-transactions.write(target);
-}
+        TransactionIndex transactions = producers.transactions();
+        ByteBuffer target = ByteBuffer.allocate(bytes + transactions.encodedBytes());
+        if (transactions.isEmpty()) {
+            FileFormat.putPreamble(target, FileFormat.PRODUCERS_MAGIC);
+        } else {
+            FileFormat.putPreamble(target, FileFormat.TRANSACTIONAL_PRODUCERS_MAGIC);
+            transactions.write(target);
+        }
         target.putLong(offset).put((byte) (producers.isForgetful() ? 1 : 0)).putInt(entries.size());
         entries.forEach(entry -> put(target, entry));
         evicted.forEach(
@@ -48,17 +51,21 @@ transactions.write(target);
     }
 
     public static ProducerTable decode(ByteBuffer source, long offset, Path file) throws IOException {
-        boolean transactional = source.remaining() >= Long.BYTES && source.getLong(0) == FileFormat.TRANSACTIONAL_PRODUCERS_MAGIC;
-FileFormat.check(source, transactional ? FileFormat.TRANSACTIONAL_PRODUCERS_MAGIC : FileFormat.PRODUCERS_MAGIC, file);
-source.limit(source.limit() - Integer.BYTES);
-ProducerTable producers = new ProducerTable();
-if (transactional) { producers.transactions().read(source, file); }
+        boolean transactional =
+                source.remaining() >= Long.BYTES && source.getLong(0) == FileFormat.TRANSACTIONAL_PRODUCERS_MAGIC;
+        FileFormat.check(
+                source, transactional ? FileFormat.TRANSACTIONAL_PRODUCERS_MAGIC : FileFormat.PRODUCERS_MAGIC, file);
+        source.limit(source.limit() - Integer.BYTES);
+        ProducerTable producers = new ProducerTable();
+        if (transactional) {
+            producers.transactions().read(source, file);
+        }
         FileFormat.need(source, Long.BYTES + 1 + Integer.BYTES, file);
         long takenAt = source.getLong();
         if (takenAt != offset) {
             throw new CorruptFileException(file, FileFormat.PREAMBLE_BYTES, "it was taken at offset " + takenAt);
         }
-        
+
         if (source.get() != 0) {
             producers.markForgetful();
         }

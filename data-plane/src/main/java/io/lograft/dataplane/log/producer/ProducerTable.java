@@ -1,19 +1,19 @@
 package io.lograft.dataplane.log.producer;
 
-import java.util.stream.Stream;
-import io.lograft.proto.batch.TransactionMarker;
-import io.lograft.proto.v1.ActiveProducer;
-import io.lograft.dataplane.log.transaction.TransactionIndex;
 import io.lograft.base.ErrorCode;
 import io.lograft.dataplane.log.AppendResult;
 import io.lograft.dataplane.log.ProducerStates;
+import io.lograft.dataplane.log.transaction.TransactionIndex;
 import io.lograft.proto.batch.EmptyBatch;
 import io.lograft.proto.batch.RecordBatch;
+import io.lograft.proto.batch.TransactionMarker;
+import io.lograft.proto.v1.ActiveProducer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The idempotent producers that wrote to one log. An open-addressed table by producer id, made when the first producer
@@ -29,10 +29,10 @@ public final class ProducerTable implements ProducerStates {
 
     private final EvictedProducers evicted = new EvictedProducers();
     private final TransactionIndex transactions = new TransactionIndex();
-private AtomicLong counter = new AtomicLong();
+    private AtomicLong counter = new AtomicLong();
     private ProducerEntry[] slots;
     private int size;
-private int inTransaction;
+    private int inTransaction;
     private boolean forgetful;
     private long newestMs;
 
@@ -50,25 +50,45 @@ private int inTransaction;
         return entry == null ? -1 : entry.epoch;
     }
 
-    public TransactionIndex transactions() { return transactions; }
+    public TransactionIndex transactions() {
+        return transactions;
+    }
 
-@Override public synchronized int openTransactions() { return inTransaction; }
+    @Override
+    public synchronized int openTransactions() {
+        return inTransaction;
+    }
 
-@Override public synchronized ActiveProducer stateOf(long producerId) {
-ProducerEntry entry = find(producerId);
-if (entry == null) { return null; }
-TransactionIndex.Open open = transactions.open().get(producerId);
-return ActiveProducer.newBuilder().setProducerId(producerId).setProducerEpoch(entry.epoch)
-.setLastSequence(entry.batches() == 0 ? -1 : (entry.nextSequence() - 1) & Integer.MAX_VALUE).setLastWriteMs(entry.lastSeenMs)
-.setTransactionNumber(entry.transactionNumber).setTransactionStartOffset(entry.transactionFirstOffset).setTransactionStartedAtMs(open == null ? -1 : open.startedMs()).build();
-}
+    @Override
+    public synchronized ActiveProducer stateOf(long producerId) {
+        ProducerEntry entry = find(producerId);
+        if (entry == null) {
+            return null;
+        }
+        TransactionIndex.Open open = transactions.open().get(producerId);
+        return ActiveProducer.newBuilder()
+                .setProducerId(producerId)
+                .setProducerEpoch(entry.epoch)
+                .setLastSequence(entry.batches() == 0 ? -1 : (entry.nextSequence() - 1) & Integer.MAX_VALUE)
+                .setLastWriteMs(entry.lastSeenMs)
+                .setTransactionNumber(entry.transactionNumber)
+                .setTransactionStartOffset(entry.transactionFirstOffset)
+                .setTransactionStartedAtMs(open == null ? -1 : open.startedMs())
+                .build();
+    }
 
-@Override public synchronized List<ActiveProducer> describe(int countMax) {
-List<ProducerEntry> others = countMax <= inTransaction ? List.of() : evictable();
-return Stream.concat(transactions.open().keySet().stream(), others.stream().map(entry -> entry.producerId).sorted()).limit(countMax).map(this::stateOf).toList();
-}
+    @Override
+    public synchronized List<ActiveProducer> describe(int countMax) {
+        List<ProducerEntry> others = countMax <= inTransaction ? List.of() : evictable();
+        return Stream.concat(
+                        transactions.open().keySet().stream(),
+                        others.stream().map(entry -> entry.producerId).sorted())
+                .limit(countMax)
+                .map(this::stateOf)
+                .toList();
+    }
 
-/**
+    /**
      * Whether producers may have been here that are not known any more. Until then the first batch of an unknown producer
      * must have sequence 0; afterwards a {@linkplain RecordBatch#isResuming resuming} batch may have any.
      */
@@ -82,12 +102,15 @@ return Stream.concat(transactions.open().keySet().stream(), others.stream().map(
 
     @Override
     public synchronized AppendResult check(RecordBatch batch) {
-        if (!batch.hasProducerId() || batch.isControl()) { return null;
+        if (!batch.hasProducerId() || batch.isControl()) {
+            return null;
         }
         ProducerEntry entry = find(batch.producerId());
         if (entry == null) {
             // Without state there is no open transaction in which the batch could be a duplicate.
-return batch.isStarting() || (batch.isTransactional() && batch.baseSequence() == 0) ? null : checkUnknown(batch);
+            return batch.isStarting() || (batch.isTransactional() && batch.baseSequence() == 0)
+                    ? null
+                    : checkUnknown(batch);
         }
         if (batch.producerEpoch() < entry.epoch) {
             return AppendResult.refused(
@@ -96,9 +119,12 @@ return batch.isStarting() || (batch.isTransactional() && batch.baseSequence() ==
                             + batch.producerEpoch() + "; a newer instance has taken over, stop this one");
         }
         if (entry.isInTransaction() && !batch.isTransactional()) {
-return AppendResult.refused(ErrorCode.INVALID_TRANSACTION_STATE, "producer " + batch.producerId() + " sent a batch outside its open transaction; end the transaction first");
-}
-if (batch.producerEpoch() > entry.epoch) {
+            return AppendResult.refused(
+                    ErrorCode.INVALID_TRANSACTION_STATE,
+                    "producer " + batch.producerId()
+                            + " sent a batch outside its open transaction; end the transaction first");
+        }
+        if (batch.producerEpoch() > entry.epoch) {
             return batch.baseSequence() == 0 ? null : outOfOrder(batch, 0);
         }
         return checkSequence(entry, batch);
@@ -155,10 +181,10 @@ if (batch.producerEpoch() > entry.epoch) {
     public synchronized void update(RecordBatch batch, long nowMs) {
         if (!batch.hasProducerId()) {
             forgetful |= EmptyBatch.is(batch);
-if (EmptyBatch.endsTransactions(batch)) {
-transactions.open().keySet().forEach(id -> setTransaction(find(id), -1));
-transactions.update(batch, nowMs);
-}
+            if (EmptyBatch.endsTransactions(batch)) {
+                transactions.open().keySet().forEach(id -> setTransaction(find(id), -1));
+                transactions.update(batch, nowMs);
+            }
             return;
         }
         ProducerEntry entry = find(batch.producerId());
@@ -169,31 +195,35 @@ transactions.update(batch, nowMs);
         } else if (entry.epoch != batch.producerEpoch()) {
             entry.begin(batch.producerEpoch());
         }
-        if (!batch.isControl()) { entry.add(batch.baseSequence(), batch.lastOffsetDelta(), batch.baseOffset()); } else if (TransactionMarker.is(batch) && TransactionMarker.number(batch) != TransactionMarker.NO_NUMBER) { entry.transactionNumber = TransactionMarker.number(batch); }
-if (batch.isTransactional()) {
-transactions.update(batch, nowMs);
-TransactionIndex.Open open = transactions.open().get(entry.producerId);
-setTransaction(entry, open == null ? -1 : open.firstOffset());
-}
+        if (!batch.isControl()) {
+            entry.add(batch.baseSequence(), batch.lastOffsetDelta(), batch.baseOffset());
+        } else if (TransactionMarker.is(batch) && TransactionMarker.number(batch) != TransactionMarker.NO_NUMBER) {
+            entry.transactionNumber = TransactionMarker.number(batch);
+        }
+        if (batch.isTransactional()) {
+            transactions.update(batch, nowMs);
+            TransactionIndex.Open open = transactions.open().get(entry.producerId);
+            setTransaction(entry, open == null ? -1 : open.firstOffset());
+        }
         // Who wrote while the clock was wrongly back must not look old once it is put right.
         newestMs = Math.max(newestMs, nowMs);
         entry.lastSeenMs = newestMs;
     }
 
     private void setTransaction(ProducerEntry entry, long firstOffset) {
-int opened = (firstOffset >= 0 ? 1 : 0) - (entry.isInTransaction() ? 1 : 0);
-entry.transactionFirstOffset = firstOffset;
-inTransaction += opened;
-counter.addAndGet(-opened);
-}
+        int opened = (firstOffset >= 0 ? 1 : 0) - (entry.isInTransaction() ? 1 : 0);
+        entry.transactionFirstOffset = firstOffset;
+        inTransaction += opened;
+        counter.addAndGet(-opened);
+    }
 
-private List<ProducerEntry> evictable() {
-List<ProducerEntry> entries = all();
-entries.removeIf(ProducerEntry::isInTransaction);
-return entries;
-}
+    private List<ProducerEntry> evictable() {
+        List<ProducerEntry> entries = all();
+        entries.removeIf(ProducerEntry::isInTransaction);
+        return entries;
+    }
 
-synchronized void insert(ProducerEntry entry) {
+    synchronized void insert(ProducerEntry entry) {
         if (size >= MAX_PRODUCERS) {
             evict(size / 2);
         }
@@ -204,7 +234,11 @@ synchronized void insert(ProducerEntry entry) {
         }
         place(entry);
         size++;
-        if (entry.isInTransaction()) { inTransaction++; } else { counter.incrementAndGet(); }
+        if (entry.isInTransaction()) {
+            inTransaction++;
+        } else {
+            counter.incrementAndGet();
+        }
         entry.firstSeenMs = entry.lastSeenMs;
         oldestMs = Math.min(oldestMs, entry.lastSeenMs);
         newestMs = Math.max(newestMs, entry.lastSeenMs);
@@ -253,7 +287,9 @@ synchronized void insert(ProducerEntry entry) {
             return 0;
         }
         List<ProducerEntry> entries = all();
-        entries.sort(Comparator.comparing(ProducerEntry::isInTransaction).thenComparingLong(ProducerEntry::rank).thenComparingLong(ProducerEntry::newestOffset));
+        entries.sort(Comparator.comparing(ProducerEntry::isInTransaction)
+                .thenComparingLong(ProducerEntry::rank)
+                .thenComparingLong(ProducerEntry::newestOffset));
         for (ProducerEntry entry : entries.subList(0, count)) {
             noteEvicted(new EvictedProducers.Range(entry.producerId, entry.producerId, entry.lastSeenMs));
         }

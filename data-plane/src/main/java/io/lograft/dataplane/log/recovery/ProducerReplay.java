@@ -1,6 +1,5 @@
 package io.lograft.dataplane.log.recovery;
 
-import io.lograft.dataplane.log.transaction.TransactionIndex;
 import io.lograft.base.DiskFile;
 import io.lograft.dataplane.log.disk.CorruptFileException;
 import io.lograft.dataplane.log.producer.ProducerTable;
@@ -9,6 +8,7 @@ import io.lograft.dataplane.log.segment.LogFiles;
 import io.lograft.dataplane.log.segment.SegmentHeader;
 import io.lograft.dataplane.log.segment.SegmentIndex;
 import io.lograft.dataplane.log.segment.SegmentWalker;
+import io.lograft.dataplane.log.transaction.TransactionIndex;
 import java.io.IOException;
 import java.util.List;
 
@@ -75,9 +75,12 @@ public final class ProducerReplay {
             SegmentWalker walker = new SegmentWalker(file, position, limit, offset, -1);
             while (walker.endOffset() < endOffset && walker.next()) {
                 // Compaction may have merged the offsets around the snapshot into one empty batch.
-if (walker.batch().nextOffset() > from) { producers.update(walker.batch(), nowMs);
-TransactionIndex.Sealed sealed = producers.transactions().seal(TransactionIndex.PAGE_ENTRIES);
-if (sealed != null) { files.writeAborted(sealed); }
+                if (walker.batch().nextOffset() > from) {
+                    producers.update(walker.batch(), nowMs);
+                    TransactionIndex.Sealed sealed = producers.transactions().seal(TransactionIndex.PAGE_ENTRIES);
+                    if (sealed != null) {
+                        files.writeAborted(sealed);
+                    }
                 }
             }
             if (walker.problem() != null) {

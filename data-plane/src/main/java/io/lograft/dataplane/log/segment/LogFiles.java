@@ -1,8 +1,5 @@
 package io.lograft.dataplane.log.segment;
 
-import io.lograft.dataplane.log.transaction.TransactionIndex;
-import io.lograft.dataplane.log.transaction.AbortedPage;
-import io.lograft.dataplane.log.transaction.AbortedTransaction;
 import io.lograft.base.Clock;
 import io.lograft.base.Disk;
 import io.lograft.base.DiskFile;
@@ -14,6 +11,9 @@ import io.lograft.dataplane.log.disk.PartitionDirectory;
 import io.lograft.dataplane.log.disk.WholeFile;
 import io.lograft.dataplane.log.producer.ProducerSnapshot;
 import io.lograft.dataplane.log.producer.ProducerTable;
+import io.lograft.dataplane.log.transaction.AbortedPage;
+import io.lograft.dataplane.log.transaction.AbortedTransaction;
+import io.lograft.dataplane.log.transaction.TransactionIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -31,7 +31,7 @@ public final class LogFiles {
     public static final String LOG_SUFFIX = ".log";
     public static final String INDEX_SUFFIX = ".index";
     public static final String PRODUCERS_SUFFIX = ".producers";
-public static final String ABORTED_SUFFIX = ".aborted";
+    public static final String ABORTED_SUFFIX = ".aborted";
 
     /** Ends the name of a segment that was found damaged; kept for a look, until the partition is deleted. */
     public static final String CORRUPT_MARK = ".corrupt~";
@@ -251,22 +251,33 @@ public static final String ABORTED_SUFFIX = ".aborted";
     }
 
     /** Does nothing on a full disk: the page can be rebuilt. */
-public void writeAborted(TransactionIndex.Sealed sealed) throws IOException {
-try { WholeFile.replace(disk, aborted(sealed.page().lastMarker()), sealed.page().encode(sealed.entries())); } catch (NoSpaceException full) { return; }
-}
+    public void writeAborted(TransactionIndex.Sealed sealed) throws IOException {
+        try {
+            WholeFile.replace(
+                    disk, aborted(sealed.page().lastMarker()), sealed.page().encode(sealed.entries()));
+        } catch (NoSpaceException full) {
+            return;
+        }
+    }
 
-public List<AbortedTransaction> readAborted(AbortedPage page) throws IOException {
-Path path = aborted(page.lastMarker());
-return page.decode(WholeFile.read(disk, path, AbortedPage.FILE_BYTES_MAX), path);
-}
+    public List<AbortedTransaction> readAborted(AbortedPage page) throws IOException {
+        Path path = aborted(page.lastMarker());
+        return page.decode(WholeFile.read(disk, path, AbortedPage.FILE_BYTES_MAX), path);
+    }
 
-public void deleteAbortedBelow(long offset) throws IOException {
-for (long lastMarker : offsets(names(), ABORTED_SUFFIX)) { if (lastMarker < offset) { disk.delete(aborted(lastMarker)); } }
-}
+    public void deleteAbortedBelow(long offset) throws IOException {
+        for (long lastMarker : offsets(names(), ABORTED_SUFFIX)) {
+            if (lastMarker < offset) {
+                disk.delete(aborted(lastMarker));
+            }
+        }
+    }
 
-private Path aborted(long lastMarker) { return directory.resolve(name(lastMarker, ABORTED_SUFFIX)); }
+    private Path aborted(long lastMarker) {
+        return directory.resolve(name(lastMarker, ABORTED_SUFFIX));
+    }
 
-public ProducerTable readSnapshot(long offset) throws IOException {
+    public ProducerTable readSnapshot(long offset) throws IOException {
         Path path = producers(offset);
         return ProducerSnapshot.decode(WholeFile.read(disk, path, ProducerSnapshot.MAX_BYTES), offset, path);
     }
@@ -295,7 +306,7 @@ public ProducerTable readSnapshot(long offset) throws IOException {
         }
         disk.delete(next());
         deleteSnapshotsAbove(-1);
-deleteAbortedBelow(Long.MAX_VALUE);
+        deleteAbortedBelow(Long.MAX_VALUE);
         sync();
         return withDurableName(createSegment(offset));
     }

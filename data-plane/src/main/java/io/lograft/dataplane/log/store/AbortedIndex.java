@@ -1,150 +1,194 @@
 package io.lograft.dataplane.log.store;
 
-import java.util.Objects;
+import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
-import java.util.HashMap;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import org.apache.logging.log4j.Logger;
-import io.lograft.dataplane.log.transaction.AbortedTransaction;
-import java.util.Optional;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.log.transaction.AbortedPage;
-import io.lograft.base.ErrorCode;
 import io.lograft.dataplane.log.transaction.AbortedRange;
-import java.util.Iterator;
-import org.apache.logging.log4j.LogManager;
-import java.io.IOException;
-import java.util.Map;
-import java.util.List;
-import org.jspecify.annotations.NullMarked;
-import io.lograft.proto.batch.RecordBatch;
-import org.jspecify.annotations.Nullable;
+import io.lograft.dataplane.log.transaction.AbortedTransaction;
 import io.lograft.dataplane.log.transaction.TransactionIndex;
+import io.lograft.proto.batch.RecordBatch;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
 /** Writes, loads and rebuilds the pages of one log's aborted transactions. Owned by the partition's loop. */
 @NullMarked
 final class AbortedIndex {
-private static final Logger LOG = LogManager.getLogger(AbortedIndex.class);
-/** At least this many recent aborts are written out in a round of upkeep. */
-private static final int IDLE_ENTRIES = 64;
+    private static final Logger LOG = LogManager.getLogger(AbortedIndex.class);
+    /** At least this many recent aborts are written out in a round of upkeep. */
+    private static final int IDLE_ENTRIES = 64;
 
-private static final int COMPACTED_ENTRIES_MAX = 65_536;
-private static final int SCAN_BYTES = 256 << 10;
+    private static final int COMPACTED_ENTRIES_MAX = 65_536;
+    private static final int SCAN_BYTES = 256 << 10;
 
-private final LogState state;
-private final LoopLogs loops;
-private final LogJobs jobs;
-private final LogReader.Host log;
-private final Map<AbortedPage, List<AbortedTransaction>> unwritten = new HashMap<>();
-private final Map<AbortedPage, List<Consumer<Optional<List<AbortedTransaction>>>>> loading = new HashMap<>();
-private TransactionIndex.@Nullable Sealed lastLoaded;
+    private final LogState state;
+    private final LoopLogs loops;
+    private final LogJobs jobs;
+    private final LogReader.Host log;
+    private final Map<AbortedPage, List<AbortedTransaction>> unwritten = new HashMap<>();
+    private final Map<AbortedPage, List<Consumer<Optional<List<AbortedTransaction>>>>> loading = new HashMap<>();
+    private TransactionIndex.@Nullable Sealed lastLoaded;
 
-AbortedIndex(LogState state, LoopLogs loops, LogJobs jobs, LogReader.Host log) { this.state = state; this.loops = loops; this.jobs = jobs; this.log = log; }
+    AbortedIndex(LogState state, LoopLogs loops, LogJobs jobs, LogReader.Host log) {
+        this.state = state;
+        this.loops = loops;
+        this.jobs = jobs;
+        this.log = log;
+    }
 
-/** Moves the recent aborts to a file if there are at least this many. */
-void spill(int entriesMin) {
-TransactionIndex.Sealed sealed = state.producers.transactions().seal(entriesMin);
-if (sealed != null) { write(sealed); }
-}
+    /** Moves the recent aborts to a file if there are at least this many. */
+    void spill(int entriesMin) {
+        TransactionIndex.Sealed sealed = state.producers.transactions().seal(entriesMin);
+        if (sealed != null) {
+            write(sealed);
+        }
+    }
 
-private void write(TransactionIndex.Sealed sealed) {
-unwritten.put(sealed.page(), sealed.entries());
-jobs.writeAborted(sealed, () -> unwritten.remove(sealed.page()));
-}
+    private void write(TransactionIndex.Sealed sealed) {
+        unwritten.put(sealed.page(), sealed.entries());
+        jobs.writeAborted(sealed, () -> unwritten.remove(sealed.page()));
+    }
 
-/** Frees memory and files. Goes by the first segment, because the log start offset can fall back in a crash. */
-void trim() {
-lastLoaded = null;
-long goneBelow = Math.max(state.cleanedTo, state.sealed.isEmpty() ? state.newestBase() : state.sealed.get(0).baseOffset());
-if (state.producers.transactions().dropBelow(goneBelow)) { jobs.deleteAbortedBelow(goneBelow); }
-spill(IDLE_ENTRIES);
-}
+    /** Frees memory and files. Goes by the first segment, because the log start offset can fall back in a crash. */
+    void trim() {
+        lastLoaded = null;
+        long goneBelow = Math.max(
+                state.cleanedTo,
+                state.sealed.isEmpty()
+                        ? state.newestBase()
+                        : state.sealed.get(0).baseOffset());
+        if (state.producers.transactions().dropBelow(goneBelow)) {
+            jobs.deleteAbortedBelow(goneBelow);
+        }
+        spill(IDLE_ENTRIES);
+    }
 
-/** As {@link #find}, but the range ends early if it has too many aborts to hold in memory. */
-void findSome(long startOffset, long endOffset, Consumer<Optional<AbortedRange>> then) {
-long entries = 0;
-for (AbortedPage page : state.producers.transactions().pages(startOffset, endOffset)) {
-entries += page.count();
-if (entries >= COMPACTED_ENTRIES_MAX) { find(startOffset, Math.min(endOffset, page.lastMarker() + 1), then); return; }
-}
-find(startOffset, endOffset, then);
-}
+    /** As {@link #find}, but the range ends early if it has too many aborts to hold in memory. */
+    void findSome(long startOffset, long endOffset, Consumer<Optional<AbortedRange>> then) {
+        long entries = 0;
+        for (AbortedPage page : state.producers.transactions().pages(startOffset, endOffset)) {
+            entries += page.count();
+            if (entries >= COMPACTED_ENTRIES_MAX) {
+                find(startOffset, Math.min(endOffset, page.lastMarker() + 1), then);
+                return;
+            }
+        }
+        find(startOffset, endOffset, then);
+    }
 
-/** Answers at once unless a file must be read; with nothing if the log changed or failed meanwhile. */
-void find(long startOffset, long endOffset, Consumer<Optional<AbortedRange>> then) {
-TransactionIndex index = state.producers.transactions();
-AbortedRange range = new AbortedRange(startOffset, endOffset);
-range.addAll(index.recent());
-collect(index.pages(startOffset, endOffset).iterator(), range, then);
-}
+    /** Answers at once unless a file must be read; with nothing if the log changed or failed meanwhile. */
+    void find(long startOffset, long endOffset, Consumer<Optional<AbortedRange>> then) {
+        TransactionIndex index = state.producers.transactions();
+        AbortedRange range = new AbortedRange(startOffset, endOffset);
+        range.addAll(index.recent());
+        collect(index.pages(startOffset, endOffset).iterator(), range, then);
+    }
 
-private void collect(Iterator<AbortedPage> pages, AbortedRange range, Consumer<Optional<AbortedRange>> then) {
-while (pages.hasNext()) {
-AbortedPage page = pages.next();
-List<AbortedTransaction> held = lastLoaded != null && lastLoaded.page().equals(page) ? lastLoaded.entries() : unwritten.get(page);
-if (held == null) {
-load(page, loaded -> loaded.ifPresentOrElse(entries -> { range.addAll(entries); collect(pages, range, then); }, () -> then.accept(Optional.empty())));
-return;
-}
-range.addAll(held);
-}
-then.accept(Optional.of(range));
-}
+    private void collect(Iterator<AbortedPage> pages, AbortedRange range, Consumer<Optional<AbortedRange>> then) {
+        while (pages.hasNext()) {
+            AbortedPage page = pages.next();
+            List<AbortedTransaction> held =
+                    lastLoaded != null && lastLoaded.page().equals(page) ? lastLoaded.entries() : unwritten.get(page);
+            if (held == null) {
+                load(
+                        page,
+                        loaded -> loaded.ifPresentOrElse(
+                                entries -> {
+                                    range.addAll(entries);
+                                    collect(pages, range, then);
+                                },
+                                () -> then.accept(Optional.empty())));
+                return;
+            }
+            range.addAll(held);
+        }
+        then.accept(Optional.of(range));
+    }
 
-private void load(AbortedPage page, Consumer<Optional<List<AbortedTransaction>>> then) {
-var waiting = loading.computeIfAbsent(page, absent -> new ArrayList<>());
-waiting.add(then);
-if (waiting.size() > 1) { return; }
-Rebuild rebuild = new Rebuild(page);
-loops.context().readers().execute(() -> {
-try {
-List<AbortedTransaction> entries = state.files.readAborted(page);
-loops.loop().execute(() -> onLoaded(page, Optional.of(entries)));
-} catch (IOException | LograftException unusable) {
-LOG.info("{}: rebuilding aborted transactions from the log: {}", state.id, unusable.toString());
-loops.loop().execute(() -> rebuild.scanFrom(page.firstOffset()));
-}
-});
-}
+    private void load(AbortedPage page, Consumer<Optional<List<AbortedTransaction>>> then) {
+        var waiting = loading.computeIfAbsent(page, absent -> new ArrayList<>());
+        waiting.add(then);
+        if (waiting.size() > 1) {
+            return;
+        }
+        Rebuild rebuild = new Rebuild(page);
+        loops.context().readers().execute(() -> {
+            try {
+                List<AbortedTransaction> entries = state.files.readAborted(page);
+                loops.loop().execute(() -> onLoaded(page, Optional.of(entries)));
+            } catch (IOException | LograftException unusable) {
+                LOG.info("{}: rebuilding aborted transactions from the log: {}", state.id, unusable.toString());
+                loops.loop().execute(() -> rebuild.scanFrom(page.firstOffset()));
+            }
+        });
+    }
 
-private void onLoaded(AbortedPage page, Optional<List<AbortedTransaction>> entries) {
-entries.ifPresent(found -> lastLoaded = new TransactionIndex.Sealed(page, found));
-Objects.requireNonNull(loading.remove(page)).forEach(waiter -> waiter.accept(entries));
-}
+    private void onLoaded(AbortedPage page, Optional<List<AbortedTransaction>> entries) {
+        entries.ifPresent(found -> lastLoaded = new TransactionIndex.Sealed(page, found));
+        Objects.requireNonNull(loading.remove(page)).forEach(waiter -> waiter.accept(entries));
+    }
 
-/** Finds a page's transactions in the log. */
-private final class Rebuild implements ReplicaLog.ReadCallback {
-private final AbortedPage page;
-private final int generation = state.generation;
-private final TransactionIndex scanned = new TransactionIndex();
-/** Records below the log start offset cannot be read, but return if it falls back. */
-private boolean complete = true;
+    /** Finds a page's transactions in the log. */
+    private final class Rebuild implements ReplicaLog.ReadCallback {
+        private final AbortedPage page;
+        private final int generation = state.generation;
+        private final TransactionIndex scanned = new TransactionIndex();
+        /** Records below the log start offset cannot be read, but return if it falls back. */
+        private boolean complete = true;
 
-Rebuild(AbortedPage page) { this.page = page; }
+        Rebuild(AbortedPage page) {
+            this.page = page;
+        }
 
-void scanFrom(long offset) {
-if (offset == page.firstOffset() && offset < state.startOffset) { complete = false; scanFrom(state.startOffset); }
-else if (generation != state.generation) { onLoaded(page, Optional.empty()); }
-else if (offset <= page.lastMarker()) { log.read(offset, state.endOffset, SCAN_BYTES, this); }
-else {
-if (complete) { write(new TransactionIndex.Sealed(page, scanned.recent())); }
-onLoaded(page, Optional.of(scanned.recent()));
-}
-}
+        void scanFrom(long offset) {
+            if (offset == page.firstOffset() && offset < state.startOffset) {
+                complete = false;
+                scanFrom(state.startOffset);
+            } else if (generation != state.generation) {
+                onLoaded(page, Optional.empty());
+            } else if (offset <= page.lastMarker()) {
+                log.read(offset, state.endOffset, SCAN_BYTES, this);
+            } else {
+                if (complete) {
+                    write(new TransactionIndex.Sealed(page, scanned.recent()));
+                }
+                onLoaded(page, Optional.of(scanned.recent()));
+            }
+        }
 
-@Override public void onBatches(List<ByteBuffer> buffers, long nextOffset) {
-if (buffers.isEmpty()) { onLoaded(page, Optional.empty()); return; }
-RecordBatch batch = new RecordBatch();
-for (ByteBuffer buffer : buffers) {
-for (int at = buffer.position(); at < buffer.limit(); at = batch.endPosition()) {
-if (batch.wrap(buffer, at).baseOffset() <= page.lastMarker()) { scanned.update(batch, 0); }
-}
-}
-scanned.dropBelow(page.firstMarker());
-loops.loop().execute(() -> scanFrom(nextOffset));
-}
+        @Override
+        public void onBatches(List<ByteBuffer> buffers, long nextOffset) {
+            if (buffers.isEmpty()) {
+                onLoaded(page, Optional.empty());
+                return;
+            }
+            RecordBatch batch = new RecordBatch();
+            for (ByteBuffer buffer : buffers) {
+                for (int at = buffer.position(); at < buffer.limit(); at = batch.endPosition()) {
+                    if (batch.wrap(buffer, at).baseOffset() <= page.lastMarker()) {
+                        scanned.update(batch, 0);
+                    }
+                }
+            }
+            scanned.dropBelow(page.firstMarker());
+            loops.loop().execute(() -> scanFrom(nextOffset));
+        }
 
-@Override public void onError(ErrorCode code, String message) { onLoaded(page, Optional.empty()); }
-}
+        @Override
+        public void onError(ErrorCode code, String message) {
+            onLoaded(page, Optional.empty());
+        }
+    }
 }

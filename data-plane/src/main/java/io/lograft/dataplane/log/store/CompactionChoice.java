@@ -40,8 +40,9 @@ final class CompactionChoice {
     private static List<Segment> cleanable(LogState state, LogConfig.Compaction settings, long nowMs) {
         int count = 0;
         for (Segment segment : state.sealed) {
-            boolean settled = segment.endOffset() <= Math.min(state.lastStableOffset(state.highWatermark), state.durableOffset)
-                    && state.retiring(segment.baseOffset()) == null;
+            boolean settled =
+                    segment.endOffset() <= Math.min(state.lastStableOffset(state.highWatermark), state.durableOffset)
+                            && state.retiring(segment.baseOffset()) == null;
             boolean young = settings.minLagMs() > 0 && segment.agedFromMs(nowMs) > nowMs - settings.minLagMs();
             if (!settled || young) {
                 break;

@@ -1,6 +1,5 @@
 package io.lograft.dataplane.log.store;
 
-import io.lograft.dataplane.log.transaction.TransactionIndex;
 import io.lograft.base.DiskFile;
 import io.lograft.base.EventLoop;
 import io.lograft.base.NoSpaceException;
@@ -19,6 +18,7 @@ import io.lograft.dataplane.log.segment.SegmentHeader;
 import io.lograft.dataplane.log.segment.SegmentIndex;
 import io.lograft.dataplane.log.segment.SegmentWalker;
 import io.lograft.dataplane.log.segment.SpareRoom;
+import io.lograft.dataplane.log.transaction.TransactionIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -197,12 +197,17 @@ final class LogJobs {
     }
 
     void writeAborted(TransactionIndex.Sealed sealed, Runnable done) {
-submit("writing aborted transactions", () -> { files.writeAborted(sealed); loop.execute(done); });
-}
+        submit("writing aborted transactions", () -> {
+            files.writeAborted(sealed);
+            loop.execute(done);
+        });
+    }
 
-void deleteAbortedBelow(long offset) { submit("deleting aborted transactions", () -> files.deleteAbortedBelow(offset)); }
+    void deleteAbortedBelow(long offset) {
+        submit("deleting aborted transactions", () -> files.deleteAbortedBelow(offset));
+    }
 
-/** Cuts a failed write off the active segment. */
+    /** Cuts a failed write off the active segment. */
     void cutBack(ActiveSegment active, int sizeBytes, String detail) {
         submit("cutting back a segment", () -> {
             context.space().onNoSpace(detail);

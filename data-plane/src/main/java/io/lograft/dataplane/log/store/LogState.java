@@ -136,9 +136,11 @@ final class LogState {
                 newestWrittenMs);
     }
 
-    long lastStableOffset(long bound) { return producers.transactions().lastStableOffset(bound); }
+    long lastStableOffset(long bound) {
+        return producers.transactions().lastStableOffset(bound);
+    }
 
-long newestBase() {
+    long newestBase() {
         return active == null ? idleBase : active.baseOffset();
     }
 

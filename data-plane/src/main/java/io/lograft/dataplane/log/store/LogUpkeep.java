@@ -31,7 +31,7 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
     private final LogJobs jobs;
     private final SegmentRoller roller;
     private final LogReader reader;
-private final AbortedIndex aborted;
+    private final AbortedIndex aborted;
     private final Host host;
     private boolean compacting;
     private long pausedUntilMs = Long.MIN_VALUE;
@@ -61,7 +61,15 @@ private final AbortedIndex aborted;
         void onCorrupt(String detail);
     }
 
-    LogUpkeep(LogState state, LoopLogs loops, LogJobs jobs, SegmentRoller roller, LogReader reader, AbortedIndex aborted, Host host) { this.aborted = aborted;
+    LogUpkeep(
+            LogState state,
+            LoopLogs loops,
+            LogJobs jobs,
+            SegmentRoller roller,
+            LogReader reader,
+            AbortedIndex aborted,
+            Host host) {
+        this.aborted = aborted;
         this.state = state;
         this.loops = loops;
         this.jobs = jobs;
@@ -76,7 +84,7 @@ private final AbortedIndex aborted;
             return;
         }
         state.producers.expire(nowMs - loops.context().producers().expirationMs());
-aborted.trim();
+        aborted.trim();
         if (host.config().delete()) {
             retain(nowMs);
         }
@@ -171,18 +179,32 @@ aborted.trim();
             return;
         }
         compacting = true;
-offer(segments, scanOnly, nowMs);
-}
+        offer(segments, scanOnly, nowMs);
+    }
 
-private void offer(List<Segment> segments, boolean scanOnly, long nowMs) {
-int generation = state.generation;
-long cleanedTo = Math.max(state.cleanedTo, segments.get(0).baseOffset());
-aborted.findSome(cleanedTo, segments.get(segments.size() - 1).endOffset(), found -> {
-compacting = found.isPresent() && (host.isOpen() || host.isIdle());
-if (compacting) {
-loops.context().cleaner().offer(new CompactionPlan(state.files, loops.loop(), this, host.config(), generation, segments, state.startOffset, cleanedTo, nowMs, state.producers.batchOffsets(), found.get(), scanOnly));
-}
-});
+    private void offer(List<Segment> segments, boolean scanOnly, long nowMs) {
+        int generation = state.generation;
+        long cleanedTo = Math.max(state.cleanedTo, segments.get(0).baseOffset());
+        aborted.findSome(cleanedTo, segments.get(segments.size() - 1).endOffset(), found -> {
+            compacting = found.isPresent() && (host.isOpen() || host.isIdle());
+            if (compacting) {
+                loops.context()
+                        .cleaner()
+                        .offer(new CompactionPlan(
+                                state.files,
+                                loops.loop(),
+                                this,
+                                host.config(),
+                                generation,
+                                segments,
+                                state.startOffset,
+                                cleanedTo,
+                                nowMs,
+                                state.producers.batchOffsets(),
+                                found.get(),
+                                scanOnly));
+            }
+        });
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.lograft.dataplane.log.store;
 
-import io.lograft.dataplane.log.transaction.TransactionIndex;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.log.AppendResult;
@@ -16,6 +15,7 @@ import io.lograft.dataplane.log.checkpoint.CheckpointRecord;
 import io.lograft.dataplane.log.recovery.RecoveredLog;
 import io.lograft.dataplane.log.segment.ActiveSegment;
 import io.lograft.dataplane.log.segment.Segment;
+import io.lograft.dataplane.log.transaction.TransactionIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -46,7 +46,7 @@ final class PartitionLog
     private final LogUpkeep upkeep;
     private final LogAppender appender;
     private final FlushMode flush;
-private final AbortedIndex aborted;
+    private final AbortedIndex aborted;
     private final ClosedHandler closed;
     private final ArrayDeque<Runnable> whenSettled = new ArrayDeque<>(0);
 
@@ -103,7 +103,7 @@ private final AbortedIndex aborted;
                 loops.context().stalls(),
                 this);
         this.aborted = new AbortedIndex(state, loops, jobs, this);
-this.roller = new SegmentRoller(state, jobs, aborted);
+        this.roller = new SegmentRoller(state, jobs, aborted);
         this.upkeep = new LogUpkeep(state, loops, jobs, roller, reader, aborted, this);
         this.appender = new LogAppender(state, loops, roller, this);
         this.flush = new FlushMode(state, jobs, config.flushAsync());
@@ -266,7 +266,7 @@ this.roller = new SegmentRoller(state, jobs, aborted);
         active.noteWritten(state.endOffset);
         state.tail.add(batches, baseOffset, state.endOffset);
         durability.written(active);
-aborted.spill(TransactionIndex.PAGE_ENTRIES);
+        aborted.spill(TransactionIndex.PAGE_ENTRIES);
         markDirty();
         if (flush.isAsync()) {
             reportPosition();
@@ -374,7 +374,7 @@ aborted.spill(TransactionIndex.PAGE_ENTRIES);
     public void noteHighWatermark(long offset) {
         if (offset != state.highWatermark) {
             state.highWatermark = offset;
-state.producers.transactions().onHighWatermark(offset);
+            state.producers.transactions().onHighWatermark(offset);
             markDirty();
         }
     }
@@ -566,13 +566,26 @@ state.producers.transactions().onHighWatermark(offset);
         }
     }
 
-    @Override public void readCommitted(long offset, long boundOffset, int maxBytes, ReadCallback callback) {
-read(offset, boundOffset, maxBytes, new CommittedRead(state, aborted, offset, callback, () -> readCommitted(offset, boundOffset, maxBytes, callback)));
-}
+    @Override
+    public void readCommitted(long offset, long boundOffset, int maxBytes, ReadCallback callback) {
+        read(
+                offset,
+                boundOffset,
+                maxBytes,
+                new CommittedRead(
+                        state,
+                        aborted,
+                        offset,
+                        callback,
+                        () -> readCommitted(offset, boundOffset, maxBytes, callback)));
+    }
 
-@Override public long lastStableOffset(long highWatermark) { return Math.min(highWatermark, Math.max(state.startOffset, state.lastStableOffset(highWatermark))); }
+    @Override
+    public long lastStableOffset(long highWatermark) {
+        return Math.min(highWatermark, Math.max(state.startOffset, state.lastStableOffset(highWatermark)));
+    }
 
-/** Whether something can be read now; if not, says why. */
+    /** Whether something can be read now; if not, says why. */
     private boolean isReadable(BiConsumer<ErrorCode, String> answer) {
         if (phase == Phase.FAILED || phase == Phase.CLOSED) {
             answer.accept(

@@ -21,7 +21,7 @@ final class SegmentRoller {
 
     private final LogState state;
     private final LogJobs jobs;
-private final AbortedIndex aborted;
+    private final AbortedIndex aborted;
     private ActiveSegment next;
     private boolean nextRequested;
 
@@ -31,7 +31,8 @@ private final AbortedIndex aborted;
     /** Position up to which a saved index and snapshot spare recovery the walk. */
     private int savedPosition;
 
-    SegmentRoller(LogState state, LogJobs jobs, AbortedIndex aborted) { this.aborted = aborted;
+    SegmentRoller(LogState state, LogJobs jobs, AbortedIndex aborted) {
+        this.aborted = aborted;
         this.state = state;
         this.jobs = jobs;
     }
@@ -129,7 +130,7 @@ private final AbortedIndex aborted;
         savedPosition = SegmentHeader.BYTES;
         state.firstAppendMs = nowMs;
         aborted.spill(1);
-jobs.nameNext(old, frames, snapshot(), state.active);
+        jobs.nameNext(old, frames, snapshot(), state.active);
         closeIfDone(old);
     }
 

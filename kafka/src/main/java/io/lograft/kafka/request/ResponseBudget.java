@@ -1,12 +1,11 @@
-package io.lograft.kafka.group;
+package io.lograft.kafka.request;
 
 import io.lograft.broker.memory.InFlightBudget;
-import io.lograft.kafka.request.KafkaRequest;
 import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 
-/** Charges a response that collects many groups to the node's memory until it is sent. Owned by the connection's loop. */
-final class ResponseBudget {
+/** Charges a response that collects many entries to the node's memory until it is sent. Owned by the connection's loop. */
+public final class ResponseBudget {
     private static final int HEAP_BYTES_PER_WIRE_BYTE = 3;
 
     private final InFlightBudget pool;
@@ -15,7 +14,7 @@ final class ResponseBudget {
     private boolean first = true;
     private boolean finished;
 
-    ResponseBudget(KafkaRequest request) {
+    public ResponseBudget(KafkaRequest request) {
         this.pool = request.broker().memory().connections();
         this.version = request.version();
         request.whenFinished(() -> {
@@ -24,8 +23,8 @@ final class ResponseBudget {
         });
     }
 
-    /** Whether the group's entry fits. The first always does, so a client that retries the others makes progress. */
-    boolean admits(Message entry) {
+    /** Whether the entry fits. The first always does, so a client that retries the others makes progress. */
+    public boolean admits(Message entry) {
         long more = (long) HEAP_BYTES_PER_WIRE_BYTE * entry.size(new ObjectSerializationCache(), version);
         boolean taken = !finished && pool.tryTake(more);
         boolean admitted = taken || first;

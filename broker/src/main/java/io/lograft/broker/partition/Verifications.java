@@ -1,0 +1,66 @@
+package io.lograft.broker.partition;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.EventLoop;
+import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.request.Messages;
+import io.lograft.dataplane.api.transaction.TransactionPeers;
+import io.lograft.dataplane.api.transaction.TransactionResponses;
+import io.lograft.proto.internal.v1.TransactionStep;
+import io.lograft.proto.v1.AddToTransactionRequest;
+import io.lograft.proto.v1.TopicPartitions;
+import io.lograft.proto.v1.TransactionalProducer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/** Asks the coordinator about the partitions of one produce request, in as few steps as possible. Owned by the request's loop. */
+final class Verifications {
+    private record Waiter(TopicIdPartition id, BiConsumer<ErrorCode, String> result) {}
+
+    private final TransactionPeers peers;
+    private final ProduceQueue.Transaction transaction;
+    private final EventLoop loop;
+    private final Map<TransactionalProducer, List<Waiter>> unsent = new LinkedHashMap<>();
+
+    Verifications(TransactionPeers peers, ProduceQueue.Transaction transaction, EventLoop loop) {
+        this.peers = peers;
+        this.transaction = transaction;
+        this.loop = loop;
+    }
+
+    /** From any loop. */
+    void verify(TopicIdPartition id, long producerId, short producerEpoch, BiConsumer<ErrorCode, String> result) {
+        TransactionalProducer producer = TransactionalProducer.newBuilder()
+                .setTransactionalId(transaction.id())
+                .setProducerId(producerId)
+                .setProducerEpoch(producerEpoch)
+                .build();
+        loop.run(() -> {
+            if (unsent.isEmpty()) {
+                loop.execute(() -> {
+                    unsent.forEach(this::send);
+                    unsent.clear();
+                });
+            }
+            unsent.computeIfAbsent(producer, absent -> new ArrayList<>()).add(new Waiter(id, result));
+        });
+    }
+
+    private void send(TransactionalProducer producer, List<Waiter> waiters) {
+        AddToTransactionRequest.Builder add =
+                AddToTransactionRequest.newBuilder().setProducer(producer).setVerifyOnly(!transaction.addsPartitions());
+        waiters.forEach(waiter -> add.addPartitions(TopicPartitions.newBuilder()
+                .setTopicId(Messages.bytes(waiter.id().topicId()))
+                .addPartitions(waiter.id().partition())));
+        peers.send(TransactionStep.newBuilder().setAdd(add).build(), loop, response -> {
+            ErrorCode code = TransactionResponses.code(response);
+            // The batch was not written, and its own leader is not at fault.
+            ErrorCode shown = code.retriable() && code != ErrorCode.THROTTLED ? ErrorCode.TRANSACTION_PENDING : code;
+            waiters.forEach(
+                    waiter -> waiter.result().accept(shown, response.getError().getMessage()));
+        });
+    }
+}

@@ -1,0 +1,318 @@
+package io.lograft.broker.transaction;
+
+import com.google.protobuf.Message;
+import io.lograft.base.CallType;
+import io.lograft.base.ErrorCode;
+import io.lograft.base.EventLoop;
+import io.lograft.base.LograftException;
+import io.lograft.base.Net;
+import io.lograft.base.NetServer;
+import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.group.GroupMessages;
+import io.lograft.broker.metadata.ImageHints;
+import io.lograft.broker.metadata.InternalTopicCreation;
+import io.lograft.broker.metadata.MetadataView;
+import io.lograft.broker.partition.InitProducerService;
+import io.lograft.broker.request.Call;
+import io.lograft.broker.request.Hints;
+import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.Refusal;
+import io.lograft.broker.request.Request;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.Resource;
+import io.lograft.dataplane.DataPlane;
+import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.api.transaction.TransactionCoordinator;
+import io.lograft.dataplane.api.transaction.TransactionLimits;
+import io.lograft.dataplane.api.transaction.TransactionPeers;
+import io.lograft.dataplane.api.transaction.TransactionResponses;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.FeatureLevel;
+import io.lograft.proto.Rpc;
+import io.lograft.proto.batch.TransactionMarker;
+import io.lograft.proto.internal.v1.Marker;
+import io.lograft.proto.internal.v1.PartitionMarker;
+import io.lograft.proto.internal.v1.PendingOffsets;
+import io.lograft.proto.internal.v1.TransactionStep;
+import io.lograft.proto.v1.AbortTransactionRequest;
+import io.lograft.proto.v1.AddOffsetsToTransactionRequest;
+import io.lograft.proto.v1.AddToTransactionRequest;
+import io.lograft.proto.v1.Error;
+import io.lograft.proto.v1.FindTransactionCoordinatorRequest;
+import io.lograft.proto.v1.HangingTransaction;
+import io.lograft.proto.v1.InitProducerResponse;
+import io.lograft.proto.v1.ListTransactionsResponse;
+import io.lograft.proto.v1.TransactionResponse;
+import io.lograft.proto.v1.TransactionalProducer;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Serves transaction requests on any node, and connects this node's coordinator to the cluster. Thread-safe. */
+public final class TransactionApi implements TransactionPeers {
+    /** What Kafka's protocol allows. */
+    private static final int GROUP_CHARACTERS_MAX = Short.MAX_VALUE;
+
+    private final LocalSteps local;
+    private final Net net;
+    private final InternalTopicCreation topics;
+    private final InitProducerService producerIds;
+    private final ImageHints hints;
+    private final Map<EventLoop, StepRouter> routers = new ConcurrentHashMap<>();
+
+    public TransactionApi(
+            DataPlane dataPlane,
+            MetadataView view,
+            Net net,
+            InternalTopicCreation topics,
+            InitProducerService producerIds) {
+        this.local = new LocalSteps(dataPlane, view);
+        this.net = net;
+        this.topics = topics;
+        this.producerIds = producerIds;
+        this.hints = new ImageHints(view::image);
+    }
+
+    /** Registers what other nodes call on the node port. */
+    public void servePeers(NetServer nodePort) {
+        nodePort.serve(Rpc.RUN_TRANSACTION_STEPS, (link, peer, loop) -> new StepServer(local, link, loop));
+    }
+
+    @Override
+    public void send(TransactionStep step, EventLoop loop, Consumer<TransactionResponse> reply) {
+        TransactionResponse refusal = step.hasPartitionMarker() || step.hasGroupMarker() || step.hasOffsets()
+                ? null
+                : check(StepTarget.of(step).key());
+        if (refusal != null) {
+            loop.execute(() -> reply.accept(refusal));
+            return;
+        }
+        routers.computeIfAbsent(loop, own -> new StepRouter(own, local, net, topics))
+                .send(step, reply);
+    }
+
+    @Override
+    public void allocateProducerId(EventLoop loop, Consumer<InitProducerResponse> reply) {
+        producerIds.allocate(id -> loop.execute(() -> reply.accept(id)));
+    }
+
+    private @Nullable TransactionResponse check(String id) {
+        ClusterImage image = local.view().image();
+        if (image.brokers().isEmpty()) {
+            return TransactionResponses.refused(ErrorCode.NOT_READY, "the node has no metadata yet; retry");
+        }
+        if (image.level().number() < FeatureLevel.TRANSACTIONS) {
+            return TransactionResponses.refused(
+                    ErrorCode.UNSUPPORTED_VERSION,
+                    "transactions need feature level " + FeatureLevel.TRANSACTIONS + ", and the cluster is at "
+                            + image.level().number() + "; run `lograft feature upgrade`");
+        }
+        return id.isEmpty() || id.length() > TransactionLimits.ID_CHARACTERS
+                ? TransactionResponses.refused(
+                        ErrorCode.INVALID_REQUEST,
+                        "the transactional id has " + id.length() + " characters; use 1 to "
+                                + TransactionLimits.ID_CHARACTERS)
+                : null;
+    }
+
+    /** The rows of the table of calls. {@code planner} runs scans. */
+    public List<Call<?, ?>> calls(EventLoop planner) {
+        TransactionQueries queries = new TransactionQueries(local.dataPlane(), local.view(), planner);
+        return List.of(
+                call(
+                        Rpc.INIT_TRANSACTIONS,
+                        RequestKind.INIT_TRANSACTIONS,
+                        message -> id(message.getTransactionalId()),
+                        forward(message -> step().setInit(message))),
+                call(
+                        Rpc.ADD_TO_TRANSACTION,
+                        RequestKind.ADD_TO_TRANSACTION,
+                        message -> resources(message.getProducer(), message.getGroupsList()),
+                        this::add),
+                call(
+                        Rpc.ADD_OFFSETS_TO_TRANSACTION,
+                        RequestKind.ADD_OFFSETS_TO_TRANSACTION,
+                        message -> resources(message.getProducer(), List.of(message.getGroup())),
+                        this::addOffsets),
+                call(
+                        Rpc.END_TRANSACTION,
+                        RequestKind.END_TRANSACTION,
+                        message -> id(message.getProducer().getTransactionalId()),
+                        forward(message -> step().setEnd(message))),
+                call(
+                        Rpc.ABORT_TRANSACTION,
+                        RequestKind.ABORT_TRANSACTION,
+                        message -> message.hasHanging() ? Resource.cluster() : id(message.getTransactionalId()),
+                        forward(this::abort)),
+                call(
+                        Rpc.DESCRIBE_TRANSACTION,
+                        RequestKind.DESCRIBE_TRANSACTION,
+                        message -> id(message.getTransactionalId()),
+                        (message, request, reply) -> send(
+                                step().setDescribe(message.getTransactionalId()).build(),
+                                request.loop(),
+                                found -> reply.accept(queries.withTopicNames(found)))),
+                call(
+                        Rpc.FIND_TRANSACTION_COORDINATOR,
+                        RequestKind.FIND_TRANSACTION_COORDINATOR,
+                        message -> id(message.getTransactionalId()),
+                        this::find),
+                new Call<>(
+                        Rpc.LIST_TRANSACTIONS,
+                        RequestKind.LIST_TRANSACTIONS,
+                        message -> Resource.cluster(),
+                        ListTransactionsResponse::getError,
+                        (message, request, reply) -> queries.list(message, reply)),
+                new Call<>(
+                        Rpc.DESCRIBE_PRODUCERS,
+                        RequestKind.DESCRIBE_PRODUCERS,
+                        message -> message.getPartitionsCount() == 0 ? Resource.cluster() : List.of(),
+                        response -> Error.getDefaultInstance(),
+                        queries::describeProducers));
+    }
+
+    /** A handler that may throw {@link LograftException} for a bad request. */
+    private interface Action<Q> {
+        void run(Q message, Request request, Consumer<TransactionResponse> reply);
+    }
+
+    private <Q extends Message> Call<Q, TransactionResponse> call(
+            CallType<Q, TransactionResponse> type,
+            RequestKind kind,
+            Function<Q, List<Resource>> resources,
+            Action<Q> action) {
+        return new Call<>(type, kind, resources, TransactionResponse::getError, (message, request, reply) -> {
+            Resource subject = resources.apply(message).get(0);
+            try {
+                action.run(
+                        message,
+                        request,
+                        response -> reply.reply(
+                                subject instanceof Resource.TransactionalId id
+                                        ? response.toBuilder()
+                                                .setCoordinator(Hints.message(coordinator(id.name(), request)))
+                                                .build()
+                                        : response));
+            } catch (LograftException invalid) {
+                reply.reply(TransactionResponses.refused(invalid.code(), String.valueOf(invalid.getMessage())));
+            }
+        });
+    }
+
+    private <Q> Action<Q> forward(Function<Q, TransactionStep.Builder> step) {
+        return (message, request, reply) -> send(step.apply(message).build(), request.loop(), reply);
+    }
+
+    private void add(AddToTransactionRequest message, Request request, Consumer<TransactionResponse> reply) {
+        for (TopicIdPartition partition : GroupMessages.partitions(message.getPartitionsList())) {
+            Refusal denied = request.refusal(partition);
+            if (denied != null) {
+                throw new LograftException(denied.code(), denied.message());
+            }
+        }
+        if (message.getGroupsCount() > TransactionLimits.PARTICIPANTS
+                || message.getGroupsList().stream().anyMatch(group -> group.length() > GROUP_CHARACTERS_MAX)) {
+            throw new LograftException(
+                    ErrorCode.INVALID_GROUP,
+                    "the request has " + message.getGroupsCount() + " groups; send at most "
+                            + TransactionLimits.PARTICIPANTS + ", of at most " + GROUP_CHARACTERS_MAX + " characters");
+        }
+        LocalSteps.checkPartitions(local.view().image(), message, ErrorCode.UNKNOWN_PARTITION);
+        send(step().setAdd(message).build(), request.loop(), reply);
+    }
+
+    private void addOffsets(
+            AddOffsetsToTransactionRequest message, Request request, Consumer<TransactionResponse> reply) {
+        GroupMessages.offsets(message.getOffsetsList()); // A malformed request must not begin a transaction.
+        add(
+                AddToTransactionRequest.newBuilder()
+                        .setProducer(message.getProducer())
+                        .addGroups(message.getGroup())
+                        .build(),
+                request,
+                added -> {
+                    if (added.hasError()) {
+                        reply.accept(added);
+                    } else {
+                        send(
+                                step().setOffsets(PendingOffsets.newBuilder()
+                                                .setRequest(message)
+                                                .setTransactionNumber(added.getTransactionNumber()))
+                                        .build(),
+                                request.loop(),
+                                reply);
+                    }
+                });
+    }
+
+    private TransactionStep.Builder abort(AbortTransactionRequest message) {
+        if (!message.hasHanging()) {
+            return step().setAbort(message.getTransactionalId());
+        }
+        HangingTransaction hanging = message.getHanging();
+        TopicIdPartition id = Messages.partition(hanging.getTopicId(), hanging.getPartition());
+        if (id == null || local.view().image().partition(id) == null) {
+            throw new LograftException(
+                    ErrorCode.UNKNOWN_PARTITION, "the partition does not exist; copy it from DescribeProducers");
+        }
+        if (hanging.getProducerEpoch() < 0) {
+            throw new LograftException(
+                    ErrorCode.INVALID_REQUEST,
+                    "the producer epoch is " + hanging.getProducerEpoch() + "; copy it from DescribeProducers");
+        }
+        return step().setPartitionMarker(PartitionMarker.newBuilder()
+                .setTopicId(hanging.getTopicId())
+                .setPartition(hanging.getPartition())
+                .setMarker(Marker.newBuilder()
+                        .setProducerId(hanging.getProducerId())
+                        .setProducerEpoch(hanging.getProducerEpoch())
+                        .setTransactionNumber(TransactionMarker.NO_NUMBER)));
+    }
+
+    private void find(FindTransactionCoordinatorRequest message, Request request, Consumer<TransactionResponse> reply) {
+        TransactionResponse refusal = check(message.getTransactionalId());
+        Runnable answer = () -> reply.accept(
+                coordinator(message.getTransactionalId(), request).clientAddress() != null
+                        ? TransactionResponses.DONE
+                        : TransactionResponses.refused(
+                                ErrorCode.NO_LEADER,
+                                "the id's partition of " + TransactionCoordinator.TOPIC + " has no leader; retry"));
+        if (refusal != null) {
+            reply.accept(refusal);
+        } else if (local.view().image().topic(TransactionCoordinator.TOPIC) == null) {
+            topics.create(
+                    TransactionCoordinator.TOPIC,
+                    request.loop(),
+                    answer,
+                    (code, text) -> reply.accept(TransactionResponses.refused(code, text)));
+        } else {
+            answer.run();
+        }
+    }
+
+    private LeaderHint coordinator(String id, Request request) {
+        TopicIdPartition home = StepTarget.transaction(id).find(local.view().image());
+        return home == null
+                ? LeaderHint.UNKNOWN
+                : hints.best(home, LeaderHint.UNKNOWN, request.caller().listener());
+    }
+
+    private static TransactionStep.Builder step() {
+        return TransactionStep.newBuilder();
+    }
+
+    private static List<Resource> id(String name) {
+        return List.of(new Resource.TransactionalId(name));
+    }
+
+    private static List<Resource> resources(TransactionalProducer producer, List<String> groups) {
+        return Stream.concat(
+                        id(producer.getTransactionalId()).stream(),
+                        groups.stream().map(Resource.Group::new))
+                .toList();
+    }
+}

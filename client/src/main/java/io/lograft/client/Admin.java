@@ -53,23 +53,36 @@ public final class Admin {
     private final PartitionOffsets offsets;
     private final RecordDeletion deletion;
     private final Groups groups;
+    private final Transactions transactions;
     private final long timeoutMs;
 
-    Admin(AdminCalls calls, PartitionOffsets offsets, RecordDeletion deletion, Groups groups) {
-        this(calls, offsets, deletion, groups, DEFAULT_TIMEOUT.toMillis());
+    Admin(
+            AdminCalls calls,
+            PartitionOffsets offsets,
+            RecordDeletion deletion,
+            Groups groups,
+            Transactions transactions) {
+        this(calls, offsets, deletion, groups, transactions, DEFAULT_TIMEOUT.toMillis());
     }
 
-    private Admin(AdminCalls calls, PartitionOffsets offsets, RecordDeletion deletion, Groups groups, long timeoutMs) {
+    private Admin(
+            AdminCalls calls,
+            PartitionOffsets offsets,
+            RecordDeletion deletion,
+            Groups groups,
+            Transactions transactions,
+            long timeoutMs) {
         this.calls = calls;
         this.offsets = offsets;
         this.deletion = deletion;
         this.groups = groups;
+        this.transactions = transactions;
         this.timeoutMs = timeoutMs;
     }
 
     /** The same calls with another time limit. */
     public Admin within(Duration timeout) {
-        return new Admin(calls, offsets, deletion, groups, timeout.toMillis());
+        return new Admin(calls, offsets, deletion, groups, transactions, timeout.toMillis());
     }
 
     /** Creates a topic. {@link ErrorCode#TOPIC_EXISTS} if one of that name exists and is not this very call's work. */
@@ -462,6 +475,41 @@ public final class Admin {
         return partitions.isEmpty()
                 ? CompletableFuture.completedFuture(null)
                 : groups.deleteOffsets(group, partitions, timeoutMs);
+    }
+
+    /** All transactional IDs whose coordinator is available, sorted. */
+    public CompletableFuture<List<TransactionDescription>> listTransactions() {
+        return listTransactions(List.of());
+    }
+
+    /** As {@link #listTransactions()}, restricted to these producer IDs unless there are none. */
+    public CompletableFuture<List<TransactionDescription>> listTransactions(Collection<Long> producerIds) {
+        return transactions.list(producerIds, timeoutMs);
+    }
+
+    /** The latest transaction of this ID. {@link ErrorCode#UNKNOWN_TRANSACTIONAL_ID}. */
+    public CompletableFuture<TransactionDescription> describeTransaction(String transactionalId) {
+        return transactions.describe(transactionalId, timeoutMs);
+    }
+
+    /** Aborts this ID's open transaction. {@link ErrorCode#INVALID_TRANSACTION_STATE} if it has none. */
+    public CompletableFuture<Void> abortTransaction(String transactionalId) {
+        return transactions.abort(transactionalId, timeoutMs);
+    }
+
+    /** Aborts a transaction in one partition only. This breaks atomicity if a coordinator still has it open. */
+    public CompletableFuture<Void> abortHangingTransaction(ProducerDescription producer) {
+        return transactions.abortHanging(producer, timeoutMs);
+    }
+
+    /** The producers that a partition remembers, those with open transactions first. */
+    public CompletableFuture<List<ProducerDescription>> describeProducers(TopicPartition partition) {
+        return transactions.producers(partition, timeoutMs);
+    }
+
+    /** For each partition with open transactions, the producer of the oldest one, at which read_committed consumers wait. */
+    public CompletableFuture<List<ProducerDescription>> describeOldestTransactions() {
+        return transactions.oldestOpen(timeoutMs);
     }
 
     /** For each partition the first offset that its log holds. */

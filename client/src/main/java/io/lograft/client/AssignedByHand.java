@@ -54,7 +54,7 @@ final class AssignedByHand implements OffsetCommitter {
                     .toList();
             if (!unsought.isEmpty()) {
                 asked.addAll(unsought);
-                starts = groups.offsets(group, unsought, timeoutMs);
+                starts = groups.stableOffsets(group, unsought, timeoutMs);
                 starts.whenComplete((found, failed) -> partitions.nudge());
             }
         }

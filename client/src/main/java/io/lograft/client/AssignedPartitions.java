@@ -412,7 +412,7 @@ final class AssignedPartitions {
         }
         into.heard(fetched.highWatermark());
         into.beginPoll(polls);
-        int before = records.size();
+
         try {
             if (reader.read(into, records, wanted)) {
                 reader.end();
@@ -421,10 +421,6 @@ final class AssignedPartitions {
             reader.end();
             refetch(into);
             throw corrupt;
-        } finally {
-            if (records.size() > before) {
-                into.read(records.get(records.size() - 1).leaderEpoch());
-            }
         }
     }
 

@@ -19,7 +19,7 @@ import org.apache.logging.log4j.Logger;
 final class AutoCommit {
     private static final Logger LOG = LogManager.getLogger(AutoCommit.class);
 
-    private final boolean enabled;
+    private boolean enabled;
     private final long intervalMs;
     private final String group;
     private final AssignedPartitions partitions;
@@ -36,6 +36,10 @@ final class AutoCommit {
         this.partitions = partitions;
         this.loop = loop;
         this.nextMs = loop.clock().monotonicMs() + intervalMs;
+    }
+
+    void disable() {
+        enabled = false;
     }
 
     /** A poll begins, or goes on without records: what earlier ones returned is committed if it is time. */

@@ -309,6 +309,15 @@ public final class Consumer implements AutoCloseable {
         return call("groupEpoch", group::groupEpoch);
     }
 
+    /**
+     * Identifies this consumer to {@link Producer#sendOffsetsToTransaction}.
+     *
+     * @throws LograftException {@link ErrorCode#INVALID_CONFIG} without a {@code group.id} and {@code enable.auto.commit=false}
+     */
+    public ConsumerGroupMetadata groupMetadata() {
+        return call("groupMetadata", group::metadata);
+    }
+
     /** Ends the poll that waits, or else the next one. From any thread. */
     public void wakeup() {
         partitions.wakeUp();

@@ -50,6 +50,9 @@ import java.util.Map;
  * <tr><td>{@code retry.backoff.ms}</td><td>20 ms</td><td>1 to 60,000</td><td>first pause before a retry; doubles up to
  * {@code retry.backoff.max.ms}</td></tr>
  * <tr><td>{@code retry.backoff.max.ms}</td><td>1,000 ms</td><td>1 to 60,000</td><td>longest pause before a retry</td></tr>
+ * <tr><td>{@code isolation.level}</td><td>read_uncommitted</td><td>read_uncommitted, read_committed</td><td>read_committed skips
+ * aborted records and stops before the oldest open transaction; end offsets, high watermark and lag then refer to that last
+ * stable offset</td></tr>
  * </table>
  */
 public final class ConsumerConfig {
@@ -70,6 +73,7 @@ public final class ConsumerConfig {
     public static final String DEFAULT_API_TIMEOUT_MS = "default.api.timeout.ms";
     public static final String RETRY_BACKOFF_MS = "retry.backoff.ms";
     public static final String RETRY_BACKOFF_MAX_MS = "retry.backoff.max.ms";
+    public static final String ISOLATION_LEVEL = "isolation.level";
 
     private static final String BY_DURATION = "by_duration:";
     private static final int NAME_CHARS_MAX = 249;
@@ -171,7 +175,11 @@ public final class ConsumerConfig {
     }
 
     ConsumerSettings settings() {
-        return new ConsumerSettings(number(FETCH_MAX_BYTES), reset(get(AUTO_OFFSET_RESET)), backoff());
+        return new ConsumerSettings(
+                number(FETCH_MAX_BYTES),
+                reset(get(AUTO_OFFSET_RESET)),
+                backoff(),
+                get(ISOLATION_LEVEL).equals("read_committed"));
     }
 
     /** The option that says where to read without a position. */
@@ -235,6 +243,7 @@ public final class ConsumerConfig {
                 .number(AUTO_COMMIT_INTERVAL_MS, 5_000, 1, Integer.MAX_VALUE)
                 .number(FETCH_MAX_BYTES, 16 << 20, 1 << 20, 1L << 40)
                 .number(MAX_POLL_RECORDS, 500, 1, 1_000_000)
+                .word(ISOLATION_LEVEL, "read_uncommitted", "read_uncommitted", "read_committed")
                 .word(CHECK_CRCS, "true", "true", "false")
                 .number(
                         MAX_DECOMPRESSED_BATCH_BYTES,

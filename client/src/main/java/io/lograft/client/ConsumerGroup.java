@@ -93,6 +93,19 @@ final class ConsumerGroup {
         return subscription.pattern().isEmpty() ? Set.copyOf(subscription.topics()) : topicsOf(partitions.all());
     }
 
+    ConsumerGroupMetadata metadata() {
+        String group = name();
+        if (config.autoCommit()) {
+            // Otherwise closing the consumer after this error would commit records that were never processed.
+            autoCommit.disable();
+            throw new LograftException(
+                    ErrorCode.INVALID_CONFIG,
+                    "the consumer of group '" + group
+                            + "' commits automatically, which would skip the input of aborted transactions; set enable.auto.commit=false");
+        }
+        return new ConsumerGroupMetadata(group, membership == null ? "" : membership.memberId());
+    }
+
     int groupEpoch() {
         return membership == null ? -1 : membership.groupEpoch();
     }
@@ -114,7 +127,8 @@ final class ConsumerGroup {
     Map<TopicPartition, OffsetAndMetadata> committed(Collection<TopicPartition> asked) {
         return asked.isEmpty()
                 ? Map.of()
-                : PartitionOffsets.await(groups.offsets(name(), asked, config.apiTimeoutMs()), config.apiTimeoutMs());
+                : PartitionOffsets.await(
+                        groups.stableOffsets(name(), asked, config.apiTimeoutMs()), config.apiTimeoutMs());
     }
 
     /**

@@ -98,6 +98,17 @@ final class Groups {
      */
     CompletableFuture<Map<TopicPartition, OffsetAndMetadata>> offsets(
             String group, Collection<TopicPartition> partitions, long timeoutMs) {
+        return fetchOffsets(group, partitions, false, timeoutMs);
+    }
+
+    /** Waits for transactions that have pending offsets in these partitions. */
+    CompletableFuture<Map<TopicPartition, OffsetAndMetadata>> stableOffsets(
+            String group, Collection<TopicPartition> partitions, long timeoutMs) {
+        return fetchOffsets(group, partitions, true, timeoutMs);
+    }
+
+    private CompletableFuture<Map<TopicPartition, OffsetAndMetadata>> fetchOffsets(
+            String group, Collection<TopicPartition> partitions, boolean stable, long timeoutMs) {
         return withIds(
                 partitions,
                 timeoutMs,
@@ -105,6 +116,7 @@ final class Groups {
                                 group,
                                 Rpc.FETCH_OFFSETS,
                                 FetchOffsetsRequest.newBuilder()
+                                        .setRequireStable(stable)
                                         .setGroup(group)
                                         .addAllPartitions(byTopic(ids.values()))
                                         .build(),
@@ -233,7 +245,7 @@ final class Groups {
                 partitions(message.getTargetList()));
     }
 
-    private static List<TopicPartition> partitions(List<TopicPartitions> topics) {
+    static List<TopicPartition> partitions(List<TopicPartitions> topics) {
         List<TopicPartition> all = new ArrayList<>();
         topics.forEach(topic ->
                 topic.getPartitionsList().forEach(index -> all.add(new TopicPartition(topic.getTopic(), index))));

@@ -23,6 +23,7 @@ import io.lograft.client.core.MetadataWatch;
 import io.lograft.client.core.OffsetLookup;
 import io.lograft.client.core.ProducerCore;
 import io.lograft.client.core.RecordDeletion;
+import io.lograft.client.core.TransactionListing;
 import io.lograft.client.core.WaitListener;
 import io.lograft.client.grpc.GrpcNet;
 import io.lograft.client.grpc.MethodTable;
@@ -99,7 +100,8 @@ public final class LograftClient implements AutoCloseable {
                 calls,
                 new PartitionOffsets(offsets, topics),
                 new RecordDeletion(net, loop, metadata, ADMIN_BACKOFF, rng),
-                groups);
+                groups,
+                new Transactions(calls, new TransactionListing(net, loop, metadata, ADMIN_BACKOFF, rng), topics));
     }
 
     /**
@@ -215,7 +217,8 @@ public final class LograftClient implements AutoCloseable {
                         groups,
                         loop,
                         onNews -> new GroupMember(settings, net, loop, metadata, rng, counters, onNews)),
-                new PartitionOffsets(offsets, new TopicLookup(metadata, loop)),
+                new PartitionOffsets(
+                        offsets.withReadCommitted(config.settings().readCommitted()), new TopicLookup(metadata, loop)),
                 loop,
                 () -> closers.remove(closer));
         closer.action = consumer::closeNow;

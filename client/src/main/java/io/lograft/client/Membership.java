@@ -73,6 +73,10 @@ final class Membership implements OffsetCommitter {
         });
     }
 
+    String memberId() {
+        return member.inbox().memberId();
+    }
+
     /** The generation of the group that the assignment belongs to; -1 before the first. */
     int groupEpoch() {
         return acted == null ? -1 : acted.groupEpoch();

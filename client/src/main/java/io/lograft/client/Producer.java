@@ -4,16 +4,23 @@ import io.lograft.base.Clock;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
+import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
 import io.lograft.client.core.Accumulator;
 import io.lograft.client.core.ClusterView;
+import io.lograft.client.core.Failures;
 import io.lograft.client.core.MetadataWatch;
 import io.lograft.client.core.ProducerCore;
 import io.lograft.client.core.ProducerSettings;
+import io.lograft.client.core.ProducerTransactions;
 import io.lograft.client.core.RecordCallback;
 import io.lograft.client.core.TopicView;
 import io.lograft.proto.batch.BatchBuilder;
+import io.lograft.proto.v1.GroupOffset;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -41,6 +48,7 @@ public final class Producer implements AutoCloseable {
     private final Partitioner partitioner;
     private final Interception interception;
     private final ProducerCore core;
+    private final ProducerTransactions transactions;
     private final Accumulator accumulator;
     private final MetadataWatch metadata;
     private final EventLoop loop;
@@ -59,6 +67,9 @@ public final class Producer implements AutoCloseable {
         this.partitioner = config.partitioner();
         this.interception = new Interception(config.interceptors());
         this.core = core;
+        this.transactions = config.isTransactional()
+                ? core.enableTransactions(config.get(ProducerConfig.TRANSACTIONAL_ID), config.transactionTimeoutMs())
+                : null;
         this.accumulator = core.accumulator();
         this.metadata = metadata;
         this.loop = loop;
@@ -105,19 +116,128 @@ public final class Producer implements AutoCloseable {
     }
 
     /**
+     * Fences earlier producers with this {@code transactional.id}, and aborts their open transaction. Call it before the first
+     * transaction. All transactional methods wait up to {@code max.block.ms}, must not be called from callbacks, and throw {@link
+     * ErrorCode#INVALID_TRANSACTION_STATE} without any effect when called out of order.
+     */
+    public void initTransactions() {
+        await(transactions().init(maxBlockMs));
+    }
+
+    /** Opens a transaction. A transactional producer can send only inside one. */
+    public void beginTransaction() {
+        await(transactions().begin());
+    }
+
+    /**
+     * Commits these offsets if the transaction commits. If this fails, abort the transaction.
+     *
+     * @param offsets for each partition the {@linkplain OffsetAndMetadata#after next record to read}
+     * @param group from {@link Consumer#groupMetadata}, with no poll since the records were returned
+     */
+    public void sendOffsetsToTransaction(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata group) {
+        ProducerTransactions current = transactions();
+        long deadlineNs = clock.monotonicNs() + TimeUnit.MILLISECONDS.toNanos(maxBlockMs);
+        List<GroupOffset> messages = new ArrayList<>();
+        try {
+            offsets.forEach((partition, offset) -> messages.add(offset.toMessage(
+                    new TopicIdPartition(topic(partition.topic(), deadlineNs).id(), partition.partition()))));
+        } catch (LograftException unknownTopic) {
+            onRejected(unknownTopic);
+            throw unknownTopic;
+        }
+        await(current.sendOffsets(group.groupId(), group.memberId(), messages, maxBlockMs));
+    }
+
+    /**
+     * Flushes and commits the transaction.
+     *
+     * @throws LograftException {@link ErrorCode#TRANSACTION_ABORTED}: a write failed or the transaction timed out; abort it.
+     *     {@link ErrorCode#TIMED_OUT}: the flush is incomplete; commit again or abort. {@link ErrorCode#FENCED_PRODUCER}: close
+     *     the producer. {@link ErrorCode#UNKNOWN_OUTCOME}: it may be committed; commit again to find out, unless the exception
+     *     has a cause, which says why that is no longer possible
+     */
+    public void commitTransaction() {
+        await(transactions().commit(maxBlockMs));
+    }
+
+    /** Aborts the transaction; unacknowledged records fail. May be repeated after {@link ErrorCode#UNKNOWN_OUTCOME}. */
+    public void abortTransaction() {
+        await(transactions().abort(maxBlockMs));
+    }
+
+    /** Flushes the transaction and ends its writes. Unlike an open transaction, a prepared one is not aborted by close. */
+    public PreparedTransaction prepareTransaction() {
+        return PreparedTransaction.of(await(transactions().prepare(maxBlockMs)));
+    }
+
+    /** Takes over a prepared transaction. Commit or abort it, and only then call {@link #initTransactions}. */
+    public void resumeTransaction(PreparedTransaction prepared) {
+        await(transactions().resume(prepared.toCore()));
+    }
+
+    /** Keeps the open transaction, if any, from committing without a write that was rejected. */
+    void onRejected(LograftException why) {
+        if (transactions != null) {
+            transactions.onRejected(why);
+        }
+    }
+
+    private ProducerTransactions transactions() {
+        refuseOnLoop("a transactional method");
+        if (transactions == null) {
+            throw new LograftException(
+                    ErrorCode.INVALID_CONFIG,
+                    "the producer is not transactional; create it with the option transactional.id");
+        }
+        if (closed) {
+            throw Failures.closed("producer");
+        }
+        return transactions;
+    }
+
+    /** Operations time out by themselves; the limit here covers a client thread that is blocked or has ended. */
+    private <T> T await(CompletableFuture<T> operation) {
+        try {
+            return operation.get(maxBlockMs + TimeUnit.SECONDS.toMillis(ENDING_TIMEOUT_S), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException failed) {
+            throw Failures.of(failed);
+        } catch (InterruptedException | TimeoutException stopped) {
+            if (stopped instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+            }
+            throw new LograftException(
+                    ErrorCode.UNKNOWN_OUTCOME,
+                    "the wait for a transactional call ended early (" + stopped
+                            + "), and the call may still succeed; close the producer",
+                    stopped);
+        }
+    }
+
+    /**
      * Refuses further records ({@link ErrorCode#SHUTTING_DOWN}), sends at once what waits, and waits for it to be
      * acknowledged or failed, at most this long. Then the rest fails: what was sent and not answered with {@link
      * ErrorCode#UNKNOWN_OUTCOME}, what was not sent with {@link ErrorCode#SHUTTING_DOWN}. All callbacks and futures are
      * told before this returns, unless one of them keeps the client's thread. May be called again, and from any thread
-     * but the client's.
+     * but the client's. Aborts an open transaction that is not prepared.
      *
      * @param timeout zero or less: fails at once what is not acknowledged
      * @return whether all records were acknowledged or failed in time
      */
     public boolean close(Duration timeout) {
         refuseOnLoop("close");
+        boolean first = !closed;
         closed = true;
-        boolean inTime = flushed(timeout);
+        long deadlineNs = clock.monotonicNs() + toNanos(timeout);
+        boolean inTime = completes(accumulator.flush(), timeout);
+        if (first && transactions != null) {
+            // If this fails, the transaction times out.
+            completes(
+                    transactions
+                            .abortUnprepared(TimeUnit.SECONDS.toMillis(ENDING_TIMEOUT_S))
+                            .exceptionally(failed -> null),
+                    Duration.ofNanos(deadlineNs - clock.monotonicNs()));
+        }
         CompletableFuture<Void> ended = new CompletableFuture<>();
         loop.run(() -> {
             closeNow();
@@ -127,10 +247,10 @@ public final class Producer implements AutoCloseable {
         return inTime;
     }
 
-    private boolean flushed(Duration timeout) {
+    private static boolean completes(CompletableFuture<Void> work, Duration timeout) {
         boolean inTime = true;
         try {
-            accumulator.flush().get(toNanos(timeout), TimeUnit.NANOSECONDS);
+            work.get(toNanos(timeout), TimeUnit.NANOSECONDS);
         } catch (TimeoutException late) {
             inTime = false;
         } catch (InterruptedException interrupted) {
@@ -179,6 +299,7 @@ public final class Producer implements AutoCloseable {
         try {
             append(interception.onSend(record), told);
         } catch (LograftException refused) {
+            onRejected(refused);
             told.onFailed(refused);
         }
     }

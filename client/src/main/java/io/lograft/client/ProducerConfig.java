@@ -45,6 +45,10 @@ import java.util.Map;
  * <tr><td>{@code retry.backoff.ms}</td><td>20 ms</td><td>1 to 60,000</td><td>first pause before a retry; doubles up to
  * {@code retry.backoff.max.ms}</td></tr>
  * <tr><td>{@code retry.backoff.max.ms}</td><td>1,000 ms</td><td>1 to 60,000</td><td>longest pause before a retry</td></tr>
+ * <tr><td>{@code transactional.id}</td><td>none</td><td>1 to 1,024 characters</td><td>enables transactions, and fences earlier
+ * producers with this ID; needs acks=all and idempotence, and lowers the default {@code retry.backoff.max.ms} to 100</td></tr>
+ * <tr><td>{@code transaction.timeout.ms}</td><td>60,000 ms</td><td>1 to the cluster's {@code transaction.max.timeout.ms}</td><td>a
+ * transaction that is open for longer is aborted</td></tr>
  * </table>
  */
 public final class ProducerConfig {
@@ -63,6 +67,10 @@ public final class ProducerConfig {
     public static final String COMPRESSION_ZSTD_LEVEL = "compression.zstd.level";
     public static final String RETRY_BACKOFF_MS = "retry.backoff.ms";
     public static final String RETRY_BACKOFF_MAX_MS = "retry.backoff.max.ms";
+    public static final String TRANSACTIONAL_ID = "transactional.id";
+    public static final String TRANSACTION_TIMEOUT_MS = "transaction.timeout.ms";
+
+    private static final int TRANSACTIONAL_ID_CHARS_MAX = 1_024;
 
     private final Map<String, String> given;
     private final Map<String, String> values;
@@ -74,6 +82,13 @@ public final class ProducerConfig {
         this.values = table().check(given);
         this.partitioner = partitioner;
         this.interceptors = interceptors;
+        if (isTransactional()) {
+            checkTransactional();
+            if (!given.containsKey(RETRY_BACKOFF_MAX_MS)) {
+                // One delayed batch delays the whole transaction, and the consumers of all its partitions.
+                values.put(RETRY_BACKOFF_MAX_MS, "100");
+            }
+        }
     }
 
     /** All options at their defaults. */
@@ -125,6 +140,24 @@ public final class ProducerConfig {
 
     List<ProducerInterceptor> interceptors() {
         return interceptors;
+    }
+
+    boolean isTransactional() {
+        return !get(TRANSACTIONAL_ID).isEmpty();
+    }
+
+    int transactionTimeoutMs() {
+        return (int) number(TRANSACTION_TIMEOUT_MS);
+    }
+
+    private void checkTransactional() {
+        ProducerSettings settings = settings();
+        if (settings.acks() != Acks.ACKS_ALL || !settings.idempotent()) {
+            throw new LograftException(
+                    ErrorCode.INVALID_CONFIG,
+                    "transactional.id cannot be combined with acks=" + get(ACKS) + " and enable.idempotence="
+                            + get(ENABLE_IDEMPOTENCE) + "; use acks=all and enable.idempotence=true");
+        }
     }
 
     long maxBlockMs() {
@@ -182,6 +215,13 @@ public final class ProducerConfig {
                 .number(DELIVERY_TIMEOUT_MS, 120_000, 1, Integer.MAX_VALUE)
                 .number(REQUEST_TIMEOUT_MS, 30_000, 1, 3_600_000)
                 .number(MAX_IN_FLIGHT, 5, 1, 5)
+                .checked(
+                        TRANSACTIONAL_ID,
+                        "",
+                        id -> id.isEmpty() || id.length() > TRANSACTIONAL_ID_CHARS_MAX
+                                ? "expected 1 to " + TRANSACTIONAL_ID_CHARS_MAX + " characters"
+                                : null)
+                .number(TRANSACTION_TIMEOUT_MS, 60_000, 1, Integer.MAX_VALUE)
                 .number(RETRY_BACKOFF_MS, 20, 1, 60_000)
                 .number(RETRY_BACKOFF_MAX_MS, 1_000, 1, 60_000)
                 .word(COMPRESSION_TYPE, "none", "none", "gzip", "snappy", "lz4", "zstd");

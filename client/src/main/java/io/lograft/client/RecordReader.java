@@ -62,7 +62,7 @@ final class RecordReader {
                 batch.wrap(bytes, nextBatchAt);
                 nextBatchAt = batch.endPosition();
                 if (batch.nextOffset() <= into.position() || batch.isControl()) {
-                    into.moveTo(Math.max(into.position(), batch.nextOffset()));
+                    advance(into, batch.nextOffset());
                     continue;
                 }
                 verify(into);
@@ -78,7 +78,7 @@ final class RecordReader {
         while (records.size() < wanted) {
             if (!cursor.next()) {
                 inBatch = false;
-                into.moveTo(Math.max(into.position(), batch.nextOffset()));
+                advance(into, batch.nextOffset());
                 return;
             }
             if (cursor.offset() >= into.position()) {
@@ -90,8 +90,16 @@ final class RecordReader {
                         cursor.key(),
                         cursor.value(),
                         cursor.headers()));
-                into.moveTo(cursor.offset() + 1);
+                advance(into, cursor.offset() + 1);
             }
+        }
+    }
+
+    /** The epoch follows skipped batches too: a position beyond the end of its epoch would look like a diverged log. */
+    private void advance(AssignedPartition into, long offset) {
+        if (offset > into.position()) {
+            into.moveTo(offset);
+            into.read(batch.leaderEpoch());
         }
     }
 

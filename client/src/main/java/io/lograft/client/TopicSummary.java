@@ -9,8 +9,8 @@ import io.lograft.base.TopicId;
  * @param replicationFactor of the first partition
  */
 public record TopicSummary(String name, TopicId id, int partitions, int replicationFactor) {
-    /** Whether the cluster keeps it for itself: {@code __consumer_offsets}. */
+    /** Whether the cluster keeps it for itself: {@code __consumer_offsets} and {@code __transaction_state}. */
     public boolean isInternal() {
-        return name.equals("__consumer_offsets");
+        return name.equals("__consumer_offsets") || name.equals(TransactionDescription.STATE_TOPIC);
     }
 }

@@ -2,7 +2,9 @@ package io.lograft.client;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.TopicPartition;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -28,6 +30,7 @@ public final class TypedProducer<K, V> implements AutoCloseable {
         try {
             return producer.send(bytes(record));
         } catch (LograftException unserializable) {
+            producer.onRejected(unserializable);
             return CompletableFuture.failedFuture(unserializable);
         }
     }
@@ -37,6 +40,7 @@ public final class TypedProducer<K, V> implements AutoCloseable {
         try {
             producer.send(bytes(record), callback);
         } catch (LograftException unserializable) {
+            producer.onRejected(unserializable);
             callback.onFailed(unserializable);
         }
     }
@@ -59,6 +63,41 @@ public final class TypedProducer<K, V> implements AutoCloseable {
     /** As {@link Producer#flush}. */
     public void flush() {
         producer.flush();
+    }
+
+    /** As {@link Producer#initTransactions}. */
+    public void initTransactions() {
+        producer.initTransactions();
+    }
+
+    /** As {@link Producer#beginTransaction}. */
+    public void beginTransaction() {
+        producer.beginTransaction();
+    }
+
+    /** As {@link Producer#sendOffsetsToTransaction}. */
+    public void sendOffsetsToTransaction(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata group) {
+        producer.sendOffsetsToTransaction(offsets, group);
+    }
+
+    /** As {@link Producer#commitTransaction}. */
+    public void commitTransaction() {
+        producer.commitTransaction();
+    }
+
+    /** As {@link Producer#abortTransaction}. */
+    public void abortTransaction() {
+        producer.abortTransaction();
+    }
+
+    /** As {@link Producer#prepareTransaction}. */
+    public PreparedTransaction prepareTransaction() {
+        return producer.prepareTransaction();
+    }
+
+    /** As {@link Producer#resumeTransaction}. */
+    public void resumeTransaction(PreparedTransaction prepared) {
+        producer.resumeTransaction(prepared);
     }
 
     /** As {@link Producer#close(Duration)}. */

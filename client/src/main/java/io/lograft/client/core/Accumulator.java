@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /**
  * Where records wait for the loop: application threads append, the loop takes batches. The one place of the producer
@@ -55,6 +56,7 @@ public final class Accumulator {
     private long usedBytes;
     private int waitingForSpace;
     private LograftException closed;
+    private Supplier<LograftException> rejection;
 
     /**
      * @param compressors null to send batches as they are
@@ -89,6 +91,9 @@ public final class Accumulator {
         try {
             if (closed != null) {
                 throw closed;
+            }
+            if (rejection != null) {
+                throw rejection.get();
             }
             if (usedBytes + chargeBytes > settings.bufferBytes()) {
                 return false;
@@ -174,6 +179,16 @@ public final class Accumulator {
         }
         wake.run();
         return CompletableFuture.allOf(waits.toArray(new CompletableFuture<?>[0]));
+    }
+
+    /** Rejects records while no transaction is open; null accepts them again. */
+    void rejectWith(Supplier<LograftException> error) {
+        lock.lock();
+        try {
+            rejection = error;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Refuses further records. */

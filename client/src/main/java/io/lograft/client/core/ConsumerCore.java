@@ -79,7 +79,7 @@ public final class ConsumerCore implements MetadataListener {
         this.net = net;
         this.loop = loop;
         this.metadata = metadata;
-        this.search = new PositionSearch(loop, offsets, this::onFound);
+        this.search = new PositionSearch(loop, offsets.withReadCommitted(settings.readCommitted()), this::onFound);
         this.rng = rng;
         this.waits = waits;
         this.counters = counters;
@@ -363,7 +363,8 @@ public final class ConsumerCore implements MetadataListener {
                 .setPartition(fetch.id().partition())
                 .setLeaderEpoch(partition.leaderEpoch())
                 .setOffset(fetch.offset())
-                .setLastEpoch(fetch.lastEpoch());
+                .setLastEpoch(fetch.lastEpoch())
+                .setReadCommitted(settings.readCommitted());
         fetch.subscribed(connection, connection.subscribe(fetch, subscribe));
     }
 
@@ -418,6 +419,10 @@ public final class ConsumerCore implements MetadataListener {
             onRefused(fetch, data);
             return;
         }
+        if (settings.readCommitted() && !data.hasLastStableOffset()) {
+            onIsolationIgnored(connection, fetch, data.getBatches().size());
+            return;
+        }
         ByteBuffer batches = Payloads.arrayOf(data.getBatches());
         long size = batches.remaining();
         if (!advance(fetch, batches)) {
@@ -428,12 +433,26 @@ public final class ConsumerCore implements MetadataListener {
             connection.credit().release(size);
             return;
         }
+        long end = settings.readCommitted() ? data.getLastStableOffset() : data.getHighWatermark();
         counters.fetched(size);
         held.addAndGet(size);
-        queue.add(Fetched.batches(fetch.partition(), fetch.generation(), batches, data.getHighWatermark(), () -> {
+        queue.add(Fetched.batches(fetch.partition(), fetch.generation(), batches, end, () -> {
             held.addAndGet(-size);
             release(connection, size);
         }));
+    }
+
+    private void onIsolationIgnored(FetchConnection connection, PartitionFetch fetch, int bytes) {
+        if (bytes > 0) {
+            endSubscription(fetch);
+            release(connection, bytes);
+            fail(
+                    fetch,
+                    new LograftException(
+                            ErrorCode.UNSUPPORTED_VERSION,
+                            "broker " + connection.broker() + ", which leads " + fetch.partition()
+                                    + ", does not support isolation.level=read_committed; upgrade it"));
+        }
     }
 
     /** These bytes are held no more; whatever connection to the broker there is by now gets the credit. Any thread. */

@@ -6,8 +6,14 @@ package io.lograft.client.core;
  * @param bufferBytes what records that were received and not yet polled may take, over all brokers
  * @param reset where to read when there is no position, or it is gone
  * @param retryBackoff between attempts to subscribe
+ * @param readCommitted whether to read only up to the last stable offset, without aborted records
  */
-public record ConsumerSettings(long bufferBytes, Reset reset, Backoff retryBackoff) {
+public record ConsumerSettings(long bufferBytes, Reset reset, Backoff retryBackoff, boolean readCommitted) {
+    /** With isolation level read_uncommitted. */
+    public ConsumerSettings(long bufferBytes, Reset reset, Backoff retryBackoff) {
+        this(bufferBytes, reset, retryBackoff, false);
+    }
+
     /**
      * Kafka's {@code auto.offset.reset}.
      *

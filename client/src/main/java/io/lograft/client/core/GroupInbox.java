@@ -16,6 +16,8 @@ public final class GroupInbox {
     private LograftException lost;
     private LograftException failure;
     private GroupAssignment assignment;
+    private String offeredMemberId = "";
+    private volatile String memberId = "";
     private volatile boolean news;
     private volatile boolean inDoubt;
 
@@ -32,9 +34,15 @@ public final class GroupInbox {
         return inDoubt;
     }
 
+    /** The member ID of the last assignment taken, even if the member has rejoined since; empty before the first. */
+    public String memberId() {
+        return memberId;
+    }
+
     private synchronized GroupNews takeAll() {
         GroupNews taken = new GroupNews(lost, failure, assignment);
         if (assignment != null) {
+            memberId = offeredMemberId;
             long serial = assignment.serial();
             assignment.partitions().keySet().forEach(partition -> held.put(partition, serial));
         }
@@ -45,7 +53,8 @@ public final class GroupInbox {
         return taken;
     }
 
-    synchronized void offer(GroupAssignment newest) {
+    synchronized void offer(GroupAssignment newest, String member) {
+        offeredMemberId = member;
         assignment = newest;
         news = true;
     }

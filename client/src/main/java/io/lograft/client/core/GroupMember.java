@@ -260,7 +260,7 @@ public final class GroupMember implements MetadataListener {
             assigned = newest.partitions().keySet();
             counters.rebalanced();
         }
-        inbox.offer(newest);
+        inbox.offer(newest, memberId);
         releaseIfDue();
         onNews.run();
     }

@@ -40,14 +40,32 @@ public final class OffsetLookup {
     private final Backoff backoff;
     private final Rng rng;
     private final WaitListener waits;
+    private final boolean readCommitted;
 
     public OffsetLookup(Net net, EventLoop loop, MetadataWatch metadata, Backoff backoff, Rng rng, WaitListener waits) {
+        this(net, loop, metadata, backoff, rng, waits, false);
+    }
+
+    private OffsetLookup(
+            Net net,
+            EventLoop loop,
+            MetadataWatch metadata,
+            Backoff backoff,
+            Rng rng,
+            WaitListener waits,
+            boolean readCommitted) {
         this.net = net;
         this.loop = loop;
         this.metadata = metadata;
         this.backoff = backoff;
         this.rng = rng;
         this.waits = waits;
+        this.readCommitted = readCommitted;
+    }
+
+    /** A lookup for which partitions end at the last stable offset if true, and at the high watermark if false. */
+    public OffsetLookup withReadCommitted(boolean enabled) {
+        return new OffsetLookup(net, loop, metadata, backoff, rng, waits, enabled);
     }
 
     /** Completes with an offset for each partition, or fails: with the first refusal for good, or when the time is up. */
@@ -141,7 +159,7 @@ public final class OffsetLookup {
         }
 
         private ListOffsetsRequest request(List<TopicIdPartition> ids) {
-            ListOffsetsRequest.Builder request = ListOffsetsRequest.newBuilder();
+            ListOffsetsRequest.Builder request = ListOffsetsRequest.newBuilder().setReadCommitted(readCommitted);
             for (TopicIdPartition id : ids) {
                 ListOffsetsPartition.Builder partition = request.addPartitionsBuilder()
                         .setTopicId(ByteString.copyFrom(id.topicId().toBytes()))

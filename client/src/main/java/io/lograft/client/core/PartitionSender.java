@@ -11,6 +11,7 @@ import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * One partition's order: which batch goes next, and what an answer means. Owned by the client's loop.
@@ -47,7 +48,7 @@ final class PartitionSender {
     private final PartitionQueue queue;
     private final ProducerSettings settings;
     private final Accumulator accumulator;
-    private final ProducerIdentities identities;
+    private final UnaryOperator<ProducerIdentity> identities;
     private final Rng rng;
     private final Outcomes outcomes;
 
@@ -72,7 +73,7 @@ final class PartitionSender {
             PartitionQueue queue,
             ProducerSettings settings,
             Accumulator accumulator,
-            ProducerIdentities identities,
+            UnaryOperator<ProducerIdentity> identities,
             Rng rng,
             Outcomes outcomes) {
         this.queue = queue;
@@ -128,7 +129,7 @@ final class PartitionSender {
         }
         if (settings.idempotent() && identity == null) {
             if (!accumulator.isEmpty(queue) || !retry.isEmpty()) {
-                identity = identities.next(spent);
+                identity = identities.apply(spent);
             }
             if (identity == null) {
                 return null;
@@ -237,6 +238,18 @@ final class PartitionSender {
             settleIfAllAnswered(nowMs);
         }
         unsentCreatedBefore(createdBefore).forEach(batch -> outcomes.failed(batch, neverSent(batch)));
+    }
+
+    /** Starts at sequence 0 with the next transaction's epoch. No batch may be pending. */
+    void resetSequence() {
+        identity = null;
+        spent = null;
+        nextSequence = 0;
+        confirmed = false;
+        settling = false;
+        hole = false;
+        failures = 0;
+        notBeforeMs = 0;
     }
 
     /** Fails everything. */

@@ -154,6 +154,13 @@ final class ProducerBatch {
         return place;
     }
 
+    void markTransactional() {
+        RecordBatch batch = RecordBatch.of(bytes);
+        if (!batch.isTransactional()) {
+            batch.setTransactional();
+        }
+    }
+
     void unassign() {
         identity = null;
         baseSequence = NO_SEQUENCE;

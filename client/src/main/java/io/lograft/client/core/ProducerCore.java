@@ -71,6 +71,7 @@ public final class ProducerCore implements MetadataListener {
      */
     private final ArrayDeque<Runnable> toTell = new ArrayDeque<>();
 
+    private ProducerTransactions transactions;
     private boolean answering;
     private long correlationIds;
     private boolean lingerTimer;
@@ -119,11 +120,28 @@ public final class ProducerCore implements MetadataListener {
         return accumulator;
     }
 
+    /** Makes the producer transactional. Call once, before {@link #start}; the settings must be idempotent with acks=all. */
+    public ProducerTransactions enableTransactions(String transactionalId, int transactionTimeoutMs) {
+        transactions = new ProducerTransactions(
+                transactionalId, transactionTimeoutMs, this, new TransactionCalls(net, loop, metadata, rng), loop);
+        return transactions;
+    }
+
+    /** Fails every unacknowledged batch, and sends none of them. */
+    void failBatches(LograftException why) {
+        accumulator.takeSignalled().forEach(queue -> senders.computeIfAbsent(queue.id(), id -> newSender(queue)));
+        List.copyOf(senders.values()).forEach(sender -> sender.failAll(why));
+    }
+
+    void resetSequences() {
+        senders.values().forEach(PartitionSender::resetSequence);
+    }
+
     /** Begins to follow the metadata. On the loop. */
     public void start() {
         metadata.addListener(this);
         counters.producerBegins(usedBytes);
-        if (settings.idempotent()) {
+        if (settings.idempotent() && transactions == null) {
             identities.next(null);
         }
     }
@@ -136,6 +154,9 @@ public final class ProducerCore implements MetadataListener {
         closed = true;
         LograftException why = Failures.closed("producer");
         accumulator.close(why);
+        if (transactions != null) {
+            transactions.close();
+        }
         takeSignalled();
         senders.values().forEach(sender -> sender.abandon(why));
         if (compressors != null) {
@@ -192,7 +213,13 @@ public final class ProducerCore implements MetadataListener {
     }
 
     private PartitionSender newSender(PartitionQueue queue) {
-        return new PartitionSender(queue, settings, accumulator, identities, rng, new Outcomes());
+        return new PartitionSender(
+                queue,
+                settings,
+                accumulator,
+                transactions == null ? identities::next : transactions::identity,
+                rng,
+                new Outcomes());
     }
 
     private void activate(PartitionSender sender, long nowMs) {
@@ -345,6 +372,10 @@ public final class ProducerCore implements MetadataListener {
             ProducerBatch batch = sender.next(nowMs);
             if (batch == null) {
                 continue;
+            }
+            if (transactions != null) {
+                request.setTransactionalId(transactions.transactionalId());
+                batch.markTransactional();
             }
             request.addBatches(message(sender.id(), partition.leaderEpoch(), batch));
             bytes += batch.bytes().remaining();
@@ -512,12 +543,18 @@ public final class ProducerCore implements MetadataListener {
     private final class Outcomes implements PartitionSender.Outcomes {
         @Override
         public void acknowledged(ProducerBatch batch, long baseOffset) {
+            if (transactions != null) {
+                transactions.onBatchDone(null);
+            }
             counters.acknowledged(batch, loop.clock().monotonicMs());
             tell(batch, () -> batch.acknowledge(baseOffset));
         }
 
         @Override
         public void failed(ProducerBatch batch, LograftException why) {
+            if (transactions != null) {
+                transactions.onBatchDone(why);
+            }
             counters.failed(batch);
             tell(batch, () -> batch.fail(why));
         }

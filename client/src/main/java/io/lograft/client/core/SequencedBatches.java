@@ -81,6 +81,17 @@ public final class SequencedBatches implements MetadataListener {
      * @param batch one record batch with producer id, epoch and sequence; not to be changed any more
      */
     public void send(TopicIdPartition id, TopicPartition name, ByteBuffer batch, long timeoutMs, Outcome outcome) {
+        send("", id, name, batch, timeoutMs, outcome);
+    }
+
+    /** As above, for a batch with the transactional attribute. */
+    public void send(
+            String transactionalId,
+            TopicIdPartition id,
+            TopicPartition name,
+            ByteBuffer batch,
+            long timeoutMs,
+            Outcome outcome) {
         if (closed) {
             outcome.onFailed(Failures.closed("client"));
             return;
@@ -89,6 +100,7 @@ public final class SequencedBatches implements MetadataListener {
         if (open.isEmpty()) {
             metadata.beginWatching();
         }
+        sending.transactionalId = transactionalId;
         open.add(sending);
         pump(sending);
         tickLater();
@@ -172,6 +184,7 @@ public final class SequencedBatches implements MetadataListener {
         leader.link.send(ProduceRequest.newBuilder()
                 .setCorrelationId(correlationId)
                 .setAcks(Acks.ACKS_ALL)
+                .setTransactionalId(sending.transactionalId)
                 .setTimeoutMs((int) leftMs)
                 .addBatches(PartitionBatch.newBuilder()
                         .setTopicId(ByteString.copyFrom(sending.id.topicId().toBytes()))
@@ -224,7 +237,8 @@ public final class SequencedBatches implements MetadataListener {
     private void again(Sending sending, String why, boolean atOnce) {
         sending.lastSeen = why;
         if (!atOnce) {
-            long pauseMs = backoff.delayMs(++sending.failures, rng);
+            long pauseMs = (sending.transactionalId.isEmpty() ? backoff : TransactionCalls.BACKOFF)
+                    .delayMs(++sending.failures, rng);
             sending.notBeforeMs = loop.clock().monotonicMs() + pauseMs;
             loop.schedule(pauseMs, () -> pump(sending));
             return;
@@ -312,6 +326,7 @@ public final class SequencedBatches implements MetadataListener {
         private final long timeoutMs;
         private final long deadlineMs;
         private final Outcome outcome;
+        private String transactionalId;
         private Leader at;
         private long correlationId;
         private int leaderEpoch;

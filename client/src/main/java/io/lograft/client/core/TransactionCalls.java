@@ -1,0 +1,175 @@
+package io.lograft.client.core;
+
+import io.lograft.base.Address;
+import io.lograft.base.CallHandler;
+import io.lograft.base.CallType;
+import io.lograft.base.Closed;
+import io.lograft.base.ErrorCode;
+import io.lograft.base.EventLoop;
+import io.lograft.base.LograftException;
+import io.lograft.base.Net;
+import io.lograft.base.Rng;
+import io.lograft.client.core.AdminCalls.Answer;
+import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.AddOffsetsToTransactionRequest;
+import io.lograft.proto.v1.EndTransactionRequest;
+import io.lograft.proto.v1.InitTransactionsRequest;
+import io.lograft.proto.v1.TransactionResponse;
+import io.lograft.proto.v1.TransactionalProducer;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.NullMarked;
+
+/** Calls about one transactional ID, retried on other nodes until they time out. Owned by the client's loop. */
+@NullMarked
+public final class TransactionCalls {
+    /** Short, because every transaction of the producer waits while its coordinator fails over. */
+    static final Backoff BACKOFF = new Backoff(10, 100);
+
+    private static final long FIRST_ATTEMPT_MS = 1_500;
+    /** A node responds within about five seconds. */
+    private static final long ATTEMPT_MS = 6_000;
+
+    private final Net net;
+    private final EventLoop loop;
+    private final MetadataWatch metadata;
+    private final Rng rng;
+    private int coordinator = -1;
+    private boolean closed;
+
+    public TransactionCalls(Net net, EventLoop loop, MetadataWatch metadata, Rng rng) {
+        this.net = net;
+        this.loop = loop;
+        this.metadata = metadata;
+        this.rng = rng;
+    }
+
+    /** Fences earlier producers with this ID, and returns the new one. */
+    public CompletableFuture<TransactionalProducer> init(
+            String transactionalId, int transactionTimeoutMs, long timeoutMs) {
+        InitTransactionsRequest request = InitTransactionsRequest.newBuilder()
+                .setTransactionalId(transactionalId)
+                .setTimeoutMs(transactionTimeoutMs)
+                .build();
+        // An abandoned attempt could fence the producer that its retry returns, so the first one gets the full time.
+        return new Call<>(Rpc.INIT_TRANSACTIONS, request, timeoutMs)
+                .start(ATTEMPT_MS)
+                .thenApply(answer -> {
+                    Failures.check(answer.reply().getError());
+                    return answer.reply().getProducer();
+                });
+    }
+
+    /** Returns whether an abandoned attempt may still arrive. */
+    public CompletableFuture<Boolean> addOffsets(AddOffsetsToTransactionRequest request, long timeoutMs) {
+        return new Call<>(Rpc.ADD_OFFSETS_TO_TRANSACTION, request, timeoutMs)
+                .start(FIRST_ATTEMPT_MS)
+                .thenApply(answer -> {
+                    Failures.check(answer.reply().getError());
+                    return answer.doubted();
+                });
+    }
+
+    /** The response may carry a permanent error. Without a response, fails with {@link ErrorCode#UNKNOWN_OUTCOME}. */
+    public CompletableFuture<Answer<TransactionResponse>> end(
+            TransactionalProducer producer, boolean commit, long timeoutMs) {
+        EndTransactionRequest request = EndTransactionRequest.newBuilder()
+                .setProducer(producer)
+                .setCommit(commit)
+                .build();
+        return new Call<>(Rpc.END_TRANSACTION, request, timeoutMs)
+                .start(FIRST_ATTEMPT_MS)
+                .exceptionally(failed -> {
+                    throw new LograftException(
+                            ErrorCode.UNKNOWN_OUTCOME,
+                            "the " + (commit ? "commit" : "abort") + " of transaction '" + producer.getTransactionalId()
+                                    + "' may or may not have taken effect: "
+                                    + Failures.of(failed).getMessage());
+                });
+    }
+
+    /** Stops retrying. */
+    void close() {
+        closed = true;
+    }
+
+    private final class Call<Q> implements CallHandler<TransactionResponse> {
+        private final CallType<Q, TransactionResponse> type;
+        private final Q request;
+        private final long timeoutMs;
+        private final long deadlineMs;
+        private final CompletableFuture<Answer<TransactionResponse>> result = new CompletableFuture<>();
+        private int failures;
+        private boolean doubted;
+
+        Call(CallType<Q, TransactionResponse> type, Q request, long timeoutMs) {
+            this.type = type;
+            this.request = request;
+            this.timeoutMs = timeoutMs;
+            this.deadlineMs = loop.clock().monotonicMs() + timeoutMs;
+        }
+
+        CompletableFuture<Answer<TransactionResponse>> start(long limitMs) {
+            attempt(limitMs);
+            return result;
+        }
+
+        private void attempt(long limitMs) {
+            if (closed || metadata.isClosed()) {
+                result.completeExceptionally(Failures.closed("client"));
+                return;
+            }
+            net.call(node(), type, request, Math.max(1, Math.min(limitMs, leftMs())), loop, this);
+        }
+
+        private Address node() {
+            BrokerView known = metadata.view().brokers().get(coordinator);
+            if (known != null && !known.fenced()) {
+                return known.address();
+            }
+            return failures % 2 == 0 ? metadata.nearestNode() : metadata.nextNode();
+        }
+
+        @Override
+        public void onReply(TransactionResponse reply) {
+            if (Failures.code(reply.getError()).retriable()) {
+                // Even a coordinator that reports a lost leadership may have appended the change.
+                doubted = true;
+                retry(reply.getError().getMessage());
+                return;
+            }
+            if (reply.hasCoordinator()) {
+                coordinator = reply.getCoordinator().getLeader();
+            }
+            result.complete(new Answer<>(reply, doubted));
+        }
+
+        @Override
+        public void onFailure(Closed cause) {
+            if (cause.code() == ErrorCode.UNSUPPORTED_VERSION
+                    || cause.code() == ErrorCode.NOT_ALLOWED
+                    || cause.code() == ErrorCode.INVALID_REQUEST) {
+                result.completeExceptionally(Failures.of(cause));
+                return;
+            }
+            doubted |= !cause.refused();
+            retry(cause.message());
+        }
+
+        private void retry(String error) {
+            coordinator = -1;
+            long delayMs = BACKOFF.delayMs(++failures, rng);
+            if (delayMs < leftMs()) {
+                loop.schedule(delayMs, () -> attempt(ATTEMPT_MS));
+                return;
+            }
+            result.completeExceptionally(new LograftException(
+                    ErrorCode.TIMED_OUT,
+                    "the coordinator did not confirm the request within " + timeoutMs + " ms (last error: " + error
+                            + "); check `lograft cluster health`, and retry"));
+        }
+
+        private long leftMs() {
+            return deadlineMs - loop.clock().monotonicMs();
+        }
+    }
+}

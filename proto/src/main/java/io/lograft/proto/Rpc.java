@@ -1,19 +1,5 @@
 package io.lograft.proto;
 
-import io.lograft.proto.v1.AddOffsetsToTransactionRequest;
-import io.lograft.proto.v1.InitTransactionsRequest;
-import io.lograft.proto.v1.FindTransactionCoordinatorRequest;
-import io.lograft.proto.v1.ListTransactionsResponse;
-import io.lograft.proto.v1.DescribeTransactionRequest;
-import io.lograft.proto.v1.DescribeProducersResponse;
-import io.lograft.proto.v1.TransactionResponse;
-import io.lograft.proto.v1.DescribeProducersRequest;
-import io.lograft.proto.v1.EndTransactionRequest;
-import io.lograft.proto.v1.AbortTransactionRequest;
-import io.lograft.proto.v1.ListTransactionsRequest;
-import io.lograft.proto.v1.AddToTransactionRequest;
-import io.lograft.proto.internal.v1.RunStepsRequest;
-import io.lograft.proto.internal.v1.RunStepsResponse;
 import io.lograft.base.CallType;
 import io.lograft.base.StreamType;
 import io.lograft.proto.internal.v1.ControlRequest;
@@ -30,8 +16,13 @@ import io.lograft.proto.internal.v1.ProbeRequest;
 import io.lograft.proto.internal.v1.ProbeResponse;
 import io.lograft.proto.internal.v1.ReplicateRequest;
 import io.lograft.proto.internal.v1.ReplicateResponse;
+import io.lograft.proto.internal.v1.RunStepsRequest;
+import io.lograft.proto.internal.v1.RunStepsResponse;
+import io.lograft.proto.v1.AbortTransactionRequest;
+import io.lograft.proto.v1.AddOffsetsToTransactionRequest;
 import io.lograft.proto.v1.AddPartitionsRequest;
 import io.lograft.proto.v1.AddPartitionsResponse;
+import io.lograft.proto.v1.AddToTransactionRequest;
 import io.lograft.proto.v1.AlterConfigRequest;
 import io.lograft.proto.v1.AlterConfigResponse;
 import io.lograft.proto.v1.AlterLogLevelsRequest;
@@ -62,20 +53,26 @@ import io.lograft.proto.v1.DescribeGroupRequest;
 import io.lograft.proto.v1.DescribeGroupResponse;
 import io.lograft.proto.v1.DescribeLogLevelsRequest;
 import io.lograft.proto.v1.DescribeLogLevelsResponse;
+import io.lograft.proto.v1.DescribeProducersRequest;
+import io.lograft.proto.v1.DescribeProducersResponse;
 import io.lograft.proto.v1.DescribeStorageRequest;
 import io.lograft.proto.v1.DescribeStorageResponse;
 import io.lograft.proto.v1.DescribeTopicsRequest;
 import io.lograft.proto.v1.DescribeTopicsResponse;
+import io.lograft.proto.v1.DescribeTransactionRequest;
 import io.lograft.proto.v1.ElectLeadersRequest;
 import io.lograft.proto.v1.ElectLeadersResponse;
+import io.lograft.proto.v1.EndTransactionRequest;
 import io.lograft.proto.v1.FetchOffsetsRequest;
 import io.lograft.proto.v1.FetchOffsetsResponse;
 import io.lograft.proto.v1.FetchRequest;
 import io.lograft.proto.v1.FetchResponse;
 import io.lograft.proto.v1.FindCoordinatorRequest;
 import io.lograft.proto.v1.FindCoordinatorResponse;
+import io.lograft.proto.v1.FindTransactionCoordinatorRequest;
 import io.lograft.proto.v1.InitProducerRequest;
 import io.lograft.proto.v1.InitProducerResponse;
+import io.lograft.proto.v1.InitTransactionsRequest;
 import io.lograft.proto.v1.JoinRequest;
 import io.lograft.proto.v1.JoinResponse;
 import io.lograft.proto.v1.ListGroupsRequest;
@@ -84,8 +81,12 @@ import io.lograft.proto.v1.ListOffsetsRequest;
 import io.lograft.proto.v1.ListOffsetsResponse;
 import io.lograft.proto.v1.ListPartitionReassignmentsRequest;
 import io.lograft.proto.v1.ListPartitionReassignmentsResponse;
+import io.lograft.proto.v1.ListTransactionsRequest;
+import io.lograft.proto.v1.ListTransactionsResponse;
 import io.lograft.proto.v1.OpenProducerRequest;
 import io.lograft.proto.v1.OpenProducerResponse;
+import io.lograft.proto.v1.OpenTransactionalProducerRequest;
+import io.lograft.proto.v1.OpenTransactionalProducerResponse;
 import io.lograft.proto.v1.PlanBalanceRequest;
 import io.lograft.proto.v1.PlanBalanceResponse;
 import io.lograft.proto.v1.PlanReassignmentRequest;
@@ -96,8 +97,11 @@ import io.lograft.proto.v1.PublishRequest;
 import io.lograft.proto.v1.PublishResponse;
 import io.lograft.proto.v1.PublishStreamRequest;
 import io.lograft.proto.v1.PublishStreamResponse;
+import io.lograft.proto.v1.PublishTransactionRequest;
+import io.lograft.proto.v1.PublishTransactionResponse;
 import io.lograft.proto.v1.SubscribeRequest;
 import io.lograft.proto.v1.SubscribeResponse;
+import io.lograft.proto.v1.TransactionResponse;
 import io.lograft.proto.v1.UnregisterBrokerRequest;
 import io.lograft.proto.v1.UnregisterBrokerResponse;
 import io.lograft.proto.v1.UpgradeFeaturesRequest;
@@ -172,6 +176,10 @@ public final class Rpc {
             new StreamType<>("lograft.v1.MessagingService/Subscribe");
     public static final CallType<OpenProducerRequest, OpenProducerResponse> OPEN_PRODUCER =
             new CallType<>("lograft.v1.MessagingService/OpenProducer");
+    public static final CallType<OpenTransactionalProducerRequest, OpenTransactionalProducerResponse>
+            OPEN_TRANSACTIONAL_PRODUCER = new CallType<>("lograft.v1.MessagingService/OpenTransactionalProducer");
+    public static final CallType<PublishTransactionRequest, PublishTransactionResponse> PUBLISH_TRANSACTION =
+            new CallType<>("lograft.v1.MessagingService/PublishTransaction");
 
     public static final StreamType<JoinRequest, JoinResponse> JOIN_GROUP =
             new StreamType<>("lograft.v1.GroupService/Join");
@@ -190,17 +198,26 @@ public final class Rpc {
     public static final CallType<DeleteOffsetsRequest, DeleteOffsetsResponse> DELETE_OFFSETS =
             new CallType<>("lograft.v1.GroupService/DeleteOffsets");
 
-    public static final CallType<InitTransactionsRequest, TransactionResponse> INIT_TRANSACTIONS = new CallType<>("lograft.v1.TransactionService/InitTransactions");
-public static final CallType<AddToTransactionRequest, TransactionResponse> ADD_TO_TRANSACTION = new CallType<>("lograft.v1.TransactionService/AddToTransaction");
-public static final CallType<AddOffsetsToTransactionRequest, TransactionResponse> ADD_OFFSETS_TO_TRANSACTION = new CallType<>("lograft.v1.TransactionService/AddOffsetsToTransaction");
-public static final CallType<EndTransactionRequest, TransactionResponse> END_TRANSACTION = new CallType<>("lograft.v1.TransactionService/EndTransaction");
-public static final CallType<AbortTransactionRequest, TransactionResponse> ABORT_TRANSACTION = new CallType<>("lograft.v1.TransactionService/AbortTransaction");
-public static final CallType<DescribeTransactionRequest, TransactionResponse> DESCRIBE_TRANSACTION = new CallType<>("lograft.v1.TransactionService/DescribeTransaction");
-public static final CallType<FindTransactionCoordinatorRequest, TransactionResponse> FIND_TRANSACTION_COORDINATOR = new CallType<>("lograft.v1.TransactionService/FindTransactionCoordinator");
-public static final CallType<ListTransactionsRequest, ListTransactionsResponse> LIST_TRANSACTIONS = new CallType<>("lograft.v1.TransactionService/ListTransactions");
-public static final CallType<DescribeProducersRequest, DescribeProducersResponse> DESCRIBE_PRODUCERS = new CallType<>("lograft.v1.TransactionService/DescribeProducers");
+    public static final CallType<InitTransactionsRequest, TransactionResponse> INIT_TRANSACTIONS =
+            new CallType<>("lograft.v1.TransactionService/InitTransactions");
+    public static final CallType<AddToTransactionRequest, TransactionResponse> ADD_TO_TRANSACTION =
+            new CallType<>("lograft.v1.TransactionService/AddToTransaction");
+    public static final CallType<AddOffsetsToTransactionRequest, TransactionResponse> ADD_OFFSETS_TO_TRANSACTION =
+            new CallType<>("lograft.v1.TransactionService/AddOffsetsToTransaction");
+    public static final CallType<EndTransactionRequest, TransactionResponse> END_TRANSACTION =
+            new CallType<>("lograft.v1.TransactionService/EndTransaction");
+    public static final CallType<AbortTransactionRequest, TransactionResponse> ABORT_TRANSACTION =
+            new CallType<>("lograft.v1.TransactionService/AbortTransaction");
+    public static final CallType<DescribeTransactionRequest, TransactionResponse> DESCRIBE_TRANSACTION =
+            new CallType<>("lograft.v1.TransactionService/DescribeTransaction");
+    public static final CallType<FindTransactionCoordinatorRequest, TransactionResponse> FIND_TRANSACTION_COORDINATOR =
+            new CallType<>("lograft.v1.TransactionService/FindTransactionCoordinator");
+    public static final CallType<ListTransactionsRequest, ListTransactionsResponse> LIST_TRANSACTIONS =
+            new CallType<>("lograft.v1.TransactionService/ListTransactions");
+    public static final CallType<DescribeProducersRequest, DescribeProducersResponse> DESCRIBE_PRODUCERS =
+            new CallType<>("lograft.v1.TransactionService/DescribeProducers");
 
-// lograft.internal.v1, on the node port.
+    // lograft.internal.v1, on the node port.
     public static final StreamType<LivenessRequest, LivenessResponse> LIVENESS =
             new StreamType<>("lograft.internal.v1.ControllerService/Liveness");
     public static final StreamType<MetadataRequest, MetadataResponse> METADATA =
@@ -218,7 +235,8 @@ public static final CallType<DescribeProducersRequest, DescribeProducersResponse
     public static final CallType<ProbeRequest, ProbeResponse> PROBE =
             new CallType<>("lograft.internal.v1.NodeService/Probe");
 
-    public static final StreamType<RunStepsRequest, RunStepsResponse> RUN_TRANSACTION_STEPS = new StreamType<>("lograft.internal.v1.TransactionPeerService/RunSteps");
+    public static final StreamType<RunStepsRequest, RunStepsResponse> RUN_TRANSACTION_STEPS =
+            new StreamType<>("lograft.internal.v1.TransactionPeerService/RunSteps");
 
-private Rpc() {}
+    private Rpc() {}
 }

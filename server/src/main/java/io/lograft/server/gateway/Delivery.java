@@ -24,6 +24,8 @@ final class Delivery {
         /** Whether the caller takes messages. */
         boolean canSend();
 
+        boolean isReadCommitted();
+
         void onRecords(Records records);
 
         /** @param why null if it reached its stop position */
@@ -132,7 +134,7 @@ final class Delivery {
     /** Begins to fetch, or goes on after what was fetched had to be dropped. */
     private void fetch() {
         if (consumer == null) {
-            consumer = here.newConsumer();
+            consumer = here.newConsumer(owner.isReadCommitted());
             consumer.queue().onAdded(this::onNews);
             consumer.assign(open.keySet());
             open.values().forEach(this::seek);

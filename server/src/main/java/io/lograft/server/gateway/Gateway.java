@@ -1,7 +1,9 @@
 package io.lograft.server.gateway;
 
 import io.lograft.base.CallAcceptor;
+import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
+import io.lograft.base.LograftException;
 import io.lograft.base.Net;
 import io.lograft.base.NetServer;
 import io.lograft.base.Peer;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Serves {@code MessagingService}. Each data loop has a client of its own for each principal that calls on it, so that
@@ -53,6 +56,8 @@ public final class Gateway {
         port.serve(Rpc.PUBLISH_STREAM, new PublishStreamService(this));
         port.serve(Rpc.SUBSCRIBE, new SubscribeService(this));
         port.serve(Rpc.OPEN_PRODUCER, new OpenProducerService(this, producerIds));
+        port.serve(Rpc.OPEN_TRANSACTIONAL_PRODUCER, new OpenTransactionalProducerService(this));
+        port.serve(Rpc.PUBLISH_TRANSACTION, new PublishTransactionService(this));
     }
 
     /** The client of this loop and this caller's principal. On the loop. */
@@ -61,6 +66,28 @@ public final class Gateway {
                 .computeIfAbsent(
                         peer.principal(),
                         principal -> new LoopGateway(settings, netOnBehalfOf.apply(principal), loop, rng));
+    }
+
+    /** Runs a request, charged to the pool of published records until it completes, unless the node is stopping or full. */
+    <T> CompletableFuture<T> admit(long requestBytes, Supplier<CompletableFuture<T>> request) {
+        work.begin();
+        boolean fits = published.take(requestBytes);
+        CompletableFuture<T> result;
+        if (work.isStopping()) {
+            result = CompletableFuture.failedFuture(new LograftException(
+                    ErrorCode.SHUTTING_DOWN, "the node is stopping; send the request to another node"));
+        } else if (!fits) {
+            result = CompletableFuture.failedFuture(new LograftException(
+                    ErrorCode.THROTTLED,
+                    "pending requests take " + publishedBytes() + " bytes, more than gateway.bytes.max="
+                            + published.bytesMax() + "; repeat the request later"));
+        } else {
+            result = request.get();
+        }
+        return result.whenComplete((done, failed) -> {
+            published.release(requestBytes);
+            work.end();
+        });
     }
 
     RequestListener listener() {

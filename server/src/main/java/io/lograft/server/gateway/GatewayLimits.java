@@ -8,6 +8,7 @@ final class GatewayLimits {
     static final int RECORDS_MAX = 10_000;
     static final int HEADERS_MAX = 1_000;
     static final int PARTITIONS_MAX = 10_000;
+    static final int TRANSACTION_TOPICS_MAX = 100;
     static final long TIMEOUT_DEFAULT_MS = 30_000;
     static final long TIMEOUT_MAX_MS = 120_000;
 

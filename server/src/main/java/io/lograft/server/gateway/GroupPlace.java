@@ -17,13 +17,16 @@ import io.lograft.proto.v1.Acknowledgement;
 import io.lograft.proto.v1.GroupOffset;
 import io.lograft.proto.v1.PartitionStart;
 import io.lograft.proto.v1.Position;
+import io.lograft.proto.v1.Records;
 import io.lograft.proto.v1.SubscribeAcknowledge;
 import io.lograft.proto.v1.SubscribeStart;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -74,6 +77,12 @@ final class GroupPlace {
     private final SubscribeStart start;
     private final Delivery delivery;
     private final Owner owner;
+    /**
+     * Transactions commit the offsets. Such a member gives up unacknowledged records only together with its member ID: if it got
+     * their partition back, a late transaction would pass the group's check and process them twice.
+     */
+    private final boolean transactional;
+
     private final GroupMember member;
     private final Map<Integer, Held> held = new TreeMap<>();
     private final Map<Integer, Held> leaving = new HashMap<>();
@@ -89,6 +98,7 @@ final class GroupPlace {
         this.start = start;
         this.delivery = delivery;
         this.owner = owner;
+        this.transactional = start.getGroup().getTransactional();
         this.member =
                 here.newMember(start.getGroup(), owner.host(), () -> here.loop().execute(this::onNews));
     }
@@ -127,6 +137,12 @@ final class GroupPlace {
         heardMs = here.loop().clock().monotonicMs();
     }
 
+    Records withMemberId(Records records) {
+        return transactional
+                ? records.toBuilder().setMemberId(member.inbox().memberId()).build()
+                : records;
+    }
+
     void delivered(int partition, long offset) {
         held.get(partition).delivered = offset + 1;
     }
@@ -143,7 +159,9 @@ final class GroupPlace {
                 offsets.add(offset(of, next));
             }
         }
-        commit(offsets);
+        if (!transactional) {
+            commit(offsets);
+        }
         leaving.values().removeIf(Held::isDone);
         settleIfDone();
     }
@@ -193,6 +211,10 @@ final class GroupPlace {
     private void onNews() {
         GroupNews news = closed ? null : member.inbox().take();
         if (news != null && news.lost() != null) {
+            if (transactional) {
+                expel(news.lost().getMessage());
+                return;
+            }
             newest = null;
             takeAway(List.copyOf(held.keySet()));
             leaving.clear();
@@ -235,10 +257,20 @@ final class GroupPlace {
             member.settle(acting);
         } else {
             release = here.loop().schedule(RELEASE_MS, () -> {
+                if (transactional) {
+                    expel("revoked partitions were not acknowledged within " + RELEASE_MS + " ms");
+                    return;
+                }
                 leaving.clear();
                 settleIfDone();
             });
         }
+    }
+
+    private void expel(String reason) {
+        owner.onFailed(
+                ErrorCode.UNKNOWN_MEMBER,
+                "the transactional subscriber is no longer a member of its group (" + reason + "); subscribe again");
     }
 
     private void settleIfDone() {
@@ -290,7 +322,9 @@ final class GroupPlace {
     }
 
     private void begin(List<Held> added, TopicView topic) {
-        SubscribeStart.Builder wanted = SubscribeStart.newBuilder().setTopic(start.getTopic());
+        SubscribeStart.Builder wanted = SubscribeStart.newBuilder()
+                .setTopic(start.getTopic())
+                .setReadCommitted(SubscriptionPlan.isReadCommitted(start));
         for (Held one : added) {
             PartitionStart.Builder from = wanted.addPartitionsBuilder().setPartition(one.id.partition());
             GroupOffset committed = acting.offsets().get(one.id);
@@ -332,13 +366,39 @@ final class GroupPlace {
             }
         }
         beginLater(later);
-        if (!given.isEmpty()) {
+        if (transactional && !first.isEmpty()) {
+            deliverAfterCommit(first, given, added);
+        } else if (!given.isEmpty()) {
             // Where nothing was committed, whoever reads next must not begin anywhere else.
             commit(first);
-            owner.onGiven(given);
-            given.forEach(delivery::begin);
-            delivery.pump();
+            deliver(given);
         }
+    }
+
+    /** A commit of the start position that was still in flight could overwrite the offset of the first transaction. */
+    private void deliverAfterCommit(List<GroupOffset> first, List<PartitionReading> given, List<Held> added) {
+        member.commit(acting.serial(), first)
+                .whenComplete((done, failed) -> here.loop().execute(() -> {
+                    Set<Held> expected = new HashSet<>(added);
+                    List<PartitionReading> kept = given.stream()
+                            .filter(reading -> expected.contains(
+                                    held.get(reading.partition().partition())))
+                            .toList();
+                    if (closed || kept.isEmpty()) {
+                        return;
+                    }
+                    if (failed == null) {
+                        deliver(kept);
+                    } else {
+                        expel(Failures.of(failed).getMessage());
+                    }
+                }));
+    }
+
+    private void deliver(List<PartitionReading> given) {
+        owner.onGiven(given);
+        given.forEach(delivery::begin);
+        delivery.pump();
     }
 
     private void beginLater(List<Held> added) {

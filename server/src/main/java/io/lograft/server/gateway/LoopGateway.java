@@ -16,6 +16,7 @@ import io.lograft.client.core.OffsetLookup;
 import io.lograft.client.core.ProducerCore;
 import io.lograft.client.core.ProducerSettings;
 import io.lograft.client.core.SequencedBatches;
+import io.lograft.client.core.TransactionCalls;
 import io.lograft.client.core.WaitListener;
 import io.lograft.proto.batch.Compression;
 import io.lograft.proto.v1.Acks;
@@ -49,8 +50,7 @@ final class LoopGateway {
             0,
             BACKOFF);
 
-    private static final ConsumerSettings CONSUMER =
-            new ConsumerSettings(1 << 20, ConsumerSettings.Reset.NONE, BACKOFF);
+    private static final int CONSUMER_BUFFER_BYTES = 1 << 20;
 
     private static final int SESSION_TIMEOUT_MS = 10_000;
 
@@ -124,9 +124,16 @@ final class LoopGateway {
         return core;
     }
 
+    /** For the calls about one transactional ID. */
+    TransactionCalls newTransactionCalls() {
+        return new TransactionCalls(net, loop, metadata, rng);
+    }
+
     /** A consumer; its user closes it. */
-    ConsumerCore newConsumer() {
-        ConsumerCore core = new ConsumerCore(CONSUMER, net, loop, metadata, offsets, rng, WaitListener.NONE, counters);
+    ConsumerCore newConsumer(boolean readCommitted) {
+        ConsumerSettings settings =
+                new ConsumerSettings(CONSUMER_BUFFER_BYTES, ConsumerSettings.Reset.NONE, BACKOFF, readCommitted);
+        ConsumerCore core = new ConsumerCore(settings, net, loop, metadata, offsets, rng, WaitListener.NONE, counters);
         core.start();
         return core;
     }

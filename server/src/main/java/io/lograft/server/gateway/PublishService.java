@@ -27,10 +27,9 @@ final class PublishService implements CallAcceptor<PublishRequest, PublishRespon
     }
 
     private static String malformed(PublishRequest request) {
-        long timeoutMs = Integer.toUnsignedLong(request.getTimeoutMs());
-        if (timeoutMs > GatewayLimits.TIMEOUT_MAX_MS) {
-            return "timeout_ms is " + timeoutMs + "; allowed: 1.." + GatewayLimits.TIMEOUT_MAX_MS + ", 0 for "
-                    + GatewayLimits.TIMEOUT_DEFAULT_MS;
+        String timeout = timeout(request.getTimeoutMs());
+        if (timeout != null) {
+            return timeout;
         }
         if (request.hasProducer()) {
             String problem = SequencedPlan.malformed(request.getProducer());
@@ -40,6 +39,15 @@ final class PublishService implements CallAcceptor<PublishRequest, PublishRespon
             }
         }
         return recordCount(request.getRecordsCount());
+    }
+
+    /** Why a request with this timeout_ms is refused; null if it is not. */
+    static String timeout(int unsignedMs) {
+        long timeoutMs = Integer.toUnsignedLong(unsignedMs);
+        return timeoutMs <= GatewayLimits.TIMEOUT_MAX_MS
+                ? null
+                : "timeout_ms is " + timeoutMs + "; allowed: 1.." + GatewayLimits.TIMEOUT_MAX_MS + ", 0 for "
+                        + GatewayLimits.TIMEOUT_DEFAULT_MS;
     }
 
     /** Why a request with so many records is refused; null if it is not. */

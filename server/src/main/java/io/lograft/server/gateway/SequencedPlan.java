@@ -158,7 +158,7 @@ final class SequencedPlan {
         long written = sequences.values().stream().mapToLong(Integer::longValue).sum();
         byte[] seed = ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(state.getProducerId())
-                .putLong(written)
+                .putLong(written + state.getProducerEpoch())
                 .array();
         return Murmur2.partition(seed, state.getPartitionCount());
     }

@@ -46,6 +46,7 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
     private Delivery delivery;
     private GroupPlace group;
     private boolean halfClosed;
+    private boolean readCommitted;
 
     Subscription(Gateway gateway, LoopGateway here, Link<SubscribeResponse> link, String host) {
         this.host = host;
@@ -90,6 +91,7 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
             return;
         }
         topic = start.getTopic();
+        readCommitted = SubscriptionPlan.isReadCommitted(start);
         state = State.STARTING;
         here.topics().find(topic, new TopicDirectory.Found() {
             @Override
@@ -112,6 +114,7 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
         state = State.OPEN;
         link.send(SubscribeResponse.newBuilder()
                 .setStarted(SubscribeStarted.newBuilder()
+                        .setReadCommitted(readCommitted)
                         .setTopicId(ByteString.copyFrom(found.id().toBytes())))
                 .build());
         delivery = new Delivery(gateway, here, credit, List.of(), this);
@@ -133,6 +136,7 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
     private void open(SubscriptionPlan plan, List<PartitionReading> readings) {
         state = State.OPEN;
         SubscribeStarted.Builder started = SubscribeStarted.newBuilder()
+                .setReadCommitted(readCommitted)
                 .setTopicId(ByteString.copyFrom(plan.topic().id().toBytes()));
         readings.forEach(reading -> started.addPartitions(started(reading)));
         link.send(SubscribeResponse.newBuilder().setStarted(started).build());
@@ -220,8 +224,15 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
     }
 
     @Override
+    public boolean isReadCommitted() {
+        return readCommitted;
+    }
+
+    @Override
     public void onRecords(Records records) {
-        link.send(SubscribeResponse.newBuilder().setRecords(records).build());
+        link.send(SubscribeResponse.newBuilder()
+                .setRecords(group == null ? records : group.withMemberId(records))
+                .build());
         if (group != null) {
             group.delivered(
                     records.getPartition(),

@@ -25,6 +25,7 @@ final class SubscriptionPlan {
     private static final Position LATEST = Position.newBuilder().setLatest(true).build();
 
     private final TopicView topic;
+    private final boolean readCommitted;
     private final Map<Integer, Position> starts = new TreeMap<>();
     private final Map<Integer, Position> stops = new HashMap<>();
     private final Map<Integer, LograftException> problems = new TreeMap<>();
@@ -32,6 +33,7 @@ final class SubscriptionPlan {
     /** A start that is not {@link #malformed}. */
     SubscriptionPlan(SubscribeStart start, TopicView topic) {
         this.topic = topic;
+        this.readCommitted = isReadCommitted(start);
         int count = topic.partitions().size();
         if (start.getPartitionsCount() == 0) {
             for (int partition = 0; partition < count; partition++) {
@@ -47,6 +49,10 @@ final class SubscriptionPlan {
             Position stop = wanted.hasStop() ? wanted.getStop() : start.hasStop() ? start.getStop() : null;
             add(partition, wanted.hasStart() ? wanted.getStart() : startOf(start), stop);
         }
+    }
+
+    static boolean isReadCommitted(SubscribeStart start) {
+        return start.getReadCommitted() || start.getGroup().getTransactional();
     }
 
     /** Why a start is refused; null if it is not. */
@@ -128,7 +134,8 @@ final class SubscriptionPlan {
      * Asks the leaders for what is not an offset yet. Completes on the loop, at the latest when that takes too long;
      * partitions whose leaders did not tell are among the {@link #problems} then.
      */
-    CompletableFuture<List<PartitionReading>> resolve(OffsetLookup offsets) {
+    CompletableFuture<List<PartitionReading>> resolve(OffsetLookup lookup) {
+        OffsetLookup offsets = lookup.withReadCommitted(readCommitted);
         Map<TopicIdPartition, OffsetSpec> begins = new HashMap<>();
         Map<TopicIdPartition, OffsetSpec> ends = new HashMap<>();
         starts.forEach((partition, position) -> {

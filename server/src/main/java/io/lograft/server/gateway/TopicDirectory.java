@@ -8,9 +8,12 @@ import io.lograft.client.core.TopicView;
 import io.lograft.metadata.op.Outcome;
 import io.lograft.metadata.op.TopicNames;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The topics that callers name. A topic is watched from its first use until nobody has named it for a while, so that the
@@ -79,6 +82,30 @@ final class TopicDirectory {
             metadata.release(name); // It was deleted; perhaps there is another one of its name.
         }
         ask(name, nowMs, then);
+    }
+
+    /** Looks several topics up, and returns them by name. */
+    CompletableFuture<Map<String, TopicView>> findAll(Collection<String> names) {
+        Map<String, TopicView> topics = new TreeMap<>();
+        List<CompletableFuture<Void>> lookups = new ArrayList<>();
+        for (String name : names) {
+            CompletableFuture<Void> lookup = new CompletableFuture<>();
+            lookups.add(lookup);
+            find(name, new Found() {
+                @Override
+                public void onTopic(TopicView topic) {
+                    topics.put(name, topic);
+                    lookup.complete(null);
+                }
+
+                @Override
+                public void onFailed(LograftException why) {
+                    lookup.completeExceptionally(why);
+                }
+            });
+        }
+        return CompletableFuture.allOf(lookups.toArray(CompletableFuture<?>[]::new))
+                .thenApply(all -> topics);
     }
 
     private void ask(String name, long nowMs, Found then) {

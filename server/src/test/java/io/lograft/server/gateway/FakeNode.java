@@ -261,6 +261,9 @@ final class FakeNode implements RequestListener {
             FetchData.Builder data = FetchData.newBuilder()
                     .setSubscriptionId(subscribe.getSubscriptionId())
                     .setHighWatermark(partition.end());
+            if (subscribe.getReadCommitted()) {
+                data.setLastStableOffset(partition.end());
+            }
             if (partition.leader != id || subscribe.getOffset() > partition.end()) {
                 subscriptions.remove(subscribe.getSubscriptionId());
                 ErrorCode why = partition.leader == id ? ErrorCode.OFFSET_OUT_OF_RANGE : ErrorCode.NOT_LEADER;

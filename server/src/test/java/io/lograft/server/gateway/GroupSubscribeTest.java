@@ -171,6 +171,40 @@ class GroupSubscribeTest {
         assertEquals(ErrorCode.INVALID_REQUEST, alone.closed.code());
     }
 
+    @Test
+    void transactionalAcknowledgementsReleaseAPartitionWithoutCommitting() {
+        write(0, 10);
+        var subscriber = subscribe(transactional());
+        assign(List.of(0), offset(0, 0));
+        assign(List.of());
+        assertEquals(List.of("released 1"), heard());
+        acknowledge(subscriber, 0, 9);
+        assertEquals(List.of("released 1", "released 2"), heard());
+    }
+
+    @Test
+    void aTransactionalSubscriberLeavesInsteadOfReleasingUnacknowledgedRecords() {
+        write(0, 10);
+        var subscriber = subscribe(transactional());
+        assign(List.of(0), offset(0, 0));
+        assign(List.of());
+        bench.scheduler.runFor(GroupPlace.RELEASE_MS + 1_000);
+        assertEquals(ErrorCode.UNKNOWN_MEMBER, subscriber.closed.code());
+        assertEquals(List.of("released 1", "leave"), heard());
+    }
+
+    @Test
+    void transactionalDeliveryWaitsForTheCommitOfTheStartPosition() {
+        write(0, 10);
+        var subscriber = subscribe(transactional());
+        assign(List.of());
+        TopicIdPartition id = new TopicIdPartition(topic, 0);
+        bench.on(1, () -> joined.listener.onAssignment(new MemberAssignment(++assignments, 1, List.of(id), List.of())));
+        assertEquals(List.of(), delivered(subscriber, 0));
+        answerCommits();
+        assertEquals(offsets(0, 10), delivered(subscriber, 0));
+    }
+
     private void assertRefused(SubscribeStart.Builder start) {
         var subscriber = bench.<SubscribeRequest, SubscribeResponse>open(1, Rpc.SUBSCRIBE);
         subscriber.say(SubscribeRequest.newBuilder().setStart(start).build());
@@ -185,8 +219,17 @@ class GroupSubscribeTest {
     }
 
     private GatewayBench.Conversation<SubscribeRequest, SubscribeResponse> subscribe() {
+        return subscribe(start());
+    }
+
+    private static SubscribeStart.Builder transactional() {
+        return start().mergeGroup(
+                        SubscribeGroup.newBuilder().setTransactional(true).build());
+    }
+
+    private GatewayBench.Conversation<SubscribeRequest, SubscribeResponse> subscribe(SubscribeStart.Builder start) {
         GatewayBench.Conversation<SubscribeRequest, SubscribeResponse> subscriber = bench.open(1, Rpc.SUBSCRIBE);
-        subscriber.say(SubscribeRequest.newBuilder().setStart(start()).build());
+        subscriber.say(SubscribeRequest.newBuilder().setStart(start).build());
         bench.scheduler.runUntil(() -> !coordinator.members.isEmpty(), 10_000);
         return subscriber;
     }

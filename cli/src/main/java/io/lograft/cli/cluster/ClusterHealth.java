@@ -1,6 +1,7 @@
 package io.lograft.cli.cluster;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.lograft.base.real.SystemClock;
 import io.lograft.cli.common.Connection;
 import io.lograft.cli.common.ConnectionOptions;
 import io.lograft.cli.common.ExitCode;
@@ -8,11 +9,15 @@ import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.common.WatchOption;
 import io.lograft.cli.health.Finding;
 import io.lograft.cli.health.Health;
+import io.lograft.cli.health.TransactionCheck;
 import io.lograft.cli.output.Json;
 import io.lograft.cli.output.Terminal;
 import io.lograft.client.Admin;
+import io.lograft.client.ClusterDescription;
+import io.lograft.client.TopicDescription;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -48,8 +53,10 @@ public final class ClusterHealth implements Callable<Integer> {
         try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
             Admin admin = connection.admin();
             watch.print(out -> {
-                Health health = Health.of(
-                        admin.describeCluster().join(), admin.describeTopics().join());
+                ClusterDescription cluster = admin.describeCluster().join();
+                List<TopicDescription> topics = admin.describeTopics().join();
+                Health health = Health.of(cluster, topics)
+                        .with(TransactionCheck.run(admin, topics, new SystemClock().wallMs()));
                 healthy = health.isHealthy();
                 print(out, health);
             });

@@ -63,6 +63,10 @@ import io.lograft.cli.topic.TopicDeleteRecords;
 import io.lograft.cli.topic.TopicDescribe;
 import io.lograft.cli.topic.TopicElectLeaders;
 import io.lograft.cli.topic.TopicList;
+import io.lograft.cli.transaction.TransactionAbort;
+import io.lograft.cli.transaction.TransactionCommand;
+import io.lograft.cli.transaction.TransactionDescribe;
+import io.lograft.cli.transaction.TransactionList;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
@@ -134,6 +138,7 @@ public final class CommandTree {
                         "produce",
                         "consume",
                         "group",
+                        "transaction",
                         "perf",
                         "config",
                         "cluster",
@@ -162,6 +167,7 @@ public final class CommandTree {
                         "config");
             case "topic config", "config" -> List.of("get", "set", "delete");
             case "group" -> List.of("list", "describe", "lag", "reset", "delete", "delete-offsets");
+            case "transaction" -> List.of("list", "describe", "abort");
             case "perf" -> List.of("produce", "consume", "e2e");
             case "cluster" -> List.of("describe", "health", "balance");
             case "feature" -> List.of("describe", "upgrade");
@@ -203,6 +209,10 @@ public final class CommandTree {
             case "group reset" -> new GroupReset();
             case "group delete" -> new GroupDelete();
             case "group delete-offsets" -> new GroupDeleteOffsets();
+            case "transaction" -> new TransactionCommand();
+            case "transaction list" -> new TransactionList();
+            case "transaction describe" -> new TransactionDescribe();
+            case "transaction abort" -> new TransactionAbort();
             case "perf" -> new PerfCommand();
             case "perf produce" -> new PerfProduce();
             case "perf consume" -> new PerfConsume();

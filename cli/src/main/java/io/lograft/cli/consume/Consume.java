@@ -113,6 +113,13 @@ public final class Consume implements Callable<Integer> {
             description = "Stop if no record arrives for this long.")
     private Long timeoutMs;
 
+    @Option(
+            names = "--isolation-level",
+            paramLabel = "LEVEL",
+            description =
+                    "read_uncommitted (default), or read_committed, which skips aborted records and treats the oldest open transaction as the end of the log.")
+    private String isolationLevel = "read_uncommitted";
+
     private volatile GroupReading groupReading;
 
     @Override
@@ -145,7 +152,7 @@ public final class Consume implements Callable<Integer> {
     }
 
     private void read(Connection connection, Writing writing, Position start) throws Exception {
-        try (Consumer consumer = connection.client().consumer(config(start))) {
+        try (Consumer consumer = connection.client().consumer(isolated(config(start)))) {
             Reading reading = new Reading(consumer, writing, clock, limits());
             List<TopicPartition> partitions = partitions(connection, consumer);
             if (exitAtEnd) {
@@ -157,12 +164,18 @@ public final class Consume implements Callable<Integer> {
     }
 
     private void readInGroup(Connection connection, Writing writing, Terminal terminal) throws Exception {
-        try (Consumer consumer = connection.client().consumer(GroupReading.config(group, fromBeginning))) {
+        try (Consumer consumer = connection.client().consumer(isolated(GroupReading.config(group, fromBeginning)))) {
             List<TopicPartition> partitions = partitions(connection, consumer);
-            GroupEnd end = exitAtEnd ? GroupEnd.now(connection.admin(), group, partitions, fromBeginning) : null;
+            GroupEnd end = exitAtEnd
+                    ? GroupEnd.now(connection.admin(), group, consumer.endOffsets(partitions), fromBeginning)
+                    : null;
             groupReading = new GroupReading(consumer, writing, clock, limits(), terminal, true);
             groupReading.read(topics, end);
         }
+    }
+
+    private ConsumerConfig isolated(ConsumerConfig config) {
+        return config.with(ConsumerConfig.ISOLATION_LEVEL, isolationLevel);
     }
 
     private Reading.Limits limits() {
@@ -170,6 +183,9 @@ public final class Consume implements Callable<Integer> {
     }
 
     private Position start() {
+        if (!isolationLevel.matches("(?i)read_(un)?committed")) {
+            throw usage("--isolation-level must be read_uncommitted or read_committed, got " + isolationLevel);
+        }
         refuseNegative("--max-messages", maxMessages);
         refuseNegative("--timeout-ms", timeoutMs);
         refuseNegative("--partition", partition);

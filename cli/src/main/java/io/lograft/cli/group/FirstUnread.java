@@ -59,6 +59,8 @@ public final class FirstUnread implements AutoCloseable {
                     found.put(record.partition(), record.timestampMs());
                 }
             }
+            // Only transaction markers may be left.
+            open.removeIf(partition -> consumer.currentLag(partition).orElse(1) == 0);
             if (open.size() < before) {
                 consumer.assign(open);
             }

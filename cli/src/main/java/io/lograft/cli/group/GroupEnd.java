@@ -31,11 +31,11 @@ public final class GroupEnd {
     /**
      * The ends of now.
      *
+     * @param ends the end offsets at the consumer's isolation level
      * @param fromBeginning whether partitions without a committed offset are read from their beginning, not from their end
      */
-    public static GroupEnd now(
-            Admin admin, String group, Collection<TopicPartition> partitions, boolean fromBeginning) {
-        Map<TopicPartition, Long> ends = admin.endOffsets(partitions).join();
+    public static GroupEnd now(Admin admin, String group, Map<TopicPartition, Long> ends, boolean fromBeginning) {
+        Set<TopicPartition> partitions = ends.keySet();
         Map<TopicPartition, Long> starts =
                 fromBeginning ? admin.beginningOffsets(partitions).join() : ends;
         Map<TopicPartition, OffsetAndMetadata> committed =

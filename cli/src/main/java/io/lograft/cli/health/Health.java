@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How a cluster is.
@@ -32,6 +33,11 @@ public record Health(List<Finding> findings) {
                 .collect(Collectors.toSet());
         new PartitionCheck(topics, resting, findings).run();
         return new Health(findings);
+    }
+
+    /** This result with further findings. */
+    public Health with(List<Finding> more) {
+        return new Health(Stream.concat(findings.stream(), more.stream()).toList());
     }
 
     /** Whether nothing is worse than a hint. */

@@ -59,7 +59,7 @@ final class KafkaConsoleConsumer implements KafkaDoors.Door {
                 .value("formatter", "CLASS", "One of " + String.join(", ", FORMATTERS) + ".")
                 .value("key-deserializer", "CLASS", "Key deserializer, for example LongDeserializer.")
                 .value("value-deserializer", "CLASS", "Value deserializer.")
-                .value("isolation-level", "LEVEL", "Ignored: Lograft has no transactions yet.")
+                .value("isolation-level", "LEVEL", "read_uncommitted (default) or read_committed.")
                 .flag("skip-message-on-error", "Ignored.");
     }
 
@@ -180,6 +180,9 @@ final class KafkaConsoleConsumer implements KafkaDoors.Door {
                 == null) {
             // A new group starts at the end, but one that retention overtook reads what is left.
             settings.putIfAbsent(ConsumerConfig.AUTO_OFFSET_START, "latest");
+        }
+        if (flags.has("isolation-level")) {
+            settings.put(ConsumerConfig.ISOLATION_LEVEL, flags.get("isolation-level"));
         }
         return ConsumerConfig.of(settings);
     }

@@ -111,6 +111,9 @@ final class KafkaConsoleProducer implements KafkaDoors.Door {
         });
         Map<String, String> settings =
                 new LinkedHashMap<>(client.known(name -> defaults.get(name) != null, terminal::say));
+        if (settings.remove(ProducerConfig.TRANSACTIONAL_ID) != null) {
+            terminal.say("WARN: transactional.id is ignored, because the console producer does not use transactions");
+        }
         SETTINGS.forEach((flag, setting) -> {
             if (flags.has(flag)) {
                 settings.put(setting, flags.get(flag));

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -68,7 +69,39 @@ final class ExamplesIT {
     @Test
     void pythonLosesAndDoublesNothingWhenALeaderDies() throws IOException, InterruptedException {
         languages.requirePython();
-        throughALeadersDeath("examples/python/publish.py", "examples/python/subscribe.py");
+        shell.lograft("topic", "create", "copy", "--partitions", "3").expect(0);
+        Running copier =
+                shell.startBash("exec examples/python/copy_once.py --nodes " + addresses(leaderOfTheFirstPartition())
+                        + " --topic " + TOPIC + " --to copy --group copiers --transactional-id copier");
+        try {
+            Awaitility.await()
+                    .atMost(LIMIT)
+                    .until(() -> shell.lograft("group", "list", "--names").out().contains("copiers"));
+            throughALeadersDeath("examples/python/publish.py", "examples/python/subscribe.py");
+            Awaitility.await()
+                    .atMost(LIMIT)
+                    .until(() ->
+                            values(copier).stream().mapToInt(Integer::parseInt).sum() >= RECORDS);
+            Awaitility.await()
+                    .atMost(LIMIT)
+                    .untilAsserted(() -> assertEquals(
+                            IntStream.range(0, RECORDS).boxed().toList(),
+                            shell.lograft(
+                                            "consume",
+                                            "copy",
+                                            "--from-beginning",
+                                            "--exit-at-end",
+                                            "--isolation-level",
+                                            "read_committed")
+                                    .expect(0)
+                                    .out()
+                                    .lines()
+                                    .map(Integer::valueOf)
+                                    .sorted()
+                                    .toList()));
+        } finally {
+            shell.bash("kill -9 " + copier.pid());
+        }
     }
 
     @Test

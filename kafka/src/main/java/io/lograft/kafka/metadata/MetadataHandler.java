@@ -121,7 +121,22 @@ final class MetadataHandler implements KafkaHandler<MetadataRequestData> {
         if (message.includeClusterAuthorizedOperations()) {
             response.setClusterAuthorizedOperations(MetadataAccess.clusterOperations(request));
         }
+        if (request.connection().takeLeadershipDoubt() && response.brokers().size() > 1) {
+            omitBroker(response, request.connection().nodeId());
+        }
         return response;
+    }
+
+    /**
+     * Makes the client ask another broker. It prefers an idle connection for metadata, so it would keep asking an isolated leader, which
+     * does not know its successor.
+     */
+    private static void omitBroker(MetadataResponseData response, int id) {
+        response.brokers().removeIf(broker -> broker.nodeId() == id);
+        response.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .filter(partition -> partition.leaderId() == id)
+                .forEach(partition -> partition.setLeaderId(-1).setErrorCode(Errors.LEADER_NOT_AVAILABLE.code()));
     }
 
     private static MetadataResponseTopic lookUp(

@@ -209,6 +209,10 @@ final class ProduceCall {
                     error = Errors.INVALID_RECORD;
                 }
                 result.setErrorCode(request.error(error)).setErrorMessage(message);
+                if (code == ErrorCode.NOT_LEADER
+                        && leader.leader() == request.connection().nodeId()) {
+                    request.connection().doubtLeadership();
+                }
                 if (error == Errors.NOT_LEADER_OR_FOLLOWER) {
                     addHint(result, leader);
                 }

@@ -24,6 +24,7 @@ public final class ClientConnection {
     private final Runnable onIntakeChanged;
     private final Map<Class<?>, ConnectionState> states = new LinkedHashMap<>();
     private boolean javaClient;
+    private long doubtedVersion = -1;
     private Intake intake = Intake.OPEN;
 
     public ClientConnection(BrokerApi broker, int nodeId, EventLoop loop, Runnable onIntakeChanged) {
@@ -57,6 +58,18 @@ public final class ClientConnection {
 
     public boolean isJavaClient() {
         return javaClient;
+    }
+
+    /** This node refused a write to a partition that its metadata says it leads, as it does when it has lost the controller. */
+    public void doubtLeadership() {
+        doubtedVersion = broker.metadata().image().version();
+    }
+
+    /** Whether that happened since the last call, and no newer metadata has arrived. */
+    public boolean takeLeadershipDoubt() {
+        boolean doubted = doubtedVersion == broker.metadata().image().version();
+        doubtedVersion = -1;
+        return doubted;
     }
 
     public void setIntake(Intake next) {

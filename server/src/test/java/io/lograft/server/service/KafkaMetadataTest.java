@@ -19,6 +19,7 @@ import io.lograft.kafka.request.ClientConnection;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.Route;
 import io.lograft.kafka.wire.KafkaApi;
+import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.server.TestImages;
 import java.util.Collections;
 import java.util.HashMap;
@@ -38,7 +39,9 @@ import org.junit.jupiter.api.Test;
 /** Kafka's Metadata request with a silent controller, for a caller that may not see everything. */
 class KafkaMetadataTest {
     private final ServiceBench bench = new ServiceBench();
+    private final TestImages images = new TestImages();
     private BrokerApi broker;
+    private ClientConnection connection;
 
     @BeforeEach
     void start() {
@@ -56,8 +59,9 @@ class KafkaMetadataTest {
                 new ClusterAccess(bench.view, bench.controller, null, null, List::of, List::of),
                 bench.intake,
                 bench.intake);
-        bench.intake.execute(() -> bench.view.publish(new TestImages()
-                .step(TestImages.topic(new TopicId(1, 1), "known"), TestImages.topic(new TopicId(2, 2), "secret"))));
+        connection = new ClientConnection(broker, 1, bench.nodeLoop, () -> {});
+        bench.intake.execute(() -> bench.view.publish(images.step(
+                TestImages.topic(new TopicId(1, 1), "known"), TestImages.topic(new TopicId(2, 2), "secret"))));
         bench.settle();
     }
 
@@ -99,15 +103,47 @@ class KafkaMetadataTest {
         assertEquals("later", bench.controller.last().request().getCreateTopic().getName());
     }
 
-    /** The map is filled when the response arrives. Null asks for all topics. */
-    private Map<String, Errors> ask(List<String> names) {
-        Map<String, Errors> answer = new HashMap<>();
-        Route<?> route = MetadataRoutes.all(List::of).stream()
+    @Test
+    void aLeaderInDoubtOmitsItselfOnceUnlessItHasNewsOrIsAlone() {
+        publish(TestImages.broker(1, "a"), TestImages.unfenced(1), TestImages.partitions(new TopicId(1, 1), 1, 1));
+        connection.doubtLeadership();
+        assertRouting(List.of(1), 1);
+
+        connection.doubtLeadership();
+        publish(TestImages.broker(2, "b"), TestImages.unfenced(2));
+        assertRouting(List.of(1, 2), 1);
+
+        connection.doubtLeadership();
+        assertRouting(List.of(2), -1);
+        assertRouting(List.of(1, 2), 1);
+    }
+
+    private void publish(MetadataRecord... records) {
+        bench.intake.execute(() -> bench.view.publish(images.step(records)));
+        bench.settle();
+    }
+
+    private void assertRouting(List<Integer> brokers, int leader) {
+        var response = (MetadataResponseData) handle(route(), List.of("known")).getNow(null);
+        assertEquals(
+                brokers,
+                response.brokers().stream().map(listed -> listed.nodeId()).toList());
+        assertEquals(leader, response.topics().find("known").partitions().get(0).leaderId());
+    }
+
+    private static Route<?> route() {
+        return MetadataRoutes.all(List::of).stream()
                 .filter(each -> each.api() == KafkaApi.METADATA)
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** The map is filled when the response arrives. Null asks for all topics. */
+    private Map<String, Errors> ask(List<String> names) {
+        Map<String, Errors> answer = new HashMap<>();
+
         bench.onNode(() -> {
-            var unused = handle(route, names)
+            var unused = handle(route(), names)
                     .thenAccept(response -> ((MetadataResponseData) response)
                             .topics()
                             .forEach(topic -> answer.put(topic.name(), Errors.forCode(topic.errorCode()))));
@@ -128,8 +164,6 @@ class KafkaMetadataTest {
                 .handle(
                         message,
                         new KafkaRequest(
-                                new ClientConnection(broker, 1, bench.nodeLoop, () -> {}),
-                                new Caller(new Peer("client", "alice"), Listener.DEFAULT, ""),
-                                (short) 13));
+                                connection, new Caller(new Peer("client", "alice"), Listener.DEFAULT, ""), (short) 13));
     }
 }

@@ -19,7 +19,7 @@ import java.util.List;
  */
 final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
     /** A log that cannot be compacted is left alone for this many upkeep intervals. */
-    private static final long PAUSE_ROUNDS = 20;
+    private static final long PAUSE_ROUNDS = 40;
 
     /** A segment is read again at most once in so long. */
     private static final long SCRUB_CYCLE_MS = 24L * 60 * 60 * 1000;

@@ -16,7 +16,7 @@ import java.util.Set;
  */
 final class LoopLogs {
     static final long CHECKPOINT_MS = 1000;
-    static final long RETENTION_MS = 30_000;
+    static final long RETENTION_MS = 15_000;
 
     /** Bytes that recovery may have to walk, over all logs; each gets its share, but 4 MiB at least. */
     private static final long UNSAVED_BYTES = 256L << 20;

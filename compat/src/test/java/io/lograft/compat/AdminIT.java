@@ -3,6 +3,7 @@ package io.lograft.compat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -161,6 +162,29 @@ class AdminIT {
         }
         assertEquals("delete", value(topic, "cleanup.policy"));
         assertEquals("async", value(topic, "flush"));
+    }
+
+    @Test
+    void replacingClusterSettingsResetsOnlyThoseThatKafkaCanChange() throws Exception {
+        ConfigResource defaults = new ConfigResource(ConfigResource.Type.BROKER, "");
+        alter(defaults, OpType.SET, "partitions.per.broker.max", "12345");
+        alter(defaults, OpType.SET, "group.members.max", "123");
+        alter(defaults, OpType.SET, "leader.replication.throttled.rate", "50000");
+
+        try (WireClient client = new WireClient(cluster.bootstrapServers())) {
+            var request = new AlterConfigsRequestData();
+            request.resources()
+                    .add(new AlterConfigsResource()
+                            .setResourceType(defaults.type().id()));
+            client.call(request, 2, AlterConfigsResponseData.class);
+        }
+        assertEquals("12345", value(defaults, "partitions.per.broker.max"));
+        assertEquals("123", value(defaults, "group.members.max"));
+        assertNull(admin.describeConfigs(List.of(defaults))
+                .all()
+                .get()
+                .get(defaults)
+                .get("leader.replication.throttled.rate"));
     }
 
     @Test

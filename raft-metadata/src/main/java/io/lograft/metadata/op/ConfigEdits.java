@@ -10,14 +10,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Reduces appending, subtracting and replacing to values that are set or removed. Pure. */
 @NullMarked
 final class ConfigEdits {
-    /** Tools written for Kafka do not know these, and must not undo them. */
-    private static final Set<String> KEPT_BY_REPLACE = Set.of(
-            TopicConfigs.FLUSH, ClusterConfigs.CORDONED, ClusterConfigs.MAINTENANCE, ClusterConfigs.AUTO_CREATE_TOPICS);
+    /** Kafka lacks these or cannot change them at run time, so tools written for it must not undo them. */
+    private static final Set<String> KEPT_BY_REPLACE = Stream.concat(
+                    Stream.of(TopicConfigs.FLUSH, ClusterConfigs.CORDONED, ClusterConfigs.MAINTENANCE),
+                    ClusterConfigs.CLUSTER.keys().stream()
+                            .filter(key -> !KafkaConfigs.BROKER.contains(key)
+                                    && !key.name().equals(ClusterConfigs.THROTTLED_RATE))
+                            .map(ConfigKey::name))
+            .collect(Collectors.toUnmodifiableSet());
 
     private ConfigEdits() {}
 

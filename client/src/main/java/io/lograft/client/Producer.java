@@ -311,11 +311,16 @@ public final class Producer implements AutoCloseable {
         checkSize(record);
         long timestampMs = record.timestampMs() == ProducerRecord.NOW ? clock.wallMs() : record.timestampMs();
         TopicView topic = known(record.topic());
-        if (topic != null && tryAppend(topic, record, timestampMs, callback)) {
+        if (topic != null
+                && record.partition() < topic.partitions().size()
+                && tryAppend(topic, record, timestampMs, callback)) {
             return;
         }
         long deadlineNs = clock.monotonicNs() + TimeUnit.MILLISECONDS.toNanos(maxBlockMs);
         topic = topic(record.topic(), deadlineNs);
+        if (record.partition() >= topic.partitions().size() && !loop.inLoop()) {
+            topic = awaitPartition(topic, record.partition(), deadlineNs);
+        }
         while (!tryAppend(topic, record, timestampMs, callback)) {
             awaitSpace(record, deadlineNs);
         }
@@ -408,6 +413,19 @@ public final class Producer implements AutoCloseable {
                     ErrorCode.TIMED_OUT,
                     "topic '" + name + "' was not known within max.block.ms=" + maxBlockMs + "; "
                             + metadata.lastFailures());
+        } catch (InterruptedException interrupted) {
+            throw interrupted(interrupted);
+        }
+    }
+
+    /** The metadata may lag behind a partition that was just added. Returns the newest view of the topic, with or without it. */
+    private TopicView awaitPartition(TopicView topic, int partition, long deadlineNs) {
+        try {
+            metadata.partition(topic.name(), partition)
+                    .get(Math.max(0, deadlineNs - clock.monotonicNs()), TimeUnit.NANOSECONDS);
+            return topic(topic.name(), deadlineNs);
+        } catch (TimeoutException | ExecutionException stillUnknown) {
+            return topic;
         } catch (InterruptedException interrupted) {
             throw interrupted(interrupted);
         }

@@ -74,10 +74,6 @@ class GroupStartTest {
         set(name, name, 0);
         cluster.admin().addPartitions(name, 2).join();
         TopicPartition added = new TopicPartition(name, 1);
-        // The client's metadata watch can lag behind the response.
-        try (Consumer observer = cluster.client().consumer()) {
-            pollUntil(() -> observer.partitionsOf(name).contains(added));
-        }
         send(name, 1, 4);
         cluster.admin().deleteRecords(added, 2).join();
         List<Long> read = new ArrayList<>();

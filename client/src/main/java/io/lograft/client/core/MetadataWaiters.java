@@ -13,6 +13,13 @@ import java.util.function.BooleanSupplier;
 final class MetadataWaiters {
     private record ForConnection(long sinceMs, CompletableFuture<ClusterView> result) {}
 
+    private record ForPartition(String topic, int index, CompletableFuture<Void> result) {
+        boolean check(ClusterView view) {
+            TopicView known = view.topic(topic);
+            return known != null && index < known.partitions().size() && result.complete(null);
+        }
+    }
+
     private static final class ForTopic {
         private final String name;
         private final CompletableFuture<TopicView> result;
@@ -31,6 +38,7 @@ final class MetadataWaiters {
     private final BooleanSupplier listening;
     private final List<ForConnection> connections = new ArrayList<>();
     private final List<ForTopic> topics = new ArrayList<>();
+    private final List<ForPartition> partitions = new ArrayList<>();
     private LograftException closed;
 
     /** @param listening whether some node tells what it knows now */
@@ -70,12 +78,26 @@ final class MetadataWaiters {
         result.whenComplete((found, failed) -> loop.run(limit::cancel));
     }
 
+    void awaitPartition(ClusterView view, String topic, int index, CompletableFuture<Void> result) {
+        ForPartition waiter = new ForPartition(topic, index, result);
+        if (closed != null) {
+            result.complete(null);
+        } else if (!waiter.check(view)) {
+            partitions.add(waiter);
+            loop.schedule(settings.unknownTopicGraceMs(), () -> {
+                partitions.remove(waiter);
+                result.complete(null);
+            });
+        }
+    }
+
     void onView(ClusterView view) {
         if (view.version() >= 0) {
             connections.forEach(waiter -> waiter.result().complete(view));
             connections.clear();
         }
         topics.removeIf(waiter -> check(waiter, view));
+        partitions.removeIf(waiter -> waiter.check(view));
     }
 
     /** A node could not be used: if none can, whoever waits for the first answer need not wait longer. */
@@ -98,6 +120,8 @@ final class MetadataWaiters {
         topics.forEach(waiter -> waiter.result.completeExceptionally(why));
         connections.clear();
         topics.clear();
+        partitions.forEach(waiter -> waiter.result().complete(null));
+        partitions.clear();
     }
 
     private boolean refuseIfClosed(CompletableFuture<?> result) {

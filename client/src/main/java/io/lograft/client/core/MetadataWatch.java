@@ -103,6 +103,15 @@ public final class MetadataWatch {
         return result;
     }
 
+    /**
+     * Completes once a watched topic has the partition, or when an added partition would have been reported. Never fails. From any thread.
+     */
+    public CompletableFuture<Void> partition(String topic, int index) {
+        CompletableFuture<Void> result = new CompletableFuture<>();
+        loop.run(() -> waiters.awaitPartition(view, topic, index, result));
+        return result;
+    }
+
     public void addListener(MetadataListener listener) {
         listeners.add(listener);
     }

@@ -104,6 +104,12 @@ final class FakeCluster {
         return id;
     }
 
+    void addPartition(String topic, int index) {
+        TopicIdPartition added = new TopicIdPartition(topics.get(topic), index);
+        partitions.put(added, new FakePartition(added, 1 + index % BROKERS));
+        changed();
+    }
+
     void deleteTopic(String name) {
         TopicId id = topics.remove(name);
         partitions.keySet().removeIf(partition -> partition.topicId().equals(id));

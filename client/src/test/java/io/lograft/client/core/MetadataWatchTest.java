@@ -39,6 +39,21 @@ class MetadataWatchTest {
     }
 
     @Test
+    void aMissingPartitionIsAwaitedUntilItAppearsOrTheGracePeriodEnds() {
+        cluster.createTopic("flights", 1);
+        scheduler.runUntil("known", client.metadata().topic("flights", 5_000)::isDone, 1_000);
+        CompletableFuture<Void> added = client.metadata().partition("flights", 1);
+        CompletableFuture<Void> absent = client.metadata().partition("flights", 2);
+        scheduler.runFor(200);
+        assertFalse(added.isDone());
+
+        cluster.addPartition("flights", 1);
+        scheduler.runUntil("added", added::isDone, 500);
+        assertFalse(absent.isDone());
+        scheduler.runUntil("given up", absent::isDone, 1_000);
+    }
+
+    @Test
     void connectsToAnyNode() {
         CompletableFuture<ClusterView> connected = client.metadata().connect(5_000);
         scheduler.runFor(20);

@@ -68,7 +68,7 @@ class BadInputTest {
                         "8MiB",
                         "group.initial.rebalance.delay.ms",
                         "0"));
-        httpPort = NodePage.port(cluster);
+        httpPort = MetricsPage.port(cluster);
         cluster.createTopic("safe", 1);
         bystander = connect();
         Requests.awaitPartitions(bystander, "safe", 1);
@@ -124,7 +124,7 @@ class BadInputTest {
         assertEquals(4, response.apiKeys().find(ApiKeys.API_VERSIONS.id).maxVersion());
         assertEquals(
                 1,
-                NodePage.sum(
+                MetricsPage.sum(
                         httpPort,
                         "lograft_kafka_request_errors_total{api=\"api_versions\",error=\"unsupported_version\"}"));
     }
@@ -208,7 +208,7 @@ class BadInputTest {
                 client.write(length(1_000_000));
             }
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> NodePage.sum(httpPort, "lograft_memory_rejections_total") > 0);
+                    .until(() -> MetricsPage.sum(httpPort, "lograft_memory_rejections_total") > 0);
             assertEquals(Errors.NONE, produce(Requests.record(1_000_000)));
             assertTrue(bystander
                             .call(fetch, 12, FetchResponseData.class)
@@ -259,7 +259,7 @@ class BadInputTest {
     }
 
     private double used(String pool) throws IOException {
-        return NodePage.sum(httpPort, "lograft_memory_pool_used_bytes{pool=\"" + pool + "\"}");
+        return MetricsPage.sum(httpPort, "lograft_memory_pool_used_bytes{pool=\"" + pool + "\"}");
     }
 
     private WireClient connect() throws IOException {

@@ -3,11 +3,13 @@ package io.lograft.server.metrics;
 import io.lograft.base.ErrorCode;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.RequestListener;
+import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Requests by kind: how many, how long, how they failed, and the bytes of batches. Thread-safe. */
 public final class RequestMetrics implements RequestListener {
-    private final RequestStats<RequestKind, ErrorCode> stats = new RequestStats<>(RequestKind.class, ErrorCode.NONE);
+    private final RequestStats<RequestKind, ErrorCode> stats =
+            new RequestStats<>(List.of(RequestKind.values()), ErrorCode.NONE);
     private final LongAdder producedBytes = new LongAdder();
     private final LongAdder fetchedBytes = new LongAdder();
     private final LongAdder publishedBytes = new LongAdder();

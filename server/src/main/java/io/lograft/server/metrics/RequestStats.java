@@ -1,35 +1,36 @@
 package io.lograft.server.metrics;
 
 import io.lograft.base.Latencies;
-import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The latencies and errors of one protocol's requests. Label values are the enum constants in lower case. Thread-safe.
+ * The latencies and errors of one protocol's requests. Label values are the names in lower case. Thread-safe.
  *
  * @param <R> the request types
  * @param <E> the error codes
  */
 @NullMarked
-public final class RequestStats<R extends Enum<R>, E extends Enum<E>> {
-    private final Map<R, OfType<E>> types;
+public final class RequestStats<R extends Enum<R>, E> {
+    private final Map<R, OfType<E>> types = new ConcurrentSkipListMap<>();
     private final E success;
 
     /** An error has a counter only once it has occurred: most combinations never do. */
     private record OfType<E>(Latencies latencies, Map<E, LongAdder> errors) {}
 
-    /** Counts every error code but {@code success}. */
-    public RequestStats(Class<R> requests, E success) {
-        this.types = new EnumMap<>(requests);
+    /** Counts every error code but {@code success}. Types other than {@code initial} have a series once they have occurred. */
+    public RequestStats(List<R> initial, E success) {
         this.success = success;
-        for (R request : requests.getEnumConstants()) {
-            types.put(request, new OfType<>(new Latencies(), new ConcurrentHashMap<>()));
-        }
+        initial.forEach(this::of);
+    }
+
+    private OfType<E> of(R request) {
+        return types.computeIfAbsent(request, first -> new OfType<>(new Latencies(), new ConcurrentHashMap<>()));
     }
 
     /** Binds a histogram labelled with the request type, and a counter labelled with the request type and the error. */
@@ -41,9 +42,9 @@ public final class RequestStats<R extends Enum<R>, E extends Enum<E>> {
 
     /** Records one completed request. */
     public void record(R request, long latencyNs, E error) {
-        OfType<E> type = Objects.requireNonNull(types.get(request));
+        OfType<E> type = of(request);
         type.latencies.add(latencyNs);
-        if (error != success) {
+        if (!error.equals(success)) {
             type.errors.computeIfAbsent(error, first -> new LongAdder()).increment();
         }
     }
@@ -53,7 +54,7 @@ public final class RequestStats<R extends Enum<R>, E extends Enum<E>> {
                 type.errors.forEach((error, count) -> into.value(count.doubleValue(), label(request), label(error))));
     }
 
-    private static String label(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
+    private static String label(Object value) {
+        return (value instanceof Enum<?> constant ? constant.name() : value.toString()).toLowerCase(Locale.ROOT);
     }
 }

@@ -343,3 +343,18 @@ tests:
       - alertname: LograftOpenFiles
         eval_time: 7m
         exp_alerts: []
+  # LograftTransactionOpenTooLong
+  - interval: 1m
+    input_series:
+      - series: 'lograft_transaction_oldest_open_seconds{instance="a:9095",job="lograft"}'
+        values: '0+60x20'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftTransactionOpenTooLong",alertstate="firing"}
+        eval_time: 18m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftTransactionOpenTooLong",alertstate="firing",severity="warning",instance="a:9095",job="lograft"}'
+            value: 1
+    alert_rule_test:
+      - alertname: LograftTransactionOpenTooLong
+        eval_time: 10m
+        exp_alerts: []

@@ -149,6 +149,15 @@ groups:
           summary: "Group {{ $labels.group }} falls behind in {{ $labels.topic }}"
           description: "What it has yet to read grows, and the oldest of it is {{ $value | humanizeDuration }} old."
           runbook: docs/runbooks/LograftGroupLagGrowing.md
+      - alert: LograftTransactionOpenTooLong
+        expr: lograft_transaction_oldest_open_seconds > 900
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A transaction holds back consumers on {{ $labels.instance }}"
+          description: "It has been open for {{ $value | humanizeDuration }}. Consumers with read_committed cannot read past it."
+          runbook: docs/runbooks/LograftTransactionOpenTooLong.md
 
   - name: lograft-process
     rules:

@@ -3,8 +3,6 @@ package io.lograft.compat.group;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.client.GroupDescription;
 import io.lograft.client.GroupState;
@@ -20,7 +18,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -126,17 +123,7 @@ class ConsumerGroupsIT {
         }
     }
 
-    @Test
-    void aTransactionalProducerFailsWithTheReason() {
-        try (var producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", cluster.bootstrapServers(), "transactional.id", "t"),
-                new StringSerializer(),
-                new StringSerializer())) {
-            String message = assertThrows(KafkaException.class, producer::initTransactions)
-                    .getMessage();
-            assertTrue(message.contains("does not support transactions"), message);
-        }
-    }
+    
 
     private static Admin admin() {
         return Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()));

@@ -1,5 +1,8 @@
 package io.lograft.broker.partition;
 
+import io.lograft.dataplane.api.transaction.TransactionResponses;
+import io.lograft.proto.v1.TransactionResponse;
+import java.util.function.Consumer;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.TopicIdPartition;
@@ -23,7 +26,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -190,11 +192,10 @@ public final class ProduceQueue {
             ProduceReply reply)
             implements TransactionalProduce {
         @Override
-        public void verify(long producerId, short producerEpoch, BiConsumer<ErrorCode, String> result) {
+        public void verify(long producerId, short producerEpoch, Consumer<TransactionResponse> result) {
             if (verifications == null) {
-                result.accept(
-                        ErrorCode.INVALID_BATCH,
-                        "the batch is transactional, and the request has no transactional id; set it");
+                result.accept(TransactionResponses.refused(ErrorCode.INVALID_BATCH,
+                        "the batch is transactional, and the request has no transactional id; set it"));
             } else {
                 verifications.verify(id, producerId, producerEpoch, result);
             }

@@ -1,5 +1,7 @@
 package io.lograft.broker.partition;
 
+import io.lograft.proto.v1.TransactionResponse;
+import java.util.function.Consumer;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.TopicIdPartition;
@@ -14,11 +16,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 
 /** Asks the coordinator about the partitions of one produce request, in as few steps as possible. Owned by the request's loop. */
 final class Verifications {
-    private record Waiter(TopicIdPartition id, BiConsumer<ErrorCode, String> result) {}
+    private record Waiter(TopicIdPartition id, Consumer<TransactionResponse> result) {}
 
     private final TransactionPeers peers;
     private final ProduceQueue.Transaction transaction;
@@ -32,7 +33,7 @@ final class Verifications {
     }
 
     /** From any loop. */
-    void verify(TopicIdPartition id, long producerId, short producerEpoch, BiConsumer<ErrorCode, String> result) {
+    void verify(TopicIdPartition id, long producerId, short producerEpoch, Consumer<TransactionResponse> result) {
         TransactionalProducer producer = TransactionalProducer.newBuilder()
                 .setTransactionalId(transaction.id())
                 .setProducerId(producerId)
@@ -58,9 +59,8 @@ final class Verifications {
         peers.send(TransactionStep.newBuilder().setAdd(add).build(), loop, response -> {
             ErrorCode code = TransactionResponses.code(response);
             // The batch was not written, and its own leader is not at fault.
-            ErrorCode shown = code.retriable() && code != ErrorCode.THROTTLED ? ErrorCode.TRANSACTION_PENDING : code;
-            waiters.forEach(
-                    waiter -> waiter.result().accept(shown, response.getError().getMessage()));
+            TransactionResponse shown = code.retriable() && code != ErrorCode.THROTTLED ? TransactionResponses.refused(ErrorCode.TRANSACTION_PENDING, response.getError().getMessage()) : response;
+waiters.forEach(waiter -> waiter.result().accept(shown));
         });
     }
 }

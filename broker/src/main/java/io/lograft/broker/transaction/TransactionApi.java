@@ -1,5 +1,6 @@
 package io.lograft.broker.transaction;
 
+import java.nio.charset.StandardCharsets;
 import com.google.protobuf.Message;
 import io.lograft.base.CallType;
 import io.lograft.base.ErrorCode;
@@ -55,7 +56,7 @@ import org.jspecify.annotations.Nullable;
 /** Serves transaction requests on any node, and connects this node's coordinator to the cluster. Thread-safe. */
 public final class TransactionApi implements TransactionPeers {
     /** What Kafka's protocol allows. */
-    private static final int GROUP_CHARACTERS_MAX = Short.MAX_VALUE;
+    private static final int GROUP_BYTES_MAX = Short.MAX_VALUE;
 
     private final LocalSteps local;
     private final Net net;
@@ -215,11 +216,11 @@ public final class TransactionApi implements TransactionPeers {
             }
         }
         if (message.getGroupsCount() > TransactionLimits.PARTICIPANTS
-                || message.getGroupsList().stream().anyMatch(group -> group.length() > GROUP_CHARACTERS_MAX)) {
+                || message.getGroupsList().stream().anyMatch(group -> group.getBytes(StandardCharsets.UTF_8).length > GROUP_BYTES_MAX)) {
             throw new LograftException(
                     ErrorCode.INVALID_GROUP,
                     "the request has " + message.getGroupsCount() + " groups; send at most "
-                            + TransactionLimits.PARTICIPANTS + ", of at most " + GROUP_CHARACTERS_MAX + " characters");
+                            + TransactionLimits.PARTICIPANTS + ", of at most " + GROUP_BYTES_MAX + " bytes");
         }
         LocalSteps.checkPartitions(local.view().image(), message, ErrorCode.UNKNOWN_PARTITION);
         send(step().setAdd(message).build(), request.loop(), reply);

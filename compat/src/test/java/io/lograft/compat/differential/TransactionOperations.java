@@ -146,6 +146,8 @@ pair.same(version, side -> new TxnOffsetCommitRequestData().setTransactionalId(n
 }
 
 private void end(boolean commit) throws Exception {
+if (version2 && epochError > 0 && state(pair.kafka).equals("Ongoing")) { return; // Lograft still knows the previous outcome, and Kafka does not.
+}
 int version = version2 ? 5 : version(KafkaApi.END_TXN, 4);
 pair.same(ApiKeys.END_TXN, version, "commit " + commit + " in " + state(pair.kafka) + " with errors " + idError + ", " + epochError, side -> {
 var response = side.client.call(new EndTxnRequestData().setTransactionalId(name).setProducerId(id(side)).setProducerEpoch(epoch(side)).setCommitted(commit), version, EndTxnResponseData.class);

@@ -1,12 +1,12 @@
 package io.lograft.dataplane.api;
 
-import io.lograft.base.ErrorCode;
-import java.util.function.BiConsumer;
+import io.lograft.proto.v1.TransactionResponse;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /** The reply to a produce that may carry a transactional batch, and the way to its coordinator. */
 @NullMarked
 public interface TransactionalProduce extends ProduceReply {
     /** Asks whether the partition is part of the producer's open transaction. Answers once, on any loop. */
-    void verify(long producerId, short producerEpoch, BiConsumer<ErrorCode, String> result);
+    void verify(long producerId, short producerEpoch, Consumer<TransactionResponse> result);
 }

@@ -12,7 +12,6 @@ import io.lograft.dataplane.group.image.Offsets;
 import io.lograft.dataplane.group.op.CommitOffsets;
 import io.lograft.dataplane.group.op.CommitReply;
 import io.lograft.dataplane.group.op.Outcome;
-import io.lograft.dataplane.group.op.Rebalance;
 import io.lograft.dataplane.group.op.SetOffsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,12 +49,15 @@ record StateBudget(long usedBytes, long limitBytes) {
         return fits(bytes, share) ? Outcome.DONE : throttled(refusal(share));
     }
 
-    /** Bounds a join, a change of subscription or a transaction. */
+    /** Bounds a join or a change of subscription. */
     Operation<GroupsImage, Outcome> membership(String group, Operation<GroupsImage, Outcome> operation) {
         return bounded(group, operation, StateBudget::throttled);
     }
 
-    /** Bounds a commit from outside the group, which is refused as a whole. */
+    /** Bounds what a transaction needs in a group that exists, or in order to end. */
+Operation<GroupsImage, Outcome> transaction(Operation<GroupsImage, Outcome> operation) { return rebalance(operation, 0); }
+
+/** Bounds a commit from outside the group, which is refused as a whole. */
     Operation<GroupsImage, CommitReply> externalCommit(SetOffsets operation) {
         return (image, nowMs) -> {
             Offsets before = image.group(operation.group()).offsets();
@@ -96,7 +98,7 @@ record StateBudget(long usedBytes, long limitBytes) {
      *
      * @param freedBytes freed by members that left since the last rebalance; the others may always use it to take over
      */
-    Operation<GroupsImage, Outcome> rebalance(Rebalance operation, long freedBytes) {
+    Operation<GroupsImage, Outcome> rebalance(Operation<GroupsImage, Outcome> operation, long freedBytes) {
         return (image, nowMs) -> {
             Decision<StateRecord, Outcome> decision = operation.decide(image, nowMs);
             long growth = growth(image, decision);

@@ -84,7 +84,7 @@ record TransactionalOffsets(LiveGroup group, GroupShard owner) {
                 .pending(transaction)
                 .isEmpty();
         group.submit(
-                admitted ? resolve : owner.budget().membership(group.name(), resolve),
+                admitted ? resolve : owner.budget().transaction(resolve),
                 outcome -> {
                     group.onOffsetsResolved();
                     answer(outcome, reply, () -> true);
@@ -93,8 +93,8 @@ record TransactionalOffsets(LiveGroup group, GroupShard owner) {
     }
 
     private <T> void submit(Operation<GroupsImage, Outcome> operation, GroupReply<T> reply, Supplier<T> value) {
-        group.submit(
-                owner.budget().membership(group.name(), operation),
+        boolean exists = owner.shard().speculative().group(group.name()).exists();
+group.submit(exists ? owner.budget().transaction(operation) : owner.budget().membership(group.name(), operation),
                 outcome -> answer(outcome, reply, value),
                 reply::onError);
     }

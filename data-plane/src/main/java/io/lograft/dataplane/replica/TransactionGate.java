@@ -1,5 +1,7 @@
 package io.lograft.dataplane.replica;
 
+import io.lograft.dataplane.api.transaction.TransactionResponses;
+import io.lograft.proto.v1.TransactionResponse;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.dataplane.api.Acks;
@@ -120,10 +122,10 @@ final class TransactionGate {
         coordinator.verify(
                 producerId,
                 started.epoch,
-                (error, message) -> loop.execute(() -> onVerified(producerId, started, error, message)));
+                response -> loop.execute(() -> onVerified(producerId, started, response)));
     }
 
-    private void onVerified(long producerId, Verification verification, ErrorCode error, String message) {
+    private void onVerified(long producerId, Verification verification, TransactionResponse response) {
         if (!verifications.remove(producerId, verification)) {
             return;
         }
@@ -131,9 +133,8 @@ final class TransactionGate {
             int openEpoch = openEpoch(producerId);
             if (verification.outdated || RecordBatch.of(produce.batch()).producerEpoch() != verification.epoch) {
                 admit(produce);
-            } else if (error != ErrorCode.NONE) {
-                refuse(produce, error, message);
-            } else if (openEpoch >= 0 && openEpoch < verification.epoch) {
+            } else if (response.hasError()) { refuse(produce, TransactionResponses.code(response), response.getError().getMessage()); }
+else if (hasEnded(producerId, verification.epoch, response.getTransactionNumber())) { refuse(produce, ErrorCode.TRANSACTION_PENDING, "the transaction's coordinator is out of date; retry"); } else if (openEpoch >= 0 && openEpoch < verification.epoch) {
                 refuse(
                         produce,
                         ErrorCode.INVALID_TRANSACTION_STATE,
@@ -170,15 +171,15 @@ final class TransactionGate {
 
     /** Also covers a deposed coordinator: it sends only committed decisions, which its successor has sent too. */
     private boolean isRepeated(Marker marker) {
-        ActiveProducer known = log.producers().stateOf(marker.getProducerId());
-        if (known == null) {
-            return false;
-        }
-        if (marker.getProducerEpoch() != known.getProducerEpoch() || marker.getBumpsEpoch()) {
-            return marker.getProducerEpoch() < known.getProducerEpoch();
-        }
-        return !TransactionMarker.isAfter(marker.getTransactionNumber(), known.getTransactionNumber());
-    }
+ActiveProducer known = log.producers().stateOf(marker.getProducerId());
+return (known != null && marker.getProducerEpoch() < known.getProducerEpoch()) || (!marker.getBumpsEpoch() && hasEnded(marker.getProducerId(), marker.getProducerEpoch(), marker.getTransactionNumber()));
+}
+
+/** Whether the log has the marker of this transaction of the producer's current epoch. */
+private boolean hasEnded(long producerId, int epoch, int number) {
+ActiveProducer known = log.producers().stateOf(producerId);
+return known != null && known.getProducerEpoch() == epoch && !TransactionMarker.isAfter(number, known.getTransactionNumber());
+}
 
     /** The epoch of the producer's open transaction; -1 if it has none. */
     private int openEpoch(long producerId) {

@@ -23,7 +23,7 @@ final class InitTransactions {
                             0),
                     request));
         }
-        boolean repeated = request.hasCurrent() && known.isPrevious(request.getCurrent());
+        boolean repeated = request.hasCurrent() && known.isPrevious(request.getCurrent()) && !known.isOpen();
         if (request.hasCurrent() && !repeated && !known.isCurrent(request.getCurrent())) {
             return Transition.fenced(known, request.getCurrent());
         }
@@ -31,7 +31,7 @@ final class InitTransactions {
             return Transition.pending(id, null);
         }
         if (repeated) {
-            return Transition.unchanged(known.identity());
+            return Transition.to(emptied(known, request));
         }
         Transaction bumped =
                 known.isOpen() ? known.prepared(false, true, spareId) : emptied(known.bumped(spareId), request);

@@ -117,7 +117,7 @@ public final class NodeTransactions implements TransactionCoordinator, ShardHost
     /** Refuses a new id or a larger transaction that does not fit. A transaction can always end. */
     Transition withinBudget(@Nullable Transaction before, Transition transition) {
         Transaction next = transition.next();
-        if (next == null || (before != null && !next.isOpen())) {
+        if (next == null || (before != null && (!next.isOpen() || next.bytes() <= before.bytes()))) {
             return transition;
         }
         long after = stateBytes() + next.bytes() - (before == null ? 0 : before.bytes());

@@ -135,7 +135,7 @@ record Transaction(String id, TransactionRecord record, long updatedMs) {
         return new StateRecord(id.getBytes(StandardCharsets.UTF_8), record.toByteArray());
     }
 
-    StateRecord removed() {
+    static StateRecord removal(String id) {
         return new StateRecord(id.getBytes(StandardCharsets.UTF_8), null);
     }
 }

@@ -91,10 +91,20 @@ final class TransactionShard implements ShardHost.Tenant {
     }
 
     void run(String id, TransactionStep step, Consumer<TransactionResponse> reply) {
-        change(id, (known, spareId) -> decide(id, known, step, spareId), reply);
+        change(id, (known, spareId) -> confirmed(known, step, decide(id, known, step, spareId)), reply);
     }
 
-    private Transition decide(String id, @Nullable Transaction known, TransactionStep step, long spareId) {
+    /**
+ * A deposed coordinator answers for a few seconds, so an answer that a client acts on must be committed, even if nothing changes.
+ * Leaders and groups check a successful verification by its transaction number instead.
+ */
+private static Transition confirmed(@Nullable Transaction known, TransactionStep step, Transition decided) {
+TransactionResponse response = decided.response();
+boolean harmless = step.hasDescribe() || response.getError().getRetriable() || (step.getAdd().getVerifyOnly() && !response.hasError());
+return harmless || decided.next() != null ? decided : new Transition(known, response);
+}
+
+private Transition decide(String id, @Nullable Transaction known, TransactionStep step, long spareId) {
         if (step.hasInit()) {
             return InitTransactions.decide(known, step.getInit(), spareId);
         }
@@ -206,7 +216,7 @@ final class TransactionShard implements ShardHost.Tenant {
                     List<StateRecord> removals = image.after("")
                             .filter(one -> !one.isOpen() && !one.isPrepared() && one.updatedMs() < beforeMs)
                             .limit(EXPIRED_AT_ONCE)
-                            .map(Transaction::removed)
+                            .map(one -> Transaction.removal(one.id()))
                             .toList();
                     return new Decision<>(removals, removals.size() == EXPIRED_AT_ONCE);
                 },
@@ -271,8 +281,10 @@ final class TransactionShard implements ShardHost.Tenant {
                 await(id, () -> change(id, change, reply), () -> reply.accept(response));
             }
             if (next == null) {
-                return Decision.noChange(response);
-            }
+boolean absent = stored == null && TransactionResponses.code(response) == ErrorCode.UNKNOWN_TRANSACTIONAL_ID;
+// As in confirmed().
+return new Decision<>(absent ? List.of(Transaction.removal(id)) : List.of(), response);
+}
             changing.add(id);
             return new Decision<>(List.of(next.stored()), response);
         }

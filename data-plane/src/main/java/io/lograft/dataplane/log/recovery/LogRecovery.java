@@ -538,7 +538,9 @@ public final class LogRecovery {
         boolean moved = endOffset != checkpoint.recoveryPoint()
                 || highWatermark != checkpoint.highWatermark()
                 || startOffset != checkpoint.startOffset();
-        if (moved) {
+        // Records that are copied again may not be compacted, and may be aborted.
+if (checkpoint.cleanedTo() > endOffset) { changes.add(new CheckpointRecord.Cleaned(checkpoint.id(), endOffset)); }
+if (moved) {
             changes.add(new CheckpointRecord.Positions(checkpoint.id(), endOffset, highWatermark, startOffset));
         }
         return new RecoveredLog(

@@ -1,7 +1,6 @@
 package io.lograft.dataplane.log.store;
 
 import io.lograft.dataplane.log.LogConfig;
-import io.lograft.dataplane.log.checkpoint.CheckpointRecord;
 import io.lograft.dataplane.log.compaction.CompactedSegment;
 import io.lograft.dataplane.log.compaction.CompactionPlan;
 import io.lograft.dataplane.log.scrub.ScrubTask;
@@ -269,7 +268,7 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
         }
         if (plan.generation() == state.generation && result.cleanedTo() > state.cleanedTo) {
             state.cleanedTo = result.cleanedTo();
-            loops.note(new CheckpointRecord.Cleaned(state.id, state.cleanedTo));
+            jobs.noteCleaned(state.cleanedTo);
         }
         if (result.cleanedTo() < plan.end()) {
             round(loops.nowMs());

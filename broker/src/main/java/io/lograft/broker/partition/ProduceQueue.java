@@ -1,8 +1,5 @@
 package io.lograft.broker.partition;
 
-import io.lograft.dataplane.api.transaction.TransactionResponses;
-import io.lograft.proto.v1.TransactionResponse;
-import java.util.function.Consumer;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.TopicIdPartition;
@@ -21,11 +18,14 @@ import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.dataplane.api.TransactionalProduce;
 import io.lograft.dataplane.api.transaction.TransactionPeers;
+import io.lograft.dataplane.api.transaction.TransactionResponses;
+import io.lograft.proto.v1.TransactionResponse;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -194,7 +194,8 @@ public final class ProduceQueue {
         @Override
         public void verify(long producerId, short producerEpoch, Consumer<TransactionResponse> result) {
             if (verifications == null) {
-                result.accept(TransactionResponses.refused(ErrorCode.INVALID_BATCH,
+                result.accept(TransactionResponses.refused(
+                        ErrorCode.INVALID_BATCH,
                         "the batch is transactional, and the request has no transactional id; set it"));
             } else {
                 verifications.verify(id, producerId, producerEpoch, result);

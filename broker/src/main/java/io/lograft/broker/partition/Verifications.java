@@ -1,7 +1,5 @@
 package io.lograft.broker.partition;
 
-import io.lograft.proto.v1.TransactionResponse;
-import java.util.function.Consumer;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.TopicIdPartition;
@@ -11,11 +9,13 @@ import io.lograft.dataplane.api.transaction.TransactionResponses;
 import io.lograft.proto.internal.v1.TransactionStep;
 import io.lograft.proto.v1.AddToTransactionRequest;
 import io.lograft.proto.v1.TopicPartitions;
+import io.lograft.proto.v1.TransactionResponse;
 import io.lograft.proto.v1.TransactionalProducer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Asks the coordinator about the partitions of one produce request, in as few steps as possible. Owned by the request's loop. */
 final class Verifications {
@@ -59,8 +59,11 @@ final class Verifications {
         peers.send(TransactionStep.newBuilder().setAdd(add).build(), loop, response -> {
             ErrorCode code = TransactionResponses.code(response);
             // The batch was not written, and its own leader is not at fault.
-            TransactionResponse shown = code.retriable() && code != ErrorCode.THROTTLED ? TransactionResponses.refused(ErrorCode.TRANSACTION_PENDING, response.getError().getMessage()) : response;
-waiters.forEach(waiter -> waiter.result().accept(shown));
+            TransactionResponse shown = code.retriable() && code != ErrorCode.THROTTLED
+                    ? TransactionResponses.refused(
+                            ErrorCode.TRANSACTION_PENDING, response.getError().getMessage())
+                    : response;
+            waiters.forEach(waiter -> waiter.result().accept(shown));
         });
     }
 }

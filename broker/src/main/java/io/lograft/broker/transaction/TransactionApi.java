@@ -1,6 +1,5 @@
 package io.lograft.broker.transaction;
 
-import java.nio.charset.StandardCharsets;
 import com.google.protobuf.Message;
 import io.lograft.base.CallType;
 import io.lograft.base.ErrorCode;
@@ -45,6 +44,7 @@ import io.lograft.proto.v1.InitProducerResponse;
 import io.lograft.proto.v1.ListTransactionsResponse;
 import io.lograft.proto.v1.TransactionResponse;
 import io.lograft.proto.v1.TransactionalProducer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -216,7 +216,8 @@ public final class TransactionApi implements TransactionPeers {
             }
         }
         if (message.getGroupsCount() > TransactionLimits.PARTICIPANTS
-                || message.getGroupsList().stream().anyMatch(group -> group.getBytes(StandardCharsets.UTF_8).length > GROUP_BYTES_MAX)) {
+                || message.getGroupsList().stream()
+                        .anyMatch(group -> group.getBytes(StandardCharsets.UTF_8).length > GROUP_BYTES_MAX)) {
             throw new LograftException(
                     ErrorCode.INVALID_GROUP,
                     "the request has " + message.getGroupsCount() + " groups; send at most "

@@ -31,7 +31,7 @@ class DifferentialIT {
         areas.add(new ClusterOperations());
         areas.add(new ClassicGroupOperations());
         areas.add(new ConsumerGroupOperations());
-areas.add(new TransactionOperations());
+        areas.add(new TransactionOperations());
         return areas;
     }
 

@@ -123,8 +123,6 @@ class ConsumerGroupsIT {
         }
     }
 
-    
-
     private static Admin admin() {
         return Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()));
     }

@@ -12,6 +12,7 @@ import io.lograft.dataplane.group.image.Offsets;
 import io.lograft.dataplane.group.op.CommitOffsets;
 import io.lograft.dataplane.group.op.CommitReply;
 import io.lograft.dataplane.group.op.Outcome;
+import io.lograft.dataplane.group.op.Rebalance;
 import io.lograft.dataplane.group.op.SetOffsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,9 +56,11 @@ record StateBudget(long usedBytes, long limitBytes) {
     }
 
     /** Bounds what a transaction needs in a group that exists, or in order to end. */
-Operation<GroupsImage, Outcome> transaction(Operation<GroupsImage, Outcome> operation) { return rebalance(operation, 0); }
+    Operation<GroupsImage, Outcome> transaction(Operation<GroupsImage, Outcome> operation) {
+        return upToLimit(operation, 0);
+    }
 
-/** Bounds a commit from outside the group, which is refused as a whole. */
+    /** Bounds a commit from outside the group, which is refused as a whole. */
     Operation<GroupsImage, CommitReply> externalCommit(SetOffsets operation) {
         return (image, nowMs) -> {
             Offsets before = image.group(operation.group()).offsets();
@@ -98,7 +101,11 @@ Operation<GroupsImage, Outcome> transaction(Operation<GroupsImage, Outcome> oper
      *
      * @param freedBytes freed by members that left since the last rebalance; the others may always use it to take over
      */
-    Operation<GroupsImage, Outcome> rebalance(Operation<GroupsImage, Outcome> operation, long freedBytes) {
+    Operation<GroupsImage, Outcome> rebalance(Rebalance operation, long freedBytes) {
+        return upToLimit(operation, freedBytes);
+    }
+
+    private Operation<GroupsImage, Outcome> upToLimit(Operation<GroupsImage, Outcome> operation, long freedBytes) {
         return (image, nowMs) -> {
             Decision<StateRecord, Outcome> decision = operation.decide(image, nowMs);
             long growth = growth(image, decision);

@@ -94,7 +94,8 @@ record TransactionalOffsets(LiveGroup group, GroupShard owner) {
 
     private <T> void submit(Operation<GroupsImage, Outcome> operation, GroupReply<T> reply, Supplier<T> value) {
         boolean exists = owner.shard().speculative().group(group.name()).exists();
-group.submit(exists ? owner.budget().transaction(operation) : owner.budget().membership(group.name(), operation),
+        group.submit(
+                exists ? owner.budget().transaction(operation) : owner.budget().membership(group.name(), operation),
                 outcome -> answer(outcome, reply, value),
                 reply::onError);
     }

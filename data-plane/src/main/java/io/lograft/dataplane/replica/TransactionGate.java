@@ -1,17 +1,17 @@
 package io.lograft.dataplane.replica;
 
-import io.lograft.dataplane.api.transaction.TransactionResponses;
-import io.lograft.proto.v1.TransactionResponse;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.dataplane.api.Acks;
 import io.lograft.dataplane.api.TransactionalProduce;
+import io.lograft.dataplane.api.transaction.TransactionResponses;
 import io.lograft.dataplane.log.AppendResult;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.TransactionMarker;
 import io.lograft.proto.internal.v1.Marker;
 import io.lograft.proto.v1.ActiveProducer;
+import io.lograft.proto.v1.TransactionResponse;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -120,9 +120,7 @@ final class TransactionGate {
         started.waiting.add(produce);
         verifications.put(producerId, started);
         coordinator.verify(
-                producerId,
-                started.epoch,
-                response -> loop.execute(() -> onVerified(producerId, started, response)));
+                producerId, started.epoch, response -> loop.execute(() -> onVerified(producerId, started, response)));
     }
 
     private void onVerified(long producerId, Verification verification, TransactionResponse response) {
@@ -133,8 +131,14 @@ final class TransactionGate {
             int openEpoch = openEpoch(producerId);
             if (verification.outdated || RecordBatch.of(produce.batch()).producerEpoch() != verification.epoch) {
                 admit(produce);
-            } else if (response.hasError()) { refuse(produce, TransactionResponses.code(response), response.getError().getMessage()); }
-else if (hasEnded(producerId, verification.epoch, response.getTransactionNumber())) { refuse(produce, ErrorCode.TRANSACTION_PENDING, "the transaction's coordinator is out of date; retry"); } else if (openEpoch >= 0 && openEpoch < verification.epoch) {
+            } else if (response.hasError()) {
+                refuse(
+                        produce,
+                        TransactionResponses.code(response),
+                        response.getError().getMessage());
+            } else if (hasEnded(producerId, verification.epoch, response.getTransactionNumber())) {
+                refuse(produce, ErrorCode.TRANSACTION_PENDING, "the transaction's coordinator is out of date; retry");
+            } else if (openEpoch >= 0 && openEpoch < verification.epoch) {
                 refuse(
                         produce,
                         ErrorCode.INVALID_TRANSACTION_STATE,
@@ -171,15 +175,19 @@ else if (hasEnded(producerId, verification.epoch, response.getTransactionNumber(
 
     /** Also covers a deposed coordinator: it sends only committed decisions, which its successor has sent too. */
     private boolean isRepeated(Marker marker) {
-ActiveProducer known = log.producers().stateOf(marker.getProducerId());
-return (known != null && marker.getProducerEpoch() < known.getProducerEpoch()) || (!marker.getBumpsEpoch() && hasEnded(marker.getProducerId(), marker.getProducerEpoch(), marker.getTransactionNumber()));
-}
+        ActiveProducer known = log.producers().stateOf(marker.getProducerId());
+        return (known != null && marker.getProducerEpoch() < known.getProducerEpoch())
+                || (!marker.getBumpsEpoch()
+                        && hasEnded(marker.getProducerId(), marker.getProducerEpoch(), marker.getTransactionNumber()));
+    }
 
-/** Whether the log has the marker of this transaction of the producer's current epoch. */
-private boolean hasEnded(long producerId, int epoch, int number) {
-ActiveProducer known = log.producers().stateOf(producerId);
-return known != null && known.getProducerEpoch() == epoch && !TransactionMarker.isAfter(number, known.getTransactionNumber());
-}
+    /** Whether the log has the marker of this transaction of the producer's current epoch. */
+    private boolean hasEnded(long producerId, int epoch, int number) {
+        ActiveProducer known = log.producers().stateOf(producerId);
+        return known != null
+                && known.getProducerEpoch() == epoch
+                && !TransactionMarker.isAfter(number, known.getTransactionNumber());
+    }
 
     /** The epoch of the producer's open transaction; -1 if it has none. */
     private int openEpoch(long producerId) {

@@ -95,16 +95,18 @@ final class TransactionShard implements ShardHost.Tenant {
     }
 
     /**
- * A deposed coordinator answers for a few seconds, so an answer that a client acts on must be committed, even if nothing changes.
- * Leaders and groups check a successful verification by its transaction number instead.
- */
-private static Transition confirmed(@Nullable Transaction known, TransactionStep step, Transition decided) {
-TransactionResponse response = decided.response();
-boolean harmless = step.hasDescribe() || response.getError().getRetriable() || (step.getAdd().getVerifyOnly() && !response.hasError());
-return harmless || decided.next() != null ? decided : new Transition(known, response);
-}
+     * A deposed coordinator answers for a few seconds, so an answer that a client acts on must be committed, even if nothing changes.
+     * Leaders and groups check a successful verification by its transaction number instead.
+     */
+    private static Transition confirmed(@Nullable Transaction known, TransactionStep step, Transition decided) {
+        TransactionResponse response = decided.response();
+        boolean harmless = step.hasDescribe()
+                || response.getError().getRetriable()
+                || (step.getAdd().getVerifyOnly() && !response.hasError());
+        return harmless || decided.next() != null ? decided : new Transition(known, response);
+    }
 
-private Transition decide(String id, @Nullable Transaction known, TransactionStep step, long spareId) {
+    private Transition decide(String id, @Nullable Transaction known, TransactionStep step, long spareId) {
         if (step.hasInit()) {
             return InitTransactions.decide(known, step.getInit(), spareId);
         }
@@ -281,10 +283,11 @@ private Transition decide(String id, @Nullable Transaction known, TransactionSte
                 await(id, () -> change(id, change, reply), () -> reply.accept(response));
             }
             if (next == null) {
-boolean absent = stored == null && TransactionResponses.code(response) == ErrorCode.UNKNOWN_TRANSACTIONAL_ID;
-// As in confirmed().
-return new Decision<>(absent ? List.of(Transaction.removal(id)) : List.of(), response);
-}
+                boolean absent =
+                        stored == null && TransactionResponses.code(response) == ErrorCode.UNKNOWN_TRANSACTIONAL_ID;
+                // As in confirmed().
+                return new Decision<>(absent ? List.of(Transaction.removal(id)) : List.of(), response);
+            }
             changing.add(id);
             return new Decision<>(List.of(next.stored()), response);
         }

@@ -1,85 +1,119 @@
 package io.lograft.dataplane.transaction;
 
-import io.lograft.proto.v1.TransactionalProducer;
-import org.junit.jupiter.api.Test;
-import io.lograft.proto.v1.InitTransactionsRequest;
-import io.lograft.base.ErrorCode;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import io.lograft.proto.transaction.v1.ProducerEpoch;
-import io.lograft.dataplane.api.transaction.TransactionResponses;
-import java.util.List;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.dataplane.api.transaction.TransactionLimits;
+import io.lograft.dataplane.api.transaction.TransactionResponses;
+import io.lograft.proto.batch.TransactionMarker;
+import io.lograft.proto.transaction.v1.ProducerEpoch;
 import io.lograft.proto.v1.AddToTransactionRequest;
 import io.lograft.proto.v1.EndTransactionRequest;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.lograft.dataplane.api.transaction.TransactionLimits;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.lograft.proto.batch.TransactionMarker;
+import io.lograft.proto.v1.InitTransactionsRequest;
+import io.lograft.proto.v1.TransactionalProducer;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
 final class TransitionsTest {
-private static final InitTransactionsRequest INIT = InitTransactionsRequest.newBuilder().setTransactionalId("t").setTimeoutMs(1_000).build();
-private static final long SPARE_ID = 8;
+    private static final InitTransactionsRequest INIT = InitTransactionsRequest.newBuilder()
+            .setTransactionalId("t")
+            .setTimeoutMs(1_000)
+            .build();
+    private static final long SPARE_ID = 8;
 
-private Transaction state = InitTransactions.decide(null, INIT, 7).next();
+    private Transaction state = InitTransactions.decide(null, INIT, 7).next();
 
-@Test void aCommitWithoutATransactionChangesNothing() {
-for (boolean keepEpoch : List.of(true, false)) {
-Transition refused = end(state.producer(), true, keepEpoch);
-assertNull(refused.next());
-assertEquals(ErrorCode.INVALID_TRANSACTION_STATE, apply(refused));
-}
-}
+    @Test
+    void aCommitWithoutATransactionChangesNothing() {
+        for (boolean keepEpoch : List.of(true, false)) {
+            Transition refused = end(state.producer(), true, keepEpoch);
+            assertNull(refused.next());
+            assertEquals(ErrorCode.INVALID_TRANSACTION_STATE, apply(refused));
+        }
+    }
 
-@Test void aCommitCanBeRepeatedAfterTheEpochsAreUsedUp() {
-state = state.with(state.record().toBuilder().setProducer(ProducerEpoch.newBuilder().setId(7).setEpoch(Transaction.EPOCH_MAX)));
-TransactionalProducer saved = begin();
-apply(end(saved, true, false));
-assertEquals(7, state.record().getOutcome().getProducerId());
-assertEquals(saved.toBuilder().setProducerId(SPARE_ID).setProducerEpoch(0).build(), state.producer());
-state = state.completed();
-begin();
-assertEquals(Transition.unchanged(state.identity()), end(saved, true, true));
-assertEquals(ErrorCode.INVALID_TRANSACTION_STATE, apply(end(saved, false, false)));
-assertTrue(state.isOpen());
-}
+    @Test
+    void aCommitCanBeRepeatedAfterTheEpochsAreUsedUp() {
+        state = state.with(state.record().toBuilder()
+                .setProducer(ProducerEpoch.newBuilder().setId(7).setEpoch(Transaction.EPOCH_MAX)));
+        TransactionalProducer saved = begin();
+        apply(end(saved, true, false));
+        assertEquals(7, state.record().getOutcome().getProducerId());
+        assertEquals(
+                saved.toBuilder().setProducerId(SPARE_ID).setProducerEpoch(0).build(), state.producer());
+        state = state.completed();
+        begin();
+        assertEquals(Transition.unchanged(state.identity()), end(saved, true, true));
+        assertEquals(ErrorCode.INVALID_TRANSACTION_STATE, apply(end(saved, false, false)));
+        assertTrue(state.isOpen());
+    }
 
-@Test void aProducerContinuesAfterATimeoutButNotAfterItWasFenced() {
-TransactionalProducer late = begin();
-apply(EndTransaction.abort(state, SPARE_ID));
-assertEquals(ErrorCode.TRANSACTION_ABORTED, apply(end(late, true, false)));
-assertEquals(state.identity(), end(late, false, false).response());
-state = state.completed();
+    @Test
+    void aProducerContinuesAfterATimeoutButNotAfterItWasFenced() {
+        TransactionalProducer late = begin();
+        apply(EndTransaction.abort(state, SPARE_ID));
+        assertEquals(ErrorCode.TRANSACTION_ABORTED, apply(end(late, true, false)));
+        assertEquals(state.identity(), end(late, false, false).response());
+        state = state.completed();
 
-TransactionalProducer zombie = begin();
-assertEquals(ErrorCode.TRANSACTION_PENDING, apply(InitTransactions.decide(state, INIT, SPARE_ID)));
-assertEquals(ErrorCode.FENCED_PRODUCER, apply(end(zombie, false, false)));
-assertEquals(ErrorCode.FENCED_PRODUCER, apply(InitTransactions.decide(state, INIT.toBuilder().setCurrent(zombie).build(), SPARE_ID)));
-}
+        TransactionalProducer zombie = begin();
+        assertEquals(ErrorCode.TRANSACTION_PENDING, apply(InitTransactions.decide(state, INIT, SPARE_ID)));
+        assertEquals(ErrorCode.FENCED_PRODUCER, apply(end(zombie, false, false)));
+        assertEquals(
+                ErrorCode.FENCED_PRODUCER,
+                apply(InitTransactions.decide(
+                        state, INIT.toBuilder().setCurrent(zombie).build(), SPARE_ID)));
+    }
 
-@Test void transactionNumbersWrap() {
-state = state.with(state.record().toBuilder().setTransactionNumber(Integer.MAX_VALUE));
-begin();
-assertEquals(0, state.record().getTransactionNumber());
-assertTrue(TransactionMarker.isAfter(0, Integer.MAX_VALUE));
-assertFalse(TransactionMarker.isAfter(Integer.MAX_VALUE, 0));
-assertFalse(TransactionMarker.isAfter(5, 5));
-}
+    @Test
+    void transactionNumbersWrap() {
+        state = state.with(state.record().toBuilder().setTransactionNumber(Integer.MAX_VALUE));
+        begin();
+        assertEquals(0, state.record().getTransactionNumber());
+        assertTrue(TransactionMarker.isAfter(0, Integer.MAX_VALUE));
+        assertFalse(TransactionMarker.isAfter(Integer.MAX_VALUE, 0));
+        assertFalse(TransactionMarker.isAfter(5, 5));
+    }
 
-@Test void aFullBudgetRefusesNewIdsAndLetsTransactionsEnd() {
-TransactionalProducer producer = begin();
-NodeTransactions node = new NodeTransactions(1);
-node.start(null, new TransactionLimits(1_000, 1_000, 100));
-assertEquals(ErrorCode.THROTTLED, apply(node.withinBudget(null, InitTransactions.decide(null, INIT, SPARE_ID))));
-assertEquals(ErrorCode.NONE, apply(node.withinBudget(state, end(producer, true, false))));
-}
+    @Test
+    void aFullBudgetRefusesNewIdsAndLetsTransactionsEnd() {
+        TransactionalProducer producer = begin();
+        NodeTransactions node = new NodeTransactions(1);
+        node.start(null, new TransactionLimits(1_000, 1_000, 100));
+        assertEquals(
+                ErrorCode.THROTTLED, apply(node.withinBudget(null, InitTransactions.decide(null, INIT, SPARE_ID))));
+        assertEquals(ErrorCode.NONE, apply(node.withinBudget(state, end(producer, true, false))));
+    }
 
-private TransactionalProducer begin() {
-assertEquals(ErrorCode.NONE, apply(AddToTransaction.decide(state, AddToTransactionRequest.newBuilder().setProducer(state.producer()).addGroups("g").build(), 0)));
-return state.producer();
-}
+    private TransactionalProducer begin() {
+        assertEquals(
+                ErrorCode.NONE,
+                apply(AddToTransaction.decide(
+                        state,
+                        AddToTransactionRequest.newBuilder()
+                                .setProducer(state.producer())
+                                .addGroups("g")
+                                .build(),
+                        0)));
+        return state.producer();
+    }
 
-private Transition end(TransactionalProducer producer, boolean commit, boolean keepEpoch) {
-return EndTransaction.decide(state, EndTransactionRequest.newBuilder().setProducer(producer).setCommit(commit).setKeepEpoch(keepEpoch).build(), SPARE_ID);
-}
+    private Transition end(TransactionalProducer producer, boolean commit, boolean keepEpoch) {
+        return EndTransaction.decide(
+                state,
+                EndTransactionRequest.newBuilder()
+                        .setProducer(producer)
+                        .setCommit(commit)
+                        .setKeepEpoch(keepEpoch)
+                        .build(),
+                SPARE_ID);
+    }
 
-private ErrorCode apply(Transition transition) { state = transition.next() == null ? state : transition.next(); return TransactionResponses.code(transition.response()); }
+    private ErrorCode apply(Transition transition) {
+        state = transition.next() == null ? state : transition.next();
+        return TransactionResponses.code(transition.response());
+    }
 }

@@ -11,6 +11,9 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.ToLongFunction;
 
 /** Does to a cluster what a plan says, and brings it back to health at the end. */
 final class FaultInjector {
@@ -20,18 +23,27 @@ final class FaultInjector {
     private static final int COPY_LOOKS = 300;
 
     private final SimulatedCluster cluster;
-    private final Workload workload;
-    private final Invariants invariants;
+    private final TopicAdmin admin;
+    private final ToLongFunction<TopicIdPartition> committedEnd;
+    private final BooleanSupplier topicRenewal;
+    private final LongConsumer silence;
     private final SimScheduler scheduler;
     private final SimNetwork network;
     private final Map<Fault.Kind, Integer> done = new EnumMap<>(Fault.Kind.class);
     private boolean over;
     private int losses;
 
-    FaultInjector(SimulatedCluster cluster, Workload workload, Invariants invariants) {
+    FaultInjector(
+            SimulatedCluster cluster,
+            TopicAdmin admin,
+            ToLongFunction<TopicIdPartition> committedEnd,
+            BooleanSupplier topicRenewal,
+            LongConsumer silence) {
         this.cluster = cluster;
-        this.workload = workload;
-        this.invariants = invariants;
+        this.admin = admin;
+        this.committedEnd = committedEnd;
+        this.topicRenewal = topicRenewal;
+        this.silence = silence;
         this.scheduler = cluster.scheduler();
         this.network = cluster.network();
     }
@@ -323,7 +335,7 @@ final class FaultInjector {
 
     private boolean elect(SimulatedNode late, Fault fault, SimRng rng) {
         hearsLate(late, fault, rng);
-        workload.electLeaders();
+        admin.electLeaders();
         return true;
     }
 
@@ -350,13 +362,13 @@ final class FaultInjector {
     }
 
     private boolean changeConfig(SimRng rng) {
-        workload.changeConfig(1 + rng.nextInt(2));
+        admin.changeConfig(1 + rng.nextInt(2));
         return true;
     }
 
     private boolean renewTopic(SimulatedNode late, Fault fault, SimRng rng) {
         hearsLate(late, fault, rng);
-        return workload.renewTopic();
+        return topicRenewal.getAsBoolean();
     }
 
     private boolean relapse(SimulatedNode node, SimRng rng) {
@@ -367,7 +379,7 @@ final class FaultInjector {
         if (!twice) {
             slowDown(node, null, rng.between(200, 900), rng.between(50, 200));
         }
-        scheduler.schedule(rng.between(10, 60), "silence", () -> workload.beSilent(SILENCE_MS));
+        scheduler.schedule(rng.between(10, 60), "silence", () -> silence.accept(SILENCE_MS));
         scheduler.schedule(rng.between(50, 200), "first loss", () -> {
             loseDisk(node, rng);
             if (twice) {
@@ -409,7 +421,7 @@ final class FaultInjector {
             for (int i = 0; i < topic.partitions().size(); i++) {
                 TopicIdPartition id = new TopicIdPartition(topic.id(), i);
                 PartitionImage partition = topic.partition(i);
-                long end = invariants.end(id);
+                long end = committedEnd.applyAsLong(id);
                 if (end > 0
                         && partition.hasReplicaOn(node.id())
                         && !partition.isr().contains(node.id())
@@ -444,7 +456,7 @@ final class FaultInjector {
     }
 
     private boolean reassign(SimRng rng) {
-        workload.reassign(rng);
+        admin.reassign(rng);
         return true;
     }
 
@@ -475,7 +487,7 @@ final class FaultInjector {
                         .filter(other -> partition.isr().contains(other.id())
                                 || partition.elr().contains(other.id()))
                         .toList();
-                long end = invariants.end(id);
+                long end = committedEnd.applyAsLong(id);
                 if (electable.isEmpty()
                         || electable.stream().anyMatch(other -> other.disk().durableEnd(id) < end)) {
                     return false;

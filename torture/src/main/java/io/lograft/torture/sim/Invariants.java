@@ -439,7 +439,7 @@ final class Invariants {
         return logs.computeIfAbsent(partition, none -> new CommittedLog());
     }
 
-    private static List<ByteBuffer> batchesFrom(Partition partition, long offset) {
+    static List<ByteBuffer> batchesFrom(Partition partition, long offset) {
         List<ByteBuffer> all = ((WitnessLog) partition.log()).batches();
         int low = 0;
         int high = all.size();

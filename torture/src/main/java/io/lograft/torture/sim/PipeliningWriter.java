@@ -26,8 +26,6 @@ import java.nio.ByteBuffer;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -82,7 +80,7 @@ final class PipeliningWriter {
     void start() {
         client.loop().execute(() -> {
             client.metadata().beginWatching();
-            whenDone(client.metadata().topic(Workload.TOPIC, CALL_MS), topic -> initProducer(), this::start);
+            client.whenDone(client.metadata().topic(Workload.TOPIC, CALL_MS), topic -> initProducer(), this::start);
         });
     }
 
@@ -99,7 +97,7 @@ final class PipeliningWriter {
     }
 
     private void initProducer() {
-        whenDone(
+        client.whenDone(
                 calls.call(
                         Rpc.INIT_PRODUCER,
                         InitProducerRequest.getDefaultInstance(),
@@ -117,11 +115,6 @@ final class PipeliningWriter {
                     }
                 },
                 this::initProducer);
-    }
-
-    private <T> void whenDone(CompletableFuture<T> call, Consumer<T> then, Runnable retry) {
-        var unused = call.whenComplete(
-                (result, failure) -> client.loop().execute(failure == null ? () -> then.accept(result) : retry));
     }
 
     private void fillWindow() {

@@ -2,6 +2,7 @@ package io.lograft.torture.sim;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Finds a shorter list of faults that still brings about the same violation. */
 final class Shrinker {
@@ -10,7 +11,7 @@ final class Shrinker {
     private Shrinker() {}
 
     /** Leaves out halves, quarters, and so on, as long as the violation stays. */
-    static List<Fault> shrink(long seed, List<Fault> faults, String invariant) {
+    static List<Fault> shrink(Function<List<Fault>, Simulation.Outcome> run, List<Fault> faults, String invariant) {
         List<Fault> shortest = new ArrayList<>(faults);
         int runs = 0;
         for (int size = shortest.size() / 2; size >= 1; size /= 2) {
@@ -18,8 +19,7 @@ final class Shrinker {
                 List<Fault> fewer = new ArrayList<>(shortest.subList(0, from));
                 fewer.addAll(shortest.subList(Math.min(shortest.size(), from + size), shortest.size()));
                 runs++;
-                Simulation.Violation violation =
-                        Simulation.run(seed, fewer, null).violation();
+                Simulation.Violation violation = run.apply(fewer).violation();
                 if (violation != null && violation.invariant().equals(invariant)) {
                     shortest = fewer;
                 } else {

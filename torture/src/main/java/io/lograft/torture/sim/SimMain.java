@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -56,6 +57,9 @@ public final class SimMain implements Callable<Integer> {
             split = ",",
             description = "Inject only these faults of the plan, numbered from 1. Requires a single seed.")
     private List<Integer> places;
+
+    @Option(names = "--transactions", description = "Run the transactional workload and check its invariants.")
+    private boolean transactions;
 
     @Option(names = "--no-faults", description = "Inject no faults.")
     private boolean noFaults;
@@ -116,7 +120,7 @@ public final class SimMain implements Callable<Integer> {
                     spec.commandLine(),
                     "--seeds must be A..B with 0 <= A <= B, was '" + seeds + "'; for example 1..100");
         }
-        if (places != null && (range.first() != range.last() || !areIn(Simulation.plan(range.first())))) {
+        if (places != null && (range.first() != range.last() || !areIn(plan(range.first())))) {
             throw new ParameterException(
                     spec.commandLine(),
                     "--faults must name places in the plan of a single seed, was " + places + " for " + seeds);
@@ -200,11 +204,11 @@ public final class SimMain implements Callable<Integer> {
     }
 
     private SimReport.Finding run(long seed) {
-        List<Fault> plan = Simulation.plan(seed);
+        List<Fault> plan = plan(seed);
         List<Fault> faults = noFaults ? List.of() : chosen(plan);
-        Simulation.Outcome outcome = Simulation.run(seed, faults, trace ? System.out::println : null);
+        Simulation.Outcome outcome = simulate(seed, faults, trace ? System.out::println : null);
         if (twice) {
-            Simulation.Outcome again = Simulation.run(seed, faults, null);
+            Simulation.Outcome again = simulate(seed, faults, null);
             if (again.digest() != outcome.digest()) {
                 outcome = new Simulation.Outcome(
                         seed,
@@ -219,9 +223,21 @@ public final class SimMain implements Callable<Integer> {
         boolean shrinks = outcome.violation() != null
                 && !noShrink
                 && !outcome.violation().invariant().equals("Determinism");
-        List<Fault> fewest =
-                shrinks ? Shrinker.shrink(seed, faults, outcome.violation().invariant()) : faults;
+        List<Fault> fewest = shrinks
+                ? Shrinker.shrink(
+                        fewer -> simulate(seed, fewer, null),
+                        faults,
+                        outcome.violation().invariant())
+                : faults;
         return new SimReport.Finding(outcome, fewest, again(seed, plan, fewest));
+    }
+
+    private List<Fault> plan(long seed) {
+        return transactions ? TransactionSimulation.plan(seed) : Simulation.plan(seed);
+    }
+
+    private Simulation.Outcome simulate(long seed, List<Fault> faults, Consumer<String> events) {
+        return transactions ? TransactionSimulation.run(seed, faults, events) : Simulation.run(seed, faults, events);
     }
 
     private List<Fault> chosen(List<Fault> plan) {
@@ -243,7 +259,7 @@ public final class SimMain implements Callable<Integer> {
     }
 
     private String again(long seed, List<Fault> plan, List<Fault> faults) {
-        return "--seeds " + seed + choosing(faults, plan)
+        return (transactions ? "--transactions " : "") + "--seeds " + seed + choosing(faults, plan)
                 + (canary == null ? " --trace" : " --canary " + canary + " --trace");
     }
 

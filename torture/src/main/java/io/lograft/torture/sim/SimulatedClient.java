@@ -20,6 +20,8 @@ import io.lograft.client.core.RecordDeletion;
 import io.lograft.client.core.WaitListener;
 import io.lograft.proto.batch.Compression;
 import io.lograft.proto.v1.Acks;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** One application's client, on a node of its own. */
 final class SimulatedClient {
@@ -95,6 +97,12 @@ final class SimulatedClient {
         return core;
     }
 
+    /** Continues in a task of its own, where a violation is not swallowed by the future. */
+    <T> void whenDone(CompletableFuture<T> call, Consumer<T> then, Runnable onFailure) {
+        var unused = call.whenComplete(
+                (result, failure) -> loop.execute(failure == null ? () -> then.accept(result) : onFailure));
+    }
+
     SimNode node() {
         return node;
     }
@@ -107,8 +115,12 @@ final class SimulatedClient {
 
     /** Begins at the beginning, and is told when its position is gone. */
     ConsumerCore consumer() {
+        return consumer(false);
+    }
+
+    ConsumerCore consumer(boolean readCommitted) {
         ConsumerCore core = new ConsumerCore(
-                new ConsumerSettings(256 << 10, ConsumerSettings.Reset.NONE, BACKOFF),
+                new ConsumerSettings(256 << 10, ConsumerSettings.Reset.NONE, BACKOFF, readCommitted),
                 net,
                 loop,
                 metadata,

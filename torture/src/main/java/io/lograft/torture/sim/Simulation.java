@@ -10,7 +10,7 @@ final class Simulation {
     /** Simulated time under load and faults. */
     static final long FAULTY_MS = 60_000;
 
-    private static final int NODES = 3;
+    static final int NODES = 3;
     private static final long START_MS = 120_000;
     private static final long HEAL_MS = 120_000;
     private static final long SETTLE_MS = 1_000;
@@ -72,7 +72,8 @@ final class Simulation {
         invariants = new Invariants(cluster);
         groups = new GroupInvariants(cluster);
         workload = new Workload(cluster, invariants);
-        injector = new FaultInjector(cluster, workload, invariants);
+        injector =
+                new FaultInjector(cluster, workload.admin(), invariants::end, workload::renewTopic, workload::beSilent);
     }
 
     /** The faults of a seed. */

@@ -8,12 +8,9 @@ import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.AlterConfigRequest;
-import io.lograft.proto.v1.AlterPartitionReassignmentsRequest;
 import io.lograft.proto.v1.ConfigResource;
 import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.CreateTopicResponse;
-import io.lograft.proto.v1.ElectLeadersRequest;
-import io.lograft.proto.v1.PartitionReassignmentChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -160,6 +157,10 @@ final class Workload {
         }
     }
 
+    TopicAdmin admin() {
+        return new TopicAdmin(admin, partitions, brokers);
+    }
+
     /** Null if there is none. */
     GroupLoad group() {
         return group;
@@ -167,17 +168,6 @@ final class Workload {
 
     boolean isRunning() {
         return created && shortLived.isThere();
-    }
-
-    /** Asks for other leaders, as an administrator does; whether it comes to that is the cluster's business. */
-    void electLeaders() {
-        admin.calls()
-                .call(
-                        Rpc.ELECT_LEADERS,
-                        ElectLeadersRequest.newBuilder().setTopic(TOPIC).build(),
-                        reply -> reply.getError(),
-                        true,
-                        CALL_MS);
     }
 
     /** Deletes a topic and makes it again; false if that is under way already. */
@@ -188,44 +178,6 @@ final class Workload {
     /** How often a topic was deleted and made again. */
     int renewedTopics() {
         return shortLived.renewals();
-    }
-
-    /** Gives a partition two or all brokers as replicas, in another order, or goes back on the move before. */
-    void reassign(SimRng chance) {
-        PartitionReassignmentChange.Builder change =
-                PartitionReassignmentChange.newBuilder().setTopic(TOPIC).setPartition(chance.nextInt(partitions));
-        if (chance.chance(200)) {
-            change.setCancel(true);
-        } else {
-            List<Integer> ids =
-                    new ArrayList<>(IntStream.rangeClosed(1, brokers).boxed().toList());
-            int replicas = 2 + chance.nextInt(brokers - 1);
-            for (int i = 0; i < replicas; i++) {
-                change.addReplicas(ids.remove(chance.nextInt(ids.size())));
-            }
-        }
-        admin.calls()
-                .call(
-                        Rpc.ALTER_PARTITION_REASSIGNMENTS,
-                        AlterPartitionReassignmentsRequest.newBuilder()
-                                .addChanges(change)
-                                .build(),
-                        reply -> reply.getError(),
-                        true,
-                        CALL_MS);
-    }
-
-    void changeConfig(int minIsr) {
-        admin.calls()
-                .call(
-                        Rpc.ALTER_CONFIG,
-                        AlterConfigRequest.newBuilder()
-                                .setResource(ConfigResource.newBuilder().setTopic(TOPIC))
-                                .putSet("min.insync.replicas", Integer.toString(minIsr))
-                                .build(),
-                        reply -> reply.getError(),
-                        true,
-                        CALL_MS);
     }
 
     /** Nobody writes for so long: what was acknowledged last stays the end of everything. */

@@ -539,8 +539,10 @@ public final class LogRecovery {
                 || highWatermark != checkpoint.highWatermark()
                 || startOffset != checkpoint.startOffset();
         // Records that are copied again may not be compacted, and may be aborted.
-if (checkpoint.cleanedTo() > endOffset) { changes.add(new CheckpointRecord.Cleaned(checkpoint.id(), endOffset)); }
-if (moved) {
+        if (checkpoint.cleanedTo() > endOffset) {
+            changes.add(new CheckpointRecord.Cleaned(checkpoint.id(), endOffset));
+        }
+        if (moved) {
             changes.add(new CheckpointRecord.Positions(checkpoint.id(), endOffset, highWatermark, startOffset));
         }
         return new RecoveredLog(

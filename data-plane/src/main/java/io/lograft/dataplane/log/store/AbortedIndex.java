@@ -40,9 +40,9 @@ final class AbortedIndex {
     private final Map<AbortedPage, List<AbortedTransaction>> unwritten = new HashMap<>();
     private final Map<AbortedPage, List<Consumer<Optional<List<AbortedTransaction>>>>> loading = new HashMap<>();
     /** Pages that were rebuilt from the log start offset on, and so must not be written. */
-private final Map<AbortedPage, List<AbortedTransaction>> partial = new HashMap<>();
+    private final Map<AbortedPage, List<AbortedTransaction>> partial = new HashMap<>();
 
-private TransactionIndex.@Nullable Sealed lastLoaded;
+    private TransactionIndex.@Nullable Sealed lastLoaded;
 
     AbortedIndex(LogState state, LoopLogs loops, LogJobs jobs, LogReader.Host log) {
         this.state = state;
@@ -73,13 +73,17 @@ private TransactionIndex.@Nullable Sealed lastLoaded;
                         ? state.newestBase()
                         : state.sealed.get(0).baseOffset());
         if (state.producers.transactions().dropBelow(goneBelow)) {
-            jobs.deleteAbortedBelow(goneBelow); partial.clear();
+            jobs.deleteAbortedBelow(goneBelow);
+            partial.clear();
         }
         spill(IDLE_ENTRIES);
     }
 
-/** After a truncation or reset. */
-void forget() { partial.clear(); lastLoaded = null; }
+    /** After a truncation or reset. */
+    void forget() {
+        partial.clear();
+        lastLoaded = null;
+    }
 
     /** As {@link #find}, but the range ends early if it has too many aborts to hold in memory. */
     void findSome(long startOffset, long endOffset, Consumer<Optional<AbortedRange>> then) {
@@ -106,7 +110,9 @@ void forget() { partial.clear(); lastLoaded = null; }
         while (pages.hasNext()) {
             AbortedPage page = pages.next();
             List<AbortedTransaction> held =
-                    lastLoaded != null && lastLoaded.page().equals(page) ? lastLoaded.entries() : unwritten.getOrDefault(page, partial.get(page));
+                    lastLoaded != null && lastLoaded.page().equals(page)
+                            ? lastLoaded.entries()
+                            : unwritten.getOrDefault(page, partial.get(page));
             if (held == null) {
                 load(
                         page,
@@ -169,7 +175,9 @@ void forget() { partial.clear(); lastLoaded = null; }
             } else {
                 if (complete) {
                     write(new TransactionIndex.Sealed(page, scanned.recent()));
-                } else { partial.put(page, scanned.recent()); }
+                } else {
+                    partial.put(page, scanned.recent());
+                }
                 onLoaded(page, Optional.of(scanned.recent()));
             }
         }

@@ -413,9 +413,11 @@ final class LogJobs {
     }
 
     /** Ordered after the replacements: aborts below this offset are forgotten, so their records must be gone. */
-void noteCleaned(long offset) { submit("noting a compaction", () -> checkpoints.append(List.of(new CheckpointRecord.Cleaned(id(), offset)))); }
+    void noteCleaned(long offset) {
+        submit("noting a compaction", () -> checkpoints.append(List.of(new CheckpointRecord.Cleaned(id(), offset))));
+    }
 
-/** Notes durably how the log is flushed. */
+    /** Notes durably how the log is flushed. */
     void noteFlush(boolean flushAsync) {
         submit("noting a flush mode", () -> {
             checkpoints.append(List.of(new CheckpointRecord.FlushNoted(id(), flushAsync)));

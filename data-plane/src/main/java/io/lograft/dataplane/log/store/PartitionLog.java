@@ -447,7 +447,8 @@ final class PartitionLog
         roller.begin(remainder.active());
         state.takeUp(remainder);
         loops.context().trackProducers(state.id, state.producers);
-        flush.onCut(); aborted.forget();
+        flush.onCut();
+        aborted.forget();
         markDirty();
         phase = Phase.OPEN;
         done.run();

@@ -1,0 +1,196 @@
+package io.lograft.torture.sim;
+
+import io.lograft.base.CallType;
+import io.lograft.base.TopicId;
+import io.lograft.base.TopicIdPartition;
+import io.lograft.base.sim.SimFailure;
+import io.lograft.base.sim.SimScheduler;
+import io.lograft.metadata.image.PartitionImage;
+import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.AlterConfigRequest;
+import io.lograft.proto.v1.AlterConfigResponse;
+import io.lograft.proto.v1.ConfigResource;
+import io.lograft.proto.v1.CreateTopicRequest;
+import io.lograft.proto.v1.CreateTopicResponse;
+import io.lograft.proto.v1.Error;
+import io.lograft.proto.v1.FindCoordinatorRequest;
+import io.lograft.proto.v1.FindCoordinatorResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** One seed of the transactional workload, on the cluster and under the faults of {@link Simulation}. */
+@NullMarked
+final class TransactionSimulation {
+    static final int PARTITIONS = 2;
+    private static final long FAULTY_MS = 15_000;
+    private static final long HEAL_MS = 120_000;
+
+    private final SimScheduler scheduler;
+    private final SimulatedCluster cluster;
+    private final TransactionHistory history;
+    private final TransactionalReplicas replicas;
+    private final SimulatedClient admin;
+    private final RetryingCalls calls;
+    private final FaultInjector injector;
+    private int copiers;
+
+    private TransactionSimulation(SimScheduler scheduler) {
+        this.scheduler = scheduler;
+        cluster = new SimulatedCluster(scheduler);
+        history = new TransactionHistory(cluster);
+        replicas = new TransactionalReplicas(cluster, history);
+        admin = new SimulatedClient(cluster, "admin");
+        calls = new RetryingCalls(cluster, admin);
+        injector = new FaultInjector(
+                cluster,
+                new TopicAdmin(admin, PARTITIONS, Simulation.NODES),
+                history::end,
+                () -> false,
+                silenceMs -> {});
+    }
+
+    /** Atomicity is not promised for {@code flush=async}, so those seeds compact instead. */
+    static boolean isCompacted(Profile profile) {
+        return profile == Profile.COMPACTION || profile == Profile.ASYNC_FLUSH;
+    }
+
+    static List<Fault> plan(long seed) {
+        return FaultPlan.of(seed, Simulation.NODES, FAULTY_MS);
+    }
+
+    static Simulation.Outcome run(long seed, List<Fault> faults, @Nullable Consumer<String> trace) {
+        SimScheduler scheduler = new SimScheduler(seed);
+        if (trace != null) {
+            scheduler.traceTo(trace);
+        }
+        TransactionSimulation simulation = new TransactionSimulation(scheduler);
+        Simulation.Violation violation = null;
+        try {
+            simulation.run(faults);
+        } catch (SimFailure failure) {
+            violation = Simulation.Violation.of(failure);
+        }
+        return new Simulation.Outcome(seed, simulation.coverage(), scheduler.digest(), violation);
+    }
+
+    private void run(List<Fault> faults) {
+        scheduler.afterEachEvent(replicas::check);
+        cluster.start();
+        scheduler.runUntil("all brokers are in service", cluster::isHealed, HEAL_MS);
+        TopicId topic = createTopics();
+        List<RawTransactor> writers = IntStream.range(0, PARTITIONS)
+                .mapToObj(index -> new RawTransactor(cluster, history, new TopicIdPartition(topic, index), index == 1))
+                .toList();
+        writers.forEach(RawTransactor::start);
+        CommittedReader reader = new CommittedReader(admin, history, topic);
+        admin.loop().execute(() -> read(reader, 0));
+        boolean copies = cluster.profile().keepsBatchesOf(Workload.TOPIC);
+        if (copies) {
+            startCopier(topic);
+            startCopier(topic);
+        }
+        injector.start(faults);
+        scheduler.runFor(FAULTY_MS);
+        injector.heal();
+        writers.forEach(RawTransactor::stop);
+        await(
+                "EveryTransactionEnds",
+                () -> writers.stream().allMatch(RawTransactor::isStopped) && !history.hasOpenTransactions());
+        await("CopiedExactlyOnce", () -> !copies || history.isCopied());
+        await("Progress", () -> cluster.isHealed() && !history.hasOpenTransactions());
+        scheduler.runFor(500);
+        replicas.checkAll();
+    }
+
+    private void await(String invariant, BooleanSupplier condition) {
+        long deadlineMs = scheduler.nowMs() + HEAL_MS;
+        while (!condition.getAsBoolean()) {
+            if (scheduler.nowMs() > deadlineMs) {
+                throw history.violated(invariant, "not within " + HEAL_MS + " ms of healing");
+            }
+            scheduler.runFor(100);
+        }
+    }
+
+    private TopicId createTopics() {
+        Map<String, String> configs = new TreeMap<>(Map.of("segment.ms", "700"));
+        configs.putAll((isCompacted(cluster.profile()) ? Profile.COMPACTION : cluster.profile()).topicConfigs());
+        CreateTopicRequest main = CreateTopicRequest.newBuilder()
+                .setName(Workload.TOPIC)
+                .setPartitions(PARTITIONS)
+                .setReplicationFactor(3)
+                .putAllConfigs(configs)
+                .build();
+        call(
+                Rpc.ALTER_CONFIG,
+                AlterConfigRequest.newBuilder()
+                        .setResource(ConfigResource.newBuilder().setCluster(true))
+                        .putSet("offsets.topic.num.partitions", "1")
+                        .build(),
+                AlterConfigResponse::getError);
+        call(Rpc.CREATE_TOPIC, main, CreateTopicResponse::getError);
+        call(
+                Rpc.CREATE_TOPIC,
+                main.toBuilder().setName(Copier.TOPIC).setPartitions(1).build(),
+                CreateTopicResponse::getError);
+        call(
+                Rpc.FIND_COORDINATOR,
+                FindCoordinatorRequest.newBuilder().setGroup("any").build(),
+                FindCoordinatorResponse::getError);
+        scheduler.runUntil("all brokers know the topics", cluster::isHealed, HEAL_MS);
+        return cluster.newestImage().topic(Workload.TOPIC).id();
+    }
+
+    private <Q, P> void call(CallType<Q, P> type, Q request, Function<P, Error> error) {
+        List<P> response = new ArrayList<>();
+        admin.loop().execute(() -> calls.call(type, request, error, response::add));
+        scheduler.runUntil(type.name() + " is answered", () -> !response.isEmpty(), HEAL_MS);
+    }
+
+    /** Starts over now and then, to read from disk. */
+    private void read(CommittedReader reader, int round) {
+        if (round % 30 == 0) {
+            reader.assign(
+                    IntStream.range(0, PARTITIONS).boxed().collect(Collectors.toMap(index -> index, index -> 0L)));
+        }
+        reader.poll();
+        admin.loop().schedule(100, () -> read(reader, round + 1));
+    }
+
+    private void startCopier(TopicId topic) {
+        new Copier(new SimulatedClient(cluster, "copier" + copiers++), history, topic, () -> startCopier(topic))
+                .start();
+    }
+
+    /** Acknowledged batches and ELR elections are not counted. */
+    private Coverage coverage() {
+        List<SimulatedNode> nodes = cluster.nodes();
+        long leaderEpochs = cluster.newestImage().topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .mapToLong(PartitionImage::leaderEpoch)
+                .sum();
+        return new Coverage(
+                scheduler.executed(),
+                injector.done(),
+                history.batches(),
+                0,
+                history.acknowledgedRecords(),
+                history.readRecords(),
+                leaderEpochs,
+                nodes.stream().mapToLong(SimulatedNode::truncations).sum(),
+                injector.losses()
+                        + nodes.stream().mapToLong(node -> node.disk().lossy()).sum(),
+                0,
+                nodes.stream().mapToLong(node -> node.disk().duplicates()).sum(),
+                cluster.quorum().snapshots());
+    }
+}

@@ -62,6 +62,10 @@ final class LogDumpJson implements LogDump.Content {
         json.writeNumberField("producerId", batch.producerId());
         json.writeNumberField("producerEpoch", batch.producerEpoch());
         json.writeNumberField("baseSequence", batch.baseSequence());
+        json.writeBooleanField("transactional", batch.transactional());
+        if (batch.marker() != null) {
+            json.writeStringField("marker", batch.marker());
+        }
         json.writeNumberField("deleteHorizonMs", batch.deleteHorizonMs());
         json.writeStringField("crc", Integer.toHexString(batch.crc()));
         json.writeBooleanField("good", batch.problem() == null);

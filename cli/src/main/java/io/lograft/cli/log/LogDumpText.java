@@ -37,6 +37,9 @@ final class LogDumpText implements LogDump.Content {
             line.append(" producer ").append(batch.producerId()).append('/').append(batch.producerEpoch());
             line.append(" sequence ").append(batch.baseSequence());
         }
+        if (batch.transactional()) {
+            line.append(batch.marker() == null ? " transactional" : " marker " + batch.marker());
+        }
         if (batch.deleteHorizonMs() >= 0) {
             line.append(" tombstones until ").append(batch.deleteHorizonMs());
         }

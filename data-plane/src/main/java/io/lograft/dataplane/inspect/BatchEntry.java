@@ -2,6 +2,7 @@ package io.lograft.dataplane.inspect;
 
 import io.lograft.proto.batch.Compression;
 import io.lograft.proto.batch.RecordBatch;
+import io.lograft.proto.batch.TransactionMarker;
 
 /**
  * One batch of a segment, as its header has it.
@@ -9,6 +10,7 @@ import io.lograft.proto.batch.RecordBatch;
  * @param position byte of the file at which it begins
  * @param compression null if no codec has its number
  * @param deleteHorizonMs from when on its tombstones may go; -1 if it has no such time
+ * @param marker "commit" or "abort" for a transaction marker, else null
  * @param problem null if magic, counts and checksum are right
  */
 public record BatchEntry(
@@ -27,6 +29,8 @@ public record BatchEntry(
         long maxTimestampMs,
         long deleteHorizonMs,
         int crc,
+        boolean transactional,
+        String marker,
         String problem) {
 
     static BatchEntry of(RecordBatch batch, long position, String problem) {
@@ -46,7 +50,16 @@ public record BatchEntry(
                 batch.maxTimestamp(),
                 batch.hasDeleteHorizon() ? batch.baseTimestamp() : -1,
                 batch.crc(),
+                batch.isTransactional(),
+                marker(batch),
                 problem);
+    }
+
+    private static String marker(RecordBatch batch) {
+        if (!TransactionMarker.is(batch)) {
+            return null;
+        }
+        return TransactionMarker.isCommit(batch) ? "commit" : "abort";
     }
 
     /** Whether compaction has touched the batch: records are missing, or its tombstones have their time. */

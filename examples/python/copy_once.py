@@ -12,10 +12,13 @@ import time
 from nodes import Nodes
 
 import grpc
+from lograft.v1 import error_code_pb2 as errors
 from lograft.v1 import messaging_pb2 as api
 
 CREDIT = 100
 PATIENCE_S = 60
+# Reasons for an abort that a new subscription resolves.
+TRANSIENT = (errors.ERROR_CODE_TRANSACTION_ABORTED, errors.ERROR_CODE_UNKNOWN_MEMBER, errors.ERROR_CODE_NOT_ASSIGNED)
 
 
 def fail_over(nodes, deadline, reason):
@@ -78,6 +81,7 @@ def copy(given):
         reason = "the stream ended"
         try:
             for response in reader.messaging.Subscribe(iter(requests.get, None)):
+                deadline = None
                 if not response.HasField("records"):
                     continue
                 request = transaction(given, producer, response.records)
@@ -85,8 +89,9 @@ def copy(given):
                 producer = outcome.producer
                 if outcome.HasField("error"):
                     reason = outcome.error.message
+                    if outcome.error.code not in TRANSIENT:
+                        sys.exit(f"copy_once.py: aborted: {reason}")
                     break  # Aborted. A new subscription starts at the committed offsets.
-                deadline = None
                 count = len(response.records.records)
                 done = api.SubscribeAcknowledge(records=request.acknowledge[0].records)
                 requests.put(api.SubscribeRequest(acknowledge=done))

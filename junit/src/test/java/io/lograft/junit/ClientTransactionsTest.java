@@ -242,6 +242,21 @@ class ClientTransactionsTest extends TransactionFixture {
         }
     }
 
+    @Test
+    void anAbortInOnePartitionReleasesItsConsumers() {
+        try (Producer producer = begun();
+                Producer plain = cluster.client().producer()) {
+            send(producer, 0, "hanging");
+            send(plain, 0, "later");
+            assertEquals(List.of(), read(topic, readCommitted()));
+            cluster.admin()
+                    .abortHangingTransaction(
+                            cluster.admin().describeProducers(first).join().get(0))
+                    .join();
+            assertEquals(List.of("later"), read(topic, readCommitted()));
+        }
+    }
+
     private void assertRecovers(Producer producer) {
         producer.abortTransaction();
         producer.beginTransaction();

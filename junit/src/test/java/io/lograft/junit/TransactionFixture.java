@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
 import io.lograft.base.TopicPartition;
+import io.lograft.client.ConfigTarget;
 import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
 import java.time.Duration;
@@ -33,6 +34,9 @@ abstract class TransactionFixture {
     @BeforeAll
     void startCluster() {
         cluster = LograftCluster.start(3, Map.of());
+        cluster.admin()
+                .alterConfig(ConfigTarget.cluster(), Map.of("offsets.topic.num.partitions", "3"), List.of())
+                .join();
     }
 
     @AfterAll

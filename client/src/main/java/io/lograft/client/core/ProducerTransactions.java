@@ -226,7 +226,7 @@ public final class ProducerTransactions {
 
     /** Aborts, unless no transaction is open or somebody may still commit it. For a producer that is closing. */
     public CompletableFuture<Void> abortUnprepared(long timeoutMs) {
-        return CompletableFuture.supplyAsync(() -> isActive() && !mayBeCommitted, loop::execute)
+        return CompletableFuture.supplyAsync(() -> isActive() && !mayBeCommitted, loop)
                 .thenCompose(open -> open ? abort(timeoutMs) : done());
     }
 

@@ -25,8 +25,8 @@ public final class IsolatedLeader implements NetworkFault {
     private static final long ANSWER_LIMIT_MS = 2_000;
     private static final long GAP_LIMIT_MS = 1_500;
 
-    /** Kafka's client is not told of a new leader: it asks once the old one has refused. */
-    private static final long KAFKA_CLIENT_GAP_LIMIT_MS = ANSWER_LIMIT_MS + GAP_LIMIT_MS;
+    /** Kafka's client is not told of a new leader: it asks once the old one has refused, with 100 ms of backoff per request. */
+    private static final long KAFKA_CLIENT_GAP_LIMIT_MS = ANSWER_LIMIT_MS + 500;
 
     @Override
     public String name() {

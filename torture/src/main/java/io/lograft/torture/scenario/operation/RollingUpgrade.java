@@ -167,7 +167,7 @@ public final class RollingUpgrade implements Drill {
                             "a node of the older release to end, since it cannot read the metadata",
                             END_LIMIT_MS,
                             () -> node.isAlive() ? "it runs" : null);
-            if (!node.lastWords().contains("start the newer version")) {
+            if (!node.lastWords().matches("(?s).*start (the newer version|Lograft \\S+ or newer).*")) {
                 report.violated("a node of the older release should say what it needs, and said: " + node.lastWords());
             }
             node.startFrom(bench.settings().command());

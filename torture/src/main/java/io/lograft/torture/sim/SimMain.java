@@ -132,7 +132,8 @@ public final class SimMain implements Callable<Integer> {
         if (threads < 1) {
             throw new ParameterException(spec.commandLine(), "--threads must be 1 or more, was " + threads);
         }
-        if (canary != null && !planted) {
+        transactions |= canary != null && canary.startsWith("transaction-");
+if (canary != null && !planted) {
             return new CanaryLoader(new CanaryCompiler(sourceTree()).compile(namedCanary()))
                     .run(spec.commandLine().getParseResult().originalArgs().toArray(String[]::new));
         }

@@ -52,16 +52,16 @@ final class TransactionalReplicas {
         }
     }
 
-    /** Reads every replica as a read_committed consumer would if it were the leader. For a healed, idle cluster. */
+    /** Reads every replica as a read_committed consumer would if it were the leader. For a healed cluster. */
     void checkAll() {
         cluster.nodes()
                 .forEach(node -> node.visitPartitions(replica -> {
                     ReplicaLog log = replica.log();
                     if (!InternalTopics.isInternal(replica.metadata().topic())) {
-                        if (log.producers().openTransactions() > 0) {
+                        if (log.highWatermark() == history.end(log.id()) && log.lastStableOffset(log.highWatermark()) != history.lastStableOffset(log.id())) {
                             throw history.violated(
                                     "ReplicaMatchesLog",
-                                    log.id() + " on node " + node.id() + " still has "
+                                    log.id() + " on node " + node.id() + " has "
                                             + log.producers().describe(1));
                         }
                         scans++;
@@ -73,11 +73,12 @@ final class TransactionalReplicas {
     }
 
     private void scan(ReplicaLog log, long offset) {
-        if (offset >= log.highWatermark()) {
+        long stable = log.lastStableOffset(log.highWatermark());
+if (offset >= stable) {
             scans--;
             return;
         }
-        log.readCommitted(offset, log.highWatermark(), 1_000, new ReplicaLog.ReadCallback() {
+        log.readCommitted(offset, stable, 1_000, new ReplicaLog.ReadCallback() {
             @Override
             public void onBatches(List<ByteBuffer> buffers, long nextOffset) {
                 RecordBatch batch = new RecordBatch();

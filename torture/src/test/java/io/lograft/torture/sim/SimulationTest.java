@@ -45,7 +45,9 @@ class SimulationTest {
         assertNull(violation, () -> violation.text());
     }
 
-    @Test
+    @Test void transactionsKeepTheirInvariantsAndRepeatExactly() { assertEquals(0, SimMain.run("--transactions", "--seeds", "1..8", "--twice", "--no-shrink")); }
+
+@Test
     void aSeedRunTwiceGivesTheSameEvents() {
         List<Fault> some = Simulation.plan(7).subList(0, 10);
         assertEquals(

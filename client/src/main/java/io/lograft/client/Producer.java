@@ -150,7 +150,7 @@ public final class Producer implements AutoCloseable {
     }
 
     /**
-     * Flushes and commits the transaction.
+     * Flushes and commits the transaction. An empty one makes no request, and so does not notice fencing.
      *
      * @throws LograftException {@link ErrorCode#TRANSACTION_ABORTED}: a write failed or the transaction timed out; abort it.
      *     {@link ErrorCode#TIMED_OUT}: the flush is incomplete; commit again or abort. {@link ErrorCode#FENCED_PRODUCER}: close
@@ -295,6 +295,14 @@ public final class Producer implements AutoCloseable {
     }
 
     private void send(ProducerRecord record, RecordCallback callback) {
+        if (transactions == null) {
+            intercept(record, callback);
+        } else {
+            transactions.whileSending(() -> intercept(record, callback));
+        }
+    }
+
+    private void intercept(ProducerRecord record, RecordCallback callback) {
         RecordCallback told = interception.around(record.topic(), callback);
         try {
             append(interception.onSend(record), told);

@@ -22,6 +22,7 @@ import java.io.FileOutputStream;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -175,7 +176,7 @@ public final class Consume implements Callable<Integer> {
     }
 
     private ConsumerConfig isolated(ConsumerConfig config) {
-        return config.with(ConsumerConfig.ISOLATION_LEVEL, isolationLevel);
+        return config.with(ConsumerConfig.ISOLATION_LEVEL, isolationLevel.toLowerCase(Locale.ROOT));
     }
 
     private Reading.Limits limits() {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +67,9 @@ public final class ProducerTransactions {
     /** Offsets that a delayed request could still overwrite in this transaction. */
     private final Set<OffsetKey> retriedOffsets = new HashSet<>();
 
+    /** Calls of send that have not returned. */
+    private final AtomicInteger sending = new AtomicInteger();
+
     private volatile State state = State.NEW;
     private TransactionalProducer producer = TransactionalProducer.getDefaultInstance();
     private @Nullable CompletableFuture<?> running;
@@ -77,6 +81,9 @@ public final class ProducerTransactions {
     private boolean mayBeCommitted;
 
     private boolean resumed;
+    /** The coordinator did not know this producer: its ID has expired, or a successor has a new producer ID. */
+    private boolean forgotten;
+
     private boolean closed;
 
     ProducerTransactions(
@@ -98,13 +105,16 @@ public final class ProducerTransactions {
         return run(
                 "initialize",
                 EnumSet.of(State.NEW),
-                () -> calls.init(transactionalId, transactionTimeoutMs, timeoutMs)
+                () -> calls.init(transactionalId, transactionTimeoutMs, forgotten ? producer : null, timeoutMs)
                         .thenAccept(this::finish));
     }
 
     /** Lets the accumulator accept records. Sends no request. */
     public CompletableFuture<Void> begin() {
         return run("begin a transaction", EnumSet.of(State.READY), () -> {
+            if (sending.get() > 0) {
+                throw concurrentSend();
+            }
             enter(State.OPEN);
             return done();
         });
@@ -232,13 +242,31 @@ public final class ProducerTransactions {
 
     /** A write failed before it reached the accumulator, so the open transaction must not commit. */
     public void onRejected(LograftException why) {
-        if (state == State.OPEN) {
+        if (isActive()) {
+            sending.incrementAndGet();
             loop.run(() -> {
-                if (state == State.OPEN) {
+                sending.decrementAndGet();
+                if (isActive() && !mayBeCommitted) {
                     fail(why);
                 }
             });
         }
+    }
+
+    /** Runs a send, which may block. Meanwhile the transaction cannot commit without its record, nor the next one begin with it. */
+    public void whileSending(Runnable send) {
+        sending.incrementAndGet();
+        try {
+            send.run();
+        } finally {
+            sending.decrementAndGet();
+        }
+    }
+
+    private LograftException concurrentSend() {
+        return new LograftException(
+                ErrorCode.INVALID_TRANSACTION_STATE,
+                "another thread is still in a send of producer '" + transactionalId + "'; wait until it returns");
     }
 
     String transactionalId() {
@@ -275,6 +303,9 @@ public final class ProducerTransactions {
     private CompletableFuture<Void> seal(long timeoutMs) {
         if (state == State.OPEN) {
             enter(State.SEALED);
+            if (sending.get() > 0) {
+                fail(concurrentSend());
+            }
         }
         CompletableFuture<Void> flush = core.accumulator().flush();
         Timer limit = loop.schedule(
@@ -323,7 +354,10 @@ public final class ProducerTransactions {
                 return;
             }
             case FENCED_PRODUCER -> enter(State.FENCED);
-            case UNKNOWN_TRANSACTIONAL_ID -> reset(State.NEW);
+            case UNKNOWN_TRANSACTIONAL_ID -> {
+                forgotten = !resumed;
+                reset(State.NEW);
+            }
             default -> enter(State.SEALED);
         }
         throw Failures.of(reply.getError());
@@ -352,6 +386,7 @@ public final class ProducerTransactions {
 
     private void finish(TransactionalProducer next) {
         producer = next;
+        forgotten = false;
         // The process that prepared the transaction may have used the next epoch already.
         reset(resumed ? State.NEW : State.READY);
     }

@@ -18,6 +18,7 @@ import io.lograft.proto.v1.TransactionResponse;
 import io.lograft.proto.v1.TransactionalProducer;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Calls about one transactional ID, retried on other nodes until they time out. Owned by the client's loop. */
 @NullMarked
@@ -43,13 +44,13 @@ public final class TransactionCalls {
         this.rng = rng;
     }
 
-    /** Fences earlier producers with this ID, and returns the new one. */
+    /** Fences earlier producers with this ID, and returns the new one. Fails instead if {@code current} was itself fenced. */
     public CompletableFuture<TransactionalProducer> init(
-            String transactionalId, int transactionTimeoutMs, long timeoutMs) {
-        InitTransactionsRequest request = InitTransactionsRequest.newBuilder()
+            String transactionalId, int transactionTimeoutMs, @Nullable TransactionalProducer current, long timeoutMs) {
+        var init = InitTransactionsRequest.newBuilder()
                 .setTransactionalId(transactionalId)
-                .setTimeoutMs(transactionTimeoutMs)
-                .build();
+                .setTimeoutMs(transactionTimeoutMs);
+        InitTransactionsRequest request = (current == null ? init : init.setCurrent(current)).build();
         // An abandoned attempt could fence the producer that its retry returns, so the first one gets the full time.
         return new Call<>(Rpc.INIT_TRANSACTIONS, request, timeoutMs)
                 .start(ATTEMPT_MS)

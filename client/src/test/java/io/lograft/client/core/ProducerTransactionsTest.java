@@ -124,6 +124,16 @@ class ProducerTransactionsTest {
     }
 
     @Test
+    void aBlockedSendIsNeitherLeftOutNorMovedToTheNextTransaction() {
+        transactions.whileSending(() -> {
+            assertFails(ErrorCode.TRANSACTION_ABORTED, transactions.commit(TIMEOUT_MS));
+            result(transactions.abort(TIMEOUT_MS));
+            assertFails(ErrorCode.INVALID_TRANSACTION_STATE, transactions.begin());
+        });
+        result(transactions.begin());
+    }
+
+    @Test
     void anAbortDropsUnsentRecords() {
         CompletableFuture<Long> sent = send();
         result(transactions.abort(TIMEOUT_MS));

@@ -1,5 +1,6 @@
 package io.lograft.dataplane.group;
 
+import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.LeaderHint;
@@ -10,10 +11,12 @@ import io.lograft.dataplane.api.group.GroupReply;
 import io.lograft.dataplane.api.group.GroupSummary;
 import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.dataplane.api.group.TopicCatalog;
+import io.lograft.dataplane.api.transaction.TransactionCoordinator;
 import io.lograft.dataplane.coordinator.Operation;
 import io.lograft.dataplane.coordinator.Shard;
 import io.lograft.dataplane.group.image.Assignment;
 import io.lograft.dataplane.group.image.GroupImage;
+import io.lograft.dataplane.group.image.GroupRecords;
 import io.lograft.dataplane.group.image.GroupsImage;
 import io.lograft.dataplane.group.image.Member;
 import io.lograft.dataplane.group.image.Offsets;
@@ -25,6 +28,7 @@ import io.lograft.dataplane.group.op.DeleteOffsets;
 import io.lograft.dataplane.group.op.GroupErrors;
 import io.lograft.dataplane.group.op.Outcome;
 import io.lograft.dataplane.group.op.SetOffsets;
+import io.lograft.proto.batch.BatchLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -130,7 +134,36 @@ final class GroupRequests {
                         .toList();
     }
 
+    /**
+     * Runs a read once a write has shown that no other node coordinates yet. A deposed coordinator's offsets would make an exactly-once
+     * consumer repeat records. Clusters without transactions skip the write.
+     */
+    void whenCurrent(GroupReply<?> reply, Runnable read) {
+        if (owner.subscribedTopics().catalog().topic(TransactionCoordinator.TOPIC) == null) {
+            read.run();
+            return;
+        }
+        shard.submit(
+                (image, nowMs) ->
+                        new Decision<>(List.of(GroupRecords.noTransaction("", BatchLayout.NO_PRODUCER_ID)), true),
+                new GroupReply<Boolean>() {
+                    @Override
+                    public void onReply(Boolean written) {
+                        read.run();
+                    }
+
+                    @Override
+                    public void onError(ErrorCode error, String message, LeaderHint coordinator) {
+                        reply.onError(error, message, coordinator);
+                    }
+                });
+    }
+
     void stableOffsets(String group, List<TopicIdPartition> partitions, GroupReply<List<GroupOffset>> reply) {
+        whenCurrent(reply, () -> readStable(group, partitions, reply));
+    }
+
+    private void readStable(String group, List<TopicIdPartition> partitions, GroupReply<List<GroupOffset>> reply) {
         PartitionSet unstable = shard.committed().group(group).transactions().unstable();
         if (partitions.isEmpty() ? unstable.isEmpty() : partitions.stream().noneMatch(unstable::contains)) {
             reply.onReply(offsets(group, partitions));

@@ -234,7 +234,12 @@ final class KafkaMembers implements MemberRequest.Handler {
 
     @Override
     public void fetchOffsets(FetchOffsets request, GroupReply<MemberResult<List<GroupOffset>>> reply) {
-        reply.onReply(KafkaOffsets.fetch(decisions.committed(), request));
+        Runnable read = () -> reply.onReply(KafkaOffsets.fetch(decisions.committed(), request));
+        if (request.requireStable()) {
+            owner.requests().whenCurrent(reply, read);
+        } else {
+            read.run();
+        }
     }
 
     private void renew(Identity who, MemberProtocol protocol) {

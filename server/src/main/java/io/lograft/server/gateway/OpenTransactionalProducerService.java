@@ -70,7 +70,7 @@ final class OpenTransactionalProducerService
         return here.topics()
                 .findAll(request.getTopicsList())
                 .thenCompose(topics -> here.newTransactionCalls()
-                        .init(request.getTransactionalId(), timeoutMs, INIT_TIMEOUT_MS)
+                        .init(request.getTransactionalId(), timeoutMs, null, INIT_TIMEOUT_MS)
                         .thenApply(producer -> state(producer, topics.values())));
     }
 

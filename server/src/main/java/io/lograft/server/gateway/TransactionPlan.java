@@ -103,7 +103,14 @@ final class TransactionPlan {
     }
 
     long memoryBytes() {
-        return request.getSerializedSize()
+        long batches = Math.min(
+                publishes.stream().mapToLong(each -> each.getRecordsCount()).sum(),
+                request.getProducer().getTopicsList().stream()
+                        .mapToLong(topic -> Integer.toUnsignedLong(topic.getPartitionCount()))
+                        .sum());
+        // The payload is held in the request and in the batches.
+        return 2L * request.getSerializedSize()
+                + CALL_BYTES * batches
                 + CALL_BYTES * (1 + publishes.size() + request.getAcknowledgeCount())
                 + GatewayLimits.RECORD_OVERHEAD_BYTES * acknowledgements()
                 + publishes.stream()

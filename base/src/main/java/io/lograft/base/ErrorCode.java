@@ -278,11 +278,36 @@ public enum ErrorCode {
             false,
             "the quorum change was rejected: no majority would remain, or the node cannot be a voter",
             "follow the advice in the message; `lograft quorum describe` lists the voters"),
-UNKNOWN_TRANSACTIONAL_ID(54, false, false, "the transactional ID is not initialized, has expired, or belongs to another producer ID", "check the spelling (`lograft transaction list`), or initialize the producer again"),
-INVALID_TRANSACTION_STATE(55, false, false, "the request does not fit the state of the transaction, such as a commit without a begin", "correct the order of calls; `lograft transaction describe ID` shows the state"),
-INVALID_TRANSACTION_TIMEOUT(56, false, false, "the transaction timeout is below 1 ms or above transaction.max.timeout.ms", "choose a shorter timeout, or raise that option"),
-TRANSACTION_ABORTED(57, false, false, "the transaction timed out or was aborted, and cannot commit", "abort it in the producer too, then repeat it"),
-TRANSACTION_PENDING(58, true, false, "an earlier transaction has not completed yet", "retry; `lograft transaction list` shows the open transactions");
+    UNKNOWN_TRANSACTIONAL_ID(
+            54,
+            false,
+            false,
+            "the transactional ID is not initialized, has expired, or belongs to another producer ID",
+            "check the spelling (`lograft transaction list`), or initialize the producer again"),
+    INVALID_TRANSACTION_STATE(
+            55,
+            false,
+            false,
+            "the request does not fit the state of the transaction, such as a commit without a begin",
+            "correct the order of calls; `lograft transaction describe ID` shows the state"),
+    INVALID_TRANSACTION_TIMEOUT(
+            56,
+            false,
+            false,
+            "the transaction timeout is below 1 ms or above transaction.max.timeout.ms",
+            "choose a shorter timeout, or raise that option"),
+    TRANSACTION_ABORTED(
+            57,
+            false,
+            false,
+            "the transaction timed out or was aborted, and cannot commit",
+            "abort it in the producer too, then repeat it"),
+    TRANSACTION_PENDING(
+            58,
+            true,
+            false,
+            "an earlier transaction has not completed yet",
+            "retry; `lograft transaction list` shows the open transactions");
 
     private static final ErrorCode[] BY_NUMBER = values();
 

@@ -9,11 +9,12 @@ import io.lograft.client.core.Failures;
 import io.lograft.client.core.TransactionListing;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.AbortTransactionRequest;
+import io.lograft.proto.v1.AbortTransactionResponse;
 import io.lograft.proto.v1.DescribeTransactionRequest;
+import io.lograft.proto.v1.DescribeTransactionResponse;
 import io.lograft.proto.v1.HangingTransaction;
 import io.lograft.proto.v1.ListTransactionsRequest;
 import io.lograft.proto.v1.PartitionProducers;
-import io.lograft.proto.v1.TransactionResponse;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -55,7 +56,7 @@ final class Transactions {
     CompletableFuture<TransactionDescription> describe(String id, long timeoutMs) {
         DescribeTransactionRequest request =
                 DescribeTransactionRequest.newBuilder().setTransactionalId(id).build();
-        return calls.call(Rpc.DESCRIBE_TRANSACTION, request, TransactionResponse::getError, false, timeoutMs)
+        return calls.call(Rpc.DESCRIBE_TRANSACTION, request, DescribeTransactionResponse::getError, false, timeoutMs)
                 .thenApply(answer -> {
                     Failures.check(answer.reply().getError());
                     return TransactionDescription.of(answer.reply().getDescription());
@@ -95,7 +96,7 @@ final class Transactions {
     }
 
     private CompletableFuture<Void> sendAbort(AbortTransactionRequest request, long timeoutMs) {
-        return calls.call(Rpc.ABORT_TRANSACTION, request, TransactionResponse::getError, true, timeoutMs)
+        return calls.call(Rpc.ABORT_TRANSACTION, request, AbortTransactionResponse::getError, true, timeoutMs)
                 .thenAccept(answer -> {
                     if (answer.doubted()
                             && Failures.code(answer.reply().getError()) == ErrorCode.INVALID_TRANSACTION_STATE) {

@@ -19,10 +19,13 @@ import io.lograft.proto.internal.v1.ReplicateResponse;
 import io.lograft.proto.internal.v1.RunStepsRequest;
 import io.lograft.proto.internal.v1.RunStepsResponse;
 import io.lograft.proto.v1.AbortTransactionRequest;
+import io.lograft.proto.v1.AbortTransactionResponse;
 import io.lograft.proto.v1.AddOffsetsToTransactionRequest;
+import io.lograft.proto.v1.AddOffsetsToTransactionResponse;
 import io.lograft.proto.v1.AddPartitionsRequest;
 import io.lograft.proto.v1.AddPartitionsResponse;
 import io.lograft.proto.v1.AddToTransactionRequest;
+import io.lograft.proto.v1.AddToTransactionResponse;
 import io.lograft.proto.v1.AlterConfigRequest;
 import io.lograft.proto.v1.AlterConfigResponse;
 import io.lograft.proto.v1.AlterLogLevelsRequest;
@@ -60,9 +63,11 @@ import io.lograft.proto.v1.DescribeStorageResponse;
 import io.lograft.proto.v1.DescribeTopicsRequest;
 import io.lograft.proto.v1.DescribeTopicsResponse;
 import io.lograft.proto.v1.DescribeTransactionRequest;
+import io.lograft.proto.v1.DescribeTransactionResponse;
 import io.lograft.proto.v1.ElectLeadersRequest;
 import io.lograft.proto.v1.ElectLeadersResponse;
 import io.lograft.proto.v1.EndTransactionRequest;
+import io.lograft.proto.v1.EndTransactionResponse;
 import io.lograft.proto.v1.FetchOffsetsRequest;
 import io.lograft.proto.v1.FetchOffsetsResponse;
 import io.lograft.proto.v1.FetchRequest;
@@ -70,9 +75,11 @@ import io.lograft.proto.v1.FetchResponse;
 import io.lograft.proto.v1.FindCoordinatorRequest;
 import io.lograft.proto.v1.FindCoordinatorResponse;
 import io.lograft.proto.v1.FindTransactionCoordinatorRequest;
+import io.lograft.proto.v1.FindTransactionCoordinatorResponse;
 import io.lograft.proto.v1.InitProducerRequest;
 import io.lograft.proto.v1.InitProducerResponse;
 import io.lograft.proto.v1.InitTransactionsRequest;
+import io.lograft.proto.v1.InitTransactionsResponse;
 import io.lograft.proto.v1.JoinRequest;
 import io.lograft.proto.v1.JoinResponse;
 import io.lograft.proto.v1.ListGroupsRequest;
@@ -101,7 +108,6 @@ import io.lograft.proto.v1.PublishTransactionRequest;
 import io.lograft.proto.v1.PublishTransactionResponse;
 import io.lograft.proto.v1.SubscribeRequest;
 import io.lograft.proto.v1.SubscribeResponse;
-import io.lograft.proto.v1.TransactionResponse;
 import io.lograft.proto.v1.UnregisterBrokerRequest;
 import io.lograft.proto.v1.UnregisterBrokerResponse;
 import io.lograft.proto.v1.UpgradeFeaturesRequest;
@@ -198,20 +204,20 @@ public final class Rpc {
     public static final CallType<DeleteOffsetsRequest, DeleteOffsetsResponse> DELETE_OFFSETS =
             new CallType<>("lograft.v1.GroupService/DeleteOffsets");
 
-    public static final CallType<InitTransactionsRequest, TransactionResponse> INIT_TRANSACTIONS =
+    public static final CallType<InitTransactionsRequest, InitTransactionsResponse> INIT_TRANSACTIONS =
             new CallType<>("lograft.v1.TransactionService/InitTransactions");
-    public static final CallType<AddToTransactionRequest, TransactionResponse> ADD_TO_TRANSACTION =
+    public static final CallType<AddToTransactionRequest, AddToTransactionResponse> ADD_TO_TRANSACTION =
             new CallType<>("lograft.v1.TransactionService/AddToTransaction");
-    public static final CallType<AddOffsetsToTransactionRequest, TransactionResponse> ADD_OFFSETS_TO_TRANSACTION =
-            new CallType<>("lograft.v1.TransactionService/AddOffsetsToTransaction");
-    public static final CallType<EndTransactionRequest, TransactionResponse> END_TRANSACTION =
+    public static final CallType<AddOffsetsToTransactionRequest, AddOffsetsToTransactionResponse>
+            ADD_OFFSETS_TO_TRANSACTION = new CallType<>("lograft.v1.TransactionService/AddOffsetsToTransaction");
+    public static final CallType<EndTransactionRequest, EndTransactionResponse> END_TRANSACTION =
             new CallType<>("lograft.v1.TransactionService/EndTransaction");
-    public static final CallType<AbortTransactionRequest, TransactionResponse> ABORT_TRANSACTION =
+    public static final CallType<AbortTransactionRequest, AbortTransactionResponse> ABORT_TRANSACTION =
             new CallType<>("lograft.v1.TransactionService/AbortTransaction");
-    public static final CallType<DescribeTransactionRequest, TransactionResponse> DESCRIBE_TRANSACTION =
+    public static final CallType<DescribeTransactionRequest, DescribeTransactionResponse> DESCRIBE_TRANSACTION =
             new CallType<>("lograft.v1.TransactionService/DescribeTransaction");
-    public static final CallType<FindTransactionCoordinatorRequest, TransactionResponse> FIND_TRANSACTION_COORDINATOR =
-            new CallType<>("lograft.v1.TransactionService/FindTransactionCoordinator");
+    public static final CallType<FindTransactionCoordinatorRequest, FindTransactionCoordinatorResponse>
+            FIND_TRANSACTION_COORDINATOR = new CallType<>("lograft.v1.TransactionService/FindTransactionCoordinator");
     public static final CallType<ListTransactionsRequest, ListTransactionsResponse> LIST_TRANSACTIONS =
             new CallType<>("lograft.v1.TransactionService/ListTransactions");
     public static final CallType<DescribeProducersRequest, DescribeProducersResponse> DESCRIBE_PRODUCERS =

@@ -1,7 +1,5 @@
 package io.lograft.proto;
 
-import io.lograft.proto.v1.TransactionServiceGrpc;
-import io.lograft.proto.internal.v1.TransactionPeerServiceGrpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
@@ -12,11 +10,13 @@ import io.lograft.base.StreamType;
 import io.lograft.proto.internal.v1.ControllerServiceGrpc;
 import io.lograft.proto.internal.v1.NodeServiceGrpc;
 import io.lograft.proto.internal.v1.ReplicationServiceGrpc;
+import io.lograft.proto.internal.v1.TransactionPeerServiceGrpc;
 import io.lograft.proto.v1.AdminServiceGrpc;
 import io.lograft.proto.v1.BatchLogServiceGrpc;
 import io.lograft.proto.v1.ClusterServiceGrpc;
 import io.lograft.proto.v1.GroupServiceGrpc;
 import io.lograft.proto.v1.MessagingServiceGrpc;
+import io.lograft.proto.v1.TransactionServiceGrpc;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -34,7 +34,9 @@ class RpcTest {
             BatchLogServiceGrpc.getServiceDescriptor(),
             AdminServiceGrpc.getServiceDescriptor(),
             ClusterServiceGrpc.getServiceDescriptor(),
-            GroupServiceGrpc.getServiceDescriptor(), TransactionServiceGrpc.getServiceDescriptor(), TransactionPeerServiceGrpc.getServiceDescriptor(),
+            GroupServiceGrpc.getServiceDescriptor(),
+            TransactionServiceGrpc.getServiceDescriptor(),
+            TransactionPeerServiceGrpc.getServiceDescriptor(),
             MessagingServiceGrpc.getServiceDescriptor(),
             ControllerServiceGrpc.getServiceDescriptor(),
             NodeServiceGrpc.getServiceDescriptor(),

@@ -1,6 +1,5 @@
 package io.lograft.server;
 
-import io.lograft.proto.internal.v1.TransactionPeerServiceGrpc;
 import io.grpc.ServiceDescriptor;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.client.grpc.MethodTable;
@@ -8,6 +7,7 @@ import io.lograft.client.grpc.NettyLoops;
 import io.lograft.proto.internal.v1.ControllerServiceGrpc;
 import io.lograft.proto.internal.v1.NodeServiceGrpc;
 import io.lograft.proto.internal.v1.ReplicationServiceGrpc;
+import io.lograft.proto.internal.v1.TransactionPeerServiceGrpc;
 import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.grpc.PortLimits;
 import io.lograft.server.grpc.PortName;
@@ -37,7 +37,7 @@ final class Ports {
         services.add(ControllerServiceGrpc.getServiceDescriptor());
         services.add(NodeServiceGrpc.getServiceDescriptor());
         services.add(ReplicationServiceGrpc.getServiceDescriptor());
-services.add(TransactionPeerServiceGrpc.getServiceDescriptor());
+        services.add(TransactionPeerServiceGrpc.getServiceDescriptor());
         return MethodTable.of(services);
     }
 

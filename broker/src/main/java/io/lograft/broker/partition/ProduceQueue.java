@@ -19,7 +19,7 @@ import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.dataplane.api.TransactionalProduce;
 import io.lograft.dataplane.api.transaction.TransactionPeers;
 import io.lograft.dataplane.api.transaction.TransactionResponses;
-import io.lograft.proto.v1.TransactionResponse;
+import io.lograft.proto.internal.v1.TransactionResponse;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -14,10 +14,10 @@ import io.lograft.dataplane.api.transaction.TransactionResponses;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.op.InternalTopics;
 import io.lograft.proto.internal.v1.Marker;
+import io.lograft.proto.internal.v1.TransactionResponse;
 import io.lograft.proto.internal.v1.TransactionStep;
 import io.lograft.proto.v1.AddOffsetsToTransactionRequest;
 import io.lograft.proto.v1.AddToTransactionRequest;
-import io.lograft.proto.v1.TransactionResponse;
 import java.util.function.Consumer;
 
 /** Runs the steps whose partition this node leads. Thread-safe; answers on any loop. */

@@ -1,6 +1,7 @@
 package io.lograft.broker.transaction;
 
 import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
 import io.lograft.base.CallType;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
@@ -33,16 +34,23 @@ import io.lograft.proto.batch.TransactionMarker;
 import io.lograft.proto.internal.v1.Marker;
 import io.lograft.proto.internal.v1.PartitionMarker;
 import io.lograft.proto.internal.v1.PendingOffsets;
+import io.lograft.proto.internal.v1.TransactionResponse;
 import io.lograft.proto.internal.v1.TransactionStep;
 import io.lograft.proto.v1.AbortTransactionRequest;
+import io.lograft.proto.v1.AbortTransactionResponse;
 import io.lograft.proto.v1.AddOffsetsToTransactionRequest;
+import io.lograft.proto.v1.AddOffsetsToTransactionResponse;
 import io.lograft.proto.v1.AddToTransactionRequest;
+import io.lograft.proto.v1.AddToTransactionResponse;
+import io.lograft.proto.v1.DescribeTransactionResponse;
+import io.lograft.proto.v1.EndTransactionResponse;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.FindTransactionCoordinatorRequest;
+import io.lograft.proto.v1.FindTransactionCoordinatorResponse;
 import io.lograft.proto.v1.HangingTransaction;
 import io.lograft.proto.v1.InitProducerResponse;
+import io.lograft.proto.v1.InitTransactionsResponse;
 import io.lograft.proto.v1.ListTransactionsResponse;
-import io.lograft.proto.v1.TransactionResponse;
 import io.lograft.proto.v1.TransactionalProducer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -126,31 +134,37 @@ public final class TransactionApi implements TransactionPeers {
         return List.of(
                 call(
                         Rpc.INIT_TRANSACTIONS,
+                        InitTransactionsResponse.parser(),
                         RequestKind.INIT_TRANSACTIONS,
                         message -> id(message.getTransactionalId()),
                         forward(message -> step().setInit(message))),
                 call(
                         Rpc.ADD_TO_TRANSACTION,
+                        AddToTransactionResponse.parser(),
                         RequestKind.ADD_TO_TRANSACTION,
                         message -> resources(message.getProducer(), message.getGroupsList()),
                         this::add),
                 call(
                         Rpc.ADD_OFFSETS_TO_TRANSACTION,
+                        AddOffsetsToTransactionResponse.parser(),
                         RequestKind.ADD_OFFSETS_TO_TRANSACTION,
                         message -> resources(message.getProducer(), List.of(message.getGroup())),
                         this::addOffsets),
                 call(
                         Rpc.END_TRANSACTION,
+                        EndTransactionResponse.parser(),
                         RequestKind.END_TRANSACTION,
                         message -> id(message.getProducer().getTransactionalId()),
                         forward(message -> step().setEnd(message))),
                 call(
                         Rpc.ABORT_TRANSACTION,
+                        AbortTransactionResponse.parser(),
                         RequestKind.ABORT_TRANSACTION,
                         message -> message.hasHanging() ? Resource.cluster() : id(message.getTransactionalId()),
                         forward(this::abort)),
                 call(
                         Rpc.DESCRIBE_TRANSACTION,
+                        DescribeTransactionResponse.parser(),
                         RequestKind.DESCRIBE_TRANSACTION,
                         message -> id(message.getTransactionalId()),
                         (message, request, reply) -> send(
@@ -159,6 +173,7 @@ public final class TransactionApi implements TransactionPeers {
                                 found -> reply.accept(queries.withTopicNames(found)))),
                 call(
                         Rpc.FIND_TRANSACTION_COORDINATOR,
+                        FindTransactionCoordinatorResponse.parser(),
                         RequestKind.FIND_TRANSACTION_COORDINATOR,
                         message -> id(message.getTransactionalId()),
                         this::find),
@@ -181,27 +196,36 @@ public final class TransactionApi implements TransactionPeers {
         void run(Q message, Request request, Consumer<TransactionResponse> reply);
     }
 
-    private <Q extends Message> Call<Q, TransactionResponse> call(
-            CallType<Q, TransactionResponse> type,
+    private <Q extends Message, P extends Message> Call<Q, P> call(
+            CallType<Q, P> type,
+            Parser<P> parser,
             RequestKind kind,
             Function<Q, List<Resource>> resources,
             Action<Q> action) {
-        return new Call<>(type, kind, resources, TransactionResponse::getError, (message, request, reply) -> {
-            Resource subject = resources.apply(message).get(0);
-            try {
-                action.run(
-                        message,
-                        request,
-                        response -> reply.reply(
-                                subject instanceof Resource.TransactionalId id
-                                        ? response.toBuilder()
-                                                .setCoordinator(Hints.message(coordinator(id.name(), request)))
-                                                .build()
-                                        : response));
-            } catch (LograftException invalid) {
-                reply.reply(TransactionResponses.refused(invalid.code(), String.valueOf(invalid.getMessage())));
-            }
-        });
+        return new Call<>(
+                type,
+                kind,
+                resources,
+                response -> TransactionResponses.of(response).getError(),
+                (message, request, reply) -> {
+                    Consumer<TransactionResponse> answer =
+                            result -> reply.reply(TransactionResponses.convert(result, parser));
+                    Resource subject = resources.apply(message).get(0);
+                    try {
+                        action.run(
+                                message,
+                                request,
+                                response -> answer.accept(
+                                        subject instanceof Resource.TransactionalId id
+                                                ? response.toBuilder()
+                                                        .setCoordinator(Hints.message(coordinator(id.name(), request)))
+                                                        .build()
+                                                : response));
+                    } catch (LograftException invalid) {
+                        answer.accept(
+                                TransactionResponses.refused(invalid.code(), String.valueOf(invalid.getMessage())));
+                    }
+                });
     }
 
     private <Q> Action<Q> forward(Function<Q, TransactionStep.Builder> step) {

@@ -7,8 +7,8 @@ import io.lograft.base.LograftException;
 import io.lograft.base.Timer;
 import io.lograft.client.core.AdminCalls.Answer;
 import io.lograft.proto.v1.AddOffsetsToTransactionRequest;
+import io.lograft.proto.v1.EndTransactionResponse;
 import io.lograft.proto.v1.GroupOffset;
-import io.lograft.proto.v1.TransactionResponse;
 import io.lograft.proto.v1.TransactionalProducer;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -337,7 +337,7 @@ public final class ProducerTransactions {
         });
     }
 
-    private void onCommitResponse(TransactionResponse reply, boolean repeated) {
+    private void onCommitResponse(EndTransactionResponse reply, boolean repeated) {
         ErrorCode code = Failures.code(reply.getError());
         if (repeated && code != ErrorCode.NONE && code != ErrorCode.TRANSACTION_ABORTED) {
             throw unknownOutcome(Failures.of(reply.getError()));
@@ -348,7 +348,7 @@ public final class ProducerTransactions {
     }
 
     /** Throws the coordinator's permanent error, if any, after entering the state that it implies. */
-    private void check(TransactionResponse reply) {
+    private void check(EndTransactionResponse reply) {
         switch (Failures.code(reply.getError())) {
             case NONE -> {
                 return;

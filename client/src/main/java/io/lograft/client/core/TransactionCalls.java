@@ -12,11 +12,16 @@ import io.lograft.base.Rng;
 import io.lograft.client.core.AdminCalls.Answer;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.AddOffsetsToTransactionRequest;
+import io.lograft.proto.v1.AddOffsetsToTransactionResponse;
 import io.lograft.proto.v1.EndTransactionRequest;
+import io.lograft.proto.v1.EndTransactionResponse;
+import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.InitTransactionsRequest;
-import io.lograft.proto.v1.TransactionResponse;
+import io.lograft.proto.v1.InitTransactionsResponse;
+import io.lograft.proto.v1.LeaderHint;
 import io.lograft.proto.v1.TransactionalProducer;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +57,12 @@ public final class TransactionCalls {
                 .setTimeoutMs(transactionTimeoutMs);
         InitTransactionsRequest request = (current == null ? init : init.setCurrent(current)).build();
         // An abandoned attempt could fence the producer that its retry returns, so the first one gets the full time.
-        return new Call<>(Rpc.INIT_TRANSACTIONS, request, timeoutMs)
+        return new Call<>(
+                        Rpc.INIT_TRANSACTIONS,
+                        request,
+                        InitTransactionsResponse::getError,
+                        InitTransactionsResponse::getCoordinator,
+                        timeoutMs)
                 .start(ATTEMPT_MS)
                 .thenApply(answer -> {
                     Failures.check(answer.reply().getError());
@@ -62,7 +72,12 @@ public final class TransactionCalls {
 
     /** Returns whether an abandoned attempt may still arrive. */
     public CompletableFuture<Boolean> addOffsets(AddOffsetsToTransactionRequest request, long timeoutMs) {
-        return new Call<>(Rpc.ADD_OFFSETS_TO_TRANSACTION, request, timeoutMs)
+        return new Call<>(
+                        Rpc.ADD_OFFSETS_TO_TRANSACTION,
+                        request,
+                        AddOffsetsToTransactionResponse::getError,
+                        AddOffsetsToTransactionResponse::getCoordinator,
+                        timeoutMs)
                 .start(FIRST_ATTEMPT_MS)
                 .thenApply(answer -> {
                     Failures.check(answer.reply().getError());
@@ -71,13 +86,18 @@ public final class TransactionCalls {
     }
 
     /** The response may carry a permanent error. Without a response, fails with {@link ErrorCode#UNKNOWN_OUTCOME}. */
-    public CompletableFuture<Answer<TransactionResponse>> end(
+    public CompletableFuture<Answer<EndTransactionResponse>> end(
             TransactionalProducer producer, boolean commit, long timeoutMs) {
         EndTransactionRequest request = EndTransactionRequest.newBuilder()
                 .setProducer(producer)
                 .setCommit(commit)
                 .build();
-        return new Call<>(Rpc.END_TRANSACTION, request, timeoutMs)
+        return new Call<>(
+                        Rpc.END_TRANSACTION,
+                        request,
+                        EndTransactionResponse::getError,
+                        EndTransactionResponse::getCoordinator,
+                        timeoutMs)
                 .start(FIRST_ATTEMPT_MS)
                 .exceptionally(failed -> {
                     throw new LograftException(
@@ -93,23 +113,32 @@ public final class TransactionCalls {
         closed = true;
     }
 
-    private final class Call<Q> implements CallHandler<TransactionResponse> {
-        private final CallType<Q, TransactionResponse> type;
+    private final class Call<Q, P> implements CallHandler<P> {
+        private final CallType<Q, P> type;
         private final Q request;
+        private final Function<P, Error> errorOf;
+        private final Function<P, LeaderHint> coordinatorOf;
         private final long timeoutMs;
         private final long deadlineMs;
-        private final CompletableFuture<Answer<TransactionResponse>> result = new CompletableFuture<>();
+        private final CompletableFuture<Answer<P>> result = new CompletableFuture<>();
         private int failures;
         private boolean doubted;
 
-        Call(CallType<Q, TransactionResponse> type, Q request, long timeoutMs) {
+        Call(
+                CallType<Q, P> type,
+                Q request,
+                Function<P, Error> errorOf,
+                Function<P, LeaderHint> coordinatorOf,
+                long timeoutMs) {
+            this.errorOf = errorOf;
+            this.coordinatorOf = coordinatorOf;
             this.type = type;
             this.request = request;
             this.timeoutMs = timeoutMs;
             this.deadlineMs = loop.clock().monotonicMs() + timeoutMs;
         }
 
-        CompletableFuture<Answer<TransactionResponse>> start(long limitMs) {
+        CompletableFuture<Answer<P>> start(long limitMs) {
             attempt(limitMs);
             return result;
         }
@@ -131,15 +160,15 @@ public final class TransactionCalls {
         }
 
         @Override
-        public void onReply(TransactionResponse reply) {
-            if (Failures.code(reply.getError()).retriable()) {
+        public void onReply(P reply) {
+            if (Failures.code(errorOf.apply(reply)).retriable()) {
                 // Even a coordinator that reports a lost leadership may have appended the change.
                 doubted = true;
-                retry(reply.getError().getMessage());
+                retry(errorOf.apply(reply).getMessage());
                 return;
             }
-            if (reply.hasCoordinator()) {
-                coordinator = reply.getCoordinator().getLeader();
+            if (coordinatorOf.apply(reply).hasAddress()) {
+                coordinator = coordinatorOf.apply(reply).getLeader();
             }
             result.complete(new Answer<>(reply, doubted));
         }

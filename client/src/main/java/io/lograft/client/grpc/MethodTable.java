@@ -1,6 +1,5 @@
 package io.lograft.client.grpc;
 
-import io.lograft.proto.v1.TransactionServiceGrpc;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServiceDescriptor;
@@ -11,6 +10,7 @@ import io.lograft.proto.v1.BatchLogServiceGrpc;
 import io.lograft.proto.v1.ClusterServiceGrpc;
 import io.lograft.proto.v1.GroupServiceGrpc;
 import io.lograft.proto.v1.MessagingServiceGrpc;
+import io.lograft.proto.v1.TransactionServiceGrpc;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class MethodTable {
                 ClusterServiceGrpc.getServiceDescriptor(),
                 GroupServiceGrpc.getServiceDescriptor(),
                 MessagingServiceGrpc.getServiceDescriptor(),
-TransactionServiceGrpc.getServiceDescriptor());
+                TransactionServiceGrpc.getServiceDescriptor());
     }
 
     /** The descriptor of a conversation. A name that is unknown, or not a bidirectional stream, is a defect. */

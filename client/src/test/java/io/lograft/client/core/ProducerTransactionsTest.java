@@ -17,10 +17,13 @@ import io.lograft.base.Net;
 import io.lograft.base.StreamType;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.sim.SimScheduler;
+import io.lograft.proto.Rpc;
 import io.lograft.proto.batch.Compression;
 import io.lograft.proto.v1.Acks;
+import io.lograft.proto.v1.AddOffsetsToTransactionResponse;
+import io.lograft.proto.v1.EndTransactionResponse;
 import io.lograft.proto.v1.GroupOffset;
-import io.lograft.proto.v1.TransactionResponse;
+import io.lograft.proto.v1.InitTransactionsResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -221,14 +224,25 @@ class ProducerTransactionsTest {
                         timeoutMs, () -> handler.onFailure(new Closed(ErrorCode.TIMED_OUT, false, "no response")));
                 return;
             }
-            TransactionResponse.Builder response = TransactionResponse.newBuilder();
+            var response = EndTransactionResponse.newBuilder();
             response.getErrorBuilder().setCodeValue(error.number());
             response.getProducerBuilder()
                     .setTransactionalId("id")
                     .setProducerId(7)
                     .setProducerEpoch(epoch++);
+            Object typed = response.build();
+            if (type.equals(Rpc.INIT_TRANSACTIONS)) {
+                typed = InitTransactionsResponse.newBuilder()
+                        .setError(response.getError())
+                        .setProducer(response.getProducer())
+                        .build();
+            } else if (type.equals(Rpc.ADD_OFFSETS_TO_TRANSACTION)) {
+                typed = AddOffsetsToTransactionResponse.newBuilder()
+                        .setError(response.getError())
+                        .build();
+            }
             @SuppressWarnings("unchecked") // A transactional producer makes no other calls.
-            P reply = (P) response.build();
+            P reply = (P) typed;
             loop.execute(() -> handler.onReply(reply));
         }
     }

@@ -1,6 +1,6 @@
 package io.lograft.dataplane.api;
 
-import io.lograft.proto.v1.TransactionResponse;
+import io.lograft.proto.internal.v1.TransactionResponse;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 

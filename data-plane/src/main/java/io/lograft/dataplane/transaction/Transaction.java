@@ -8,11 +8,11 @@ import static io.lograft.proto.v1.TransactionState.TRANSACTION_STATE_PREPARE_COM
 
 import io.lograft.dataplane.coordinator.StateRecord;
 import io.lograft.proto.internal.v1.Marker;
+import io.lograft.proto.internal.v1.TransactionResponse;
 import io.lograft.proto.transaction.v1.ProducerEpoch;
 import io.lograft.proto.transaction.v1.TransactionRecord;
 import io.lograft.proto.v1.TopicPartitions;
 import io.lograft.proto.v1.TransactionDescription;
-import io.lograft.proto.v1.TransactionResponse;
 import io.lograft.proto.v1.TransactionalProducer;
 import java.nio.charset.StandardCharsets;
 

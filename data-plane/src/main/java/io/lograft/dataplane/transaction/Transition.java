@@ -2,8 +2,8 @@ package io.lograft.dataplane.transaction;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.dataplane.api.transaction.TransactionResponses;
+import io.lograft.proto.internal.v1.TransactionResponse;
 import io.lograft.proto.transaction.v1.TransactionRecord;
-import io.lograft.proto.v1.TransactionResponse;
 import io.lograft.proto.v1.TransactionalProducer;
 import org.jspecify.annotations.Nullable;
 

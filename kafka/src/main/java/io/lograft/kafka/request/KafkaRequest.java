@@ -107,19 +107,24 @@ public final class KafkaRequest {
      */
     public <Q extends Message, P extends Message> CompletableFuture<P> call(
             CallType<Q, P> type, Q message, Function<Error, P> refusal) {
-        CompletableFuture<P> result = new CompletableFuture<>();
+        return call(type, message, Function.identity(), refusal);
+    }
+
+    <Q extends Message, P extends Message, R> CompletableFuture<R> call(
+            CallType<Q, P> type, Q message, Function<P, R> success, Function<Error, R> refusal) {
+        CompletableFuture<R> result = new CompletableFuture<>();
         if (finished) {
             return result;
         }
         CallReply<P> reply = new CallReply<>() {
             @Override
             public void reply(P response) {
-                loop().execute(() -> result.complete(response));
+                loop().execute(() -> result.complete(success.apply(response)));
             }
 
             @Override
             public void fail(ErrorCode code, String text) {
-                reply(refusal.apply(Messages.error(code, text)));
+                loop().execute(() -> result.complete(refusal.apply(Messages.error(code, text))));
             }
         };
         loop().execute(() -> broker().call(caller, type, message, loop(), reply));

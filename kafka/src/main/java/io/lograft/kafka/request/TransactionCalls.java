@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import io.lograft.base.CallType;
 import io.lograft.base.ErrorCode;
 import io.lograft.dataplane.api.transaction.TransactionResponses;
-import io.lograft.proto.v1.TransactionResponse;
+import io.lograft.proto.internal.v1.TransactionResponse;
 import io.lograft.proto.v1.TransactionalProducer;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;
@@ -13,9 +13,9 @@ import org.apache.kafka.common.protocol.Errors;
 public final class TransactionCalls {
     private TransactionCalls() {}
 
-    public static <Q extends Message> CompletableFuture<TransactionResponse> call(
-            KafkaRequest request, CallType<Q, TransactionResponse> type, Q message) {
-        return request.call(type, message, TransactionResponses::refused);
+    public static <Q extends Message, P extends Message> CompletableFuture<TransactionResponse> call(
+            KafkaRequest request, CallType<Q, P> type, Q message) {
+        return request.call(type, message, TransactionResponses::of, TransactionResponses::refused);
     }
 
     public static TransactionalProducer producer(String id, long producerId, short epoch) {

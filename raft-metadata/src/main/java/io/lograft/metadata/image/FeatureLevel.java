@@ -26,8 +26,8 @@ public record FeatureLevel(int number, String release) {
     /** From here on every broker serves the Kafka protocol, and knows the settings and group records that come with it. */
     public static final int KAFKA_PROTOCOL = 5;
 
-/** From here on every broker knows transactional batches, markers and pending offsets. */
-public static final int TRANSACTIONS = 6;
+    /** From here on every broker knows transactional batches, markers and pending offsets. */
+    public static final int TRANSACTIONS = 6;
 
     /** Whether every node of a cluster at this level can read the message; its definition says since when it exists. */
     public boolean allows(Message message) {

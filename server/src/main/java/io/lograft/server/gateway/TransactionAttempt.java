@@ -7,9 +7,9 @@ import io.lograft.client.core.Failures;
 import io.lograft.client.core.SequencedBatches;
 import io.lograft.client.core.TopicView;
 import io.lograft.client.core.TransactionCalls;
+import io.lograft.proto.v1.EndTransactionResponse;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.PublishTransactionResponse;
-import io.lograft.proto.v1.TransactionResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -101,11 +101,11 @@ final class TransactionAttempt {
         });
     }
 
-    private CompletableFuture<TransactionResponse> end(boolean commit) {
+    private CompletableFuture<EndTransactionResponse> end(boolean commit) {
         return calls.end(plan.producer(), commit, leftMs()).thenApply(Answer::reply);
     }
 
-    private PublishTransactionResponse.Builder ended(TransactionResponse reply) {
+    private PublishTransactionResponse.Builder ended(EndTransactionResponse reply) {
         Failures.check(reply.getError());
         return PublishTransactionResponse.newBuilder().setProducer(plan.next(reply.getProducer(), topics));
     }

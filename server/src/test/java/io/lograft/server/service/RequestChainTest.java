@@ -1,6 +1,5 @@
 package io.lograft.server.service;
 
-import io.lograft.proto.v1.TransactionServiceGrpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
@@ -28,6 +27,7 @@ import io.lograft.proto.v1.MemberStart;
 import io.lograft.proto.v1.PartitionBatch;
 import io.lograft.proto.v1.ProduceRequest;
 import io.lograft.proto.v1.Subscribe;
+import io.lograft.proto.v1.TransactionServiceGrpc;
 import io.lograft.proto.v1.WatchMetadataRequest;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -47,7 +47,8 @@ class RequestChainTest {
         List<MethodDescriptor<?, ?>> calls = Stream.of(
                         AdminServiceGrpc.getServiceDescriptor(),
                         ClusterServiceGrpc.getServiceDescriptor(),
-                        GroupServiceGrpc.getServiceDescriptor(), TransactionServiceGrpc.getServiceDescriptor(),
+                        GroupServiceGrpc.getServiceDescriptor(),
+                        TransactionServiceGrpc.getServiceDescriptor(),
                         BatchLogServiceGrpc.getServiceDescriptor())
                 .flatMap(service -> service.getMethods().stream())
                 .filter(method -> method.getType() == MethodDescriptor.MethodType.UNARY)

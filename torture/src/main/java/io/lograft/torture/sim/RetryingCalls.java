@@ -1,6 +1,7 @@
 package io.lograft.torture.sim;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.lograft.base.CallType;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
@@ -9,14 +10,15 @@ import io.lograft.base.LinkHandler;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.client.core.AdminCalls;
 import io.lograft.client.core.Failures;
+import io.lograft.dataplane.api.transaction.TransactionResponses;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.internal.v1.TransactionResponse;
 import io.lograft.proto.v1.Acks;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.PartitionBatch;
 import io.lograft.proto.v1.ProduceRequest;
 import io.lograft.proto.v1.ProduceResponse;
-import io.lograft.proto.v1.TransactionResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -45,8 +47,12 @@ final class RetryingCalls {
         return retries;
     }
 
-    <Q> void call(CallType<Q, TransactionResponse> type, Q request, Consumer<TransactionResponse> then) {
-        call(type, request, TransactionResponse::getError, then);
+    <Q, P extends Message> void call(CallType<Q, P> type, Q request, Consumer<TransactionResponse> then) {
+        call(
+                type,
+                request,
+                response -> TransactionResponses.of(response).getError(),
+                response -> then.accept(TransactionResponses.of(response)));
     }
 
     <Q, P> void call(CallType<Q, P> type, Q request, Function<P, Error> error, Consumer<P> then) {

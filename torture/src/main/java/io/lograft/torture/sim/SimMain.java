@@ -133,7 +133,7 @@ public final class SimMain implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--threads must be 1 or more, was " + threads);
         }
         transactions |= canary != null && canary.startsWith("transaction-");
-if (canary != null && !planted) {
+        if (canary != null && !planted) {
             return new CanaryLoader(new CanaryCompiler(sourceTree()).compile(namedCanary()))
                     .run(spec.commandLine().getParseResult().originalArgs().toArray(String[]::new));
         }

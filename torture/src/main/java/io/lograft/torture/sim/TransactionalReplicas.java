@@ -58,7 +58,8 @@ final class TransactionalReplicas {
                 .forEach(node -> node.visitPartitions(replica -> {
                     ReplicaLog log = replica.log();
                     if (!InternalTopics.isInternal(replica.metadata().topic())) {
-                        if (log.highWatermark() == history.end(log.id()) && log.lastStableOffset(log.highWatermark()) != history.lastStableOffset(log.id())) {
+                        if (log.highWatermark() == history.end(log.id())
+                                && log.lastStableOffset(log.highWatermark()) != history.lastStableOffset(log.id())) {
                             throw history.violated(
                                     "ReplicaMatchesLog",
                                     log.id() + " on node " + node.id() + " has "
@@ -74,7 +75,7 @@ final class TransactionalReplicas {
 
     private void scan(ReplicaLog log, long offset) {
         long stable = log.lastStableOffset(log.highWatermark());
-if (offset >= stable) {
+        if (offset >= stable) {
             scans--;
             return;
         }

@@ -23,7 +23,8 @@ class CanaryTest {
         "elr-not-cleared, 2..10",
         "no-directory-sync, 1..10",
         "reply-from-speculative-image, 1..10",
-        "retention-deletes-early, 2", "transaction-read-to-high-watermark, 1..10",
+        "retention-deletes-early, 2",
+        "transaction-read-to-high-watermark, 1..10",
         "compaction-drops-latest, 4",
         "timeout-reported-as-not-written, 2..20"
     })

@@ -45,9 +45,12 @@ class SimulationTest {
         assertNull(violation, () -> violation.text());
     }
 
-    @Test void transactionsKeepTheirInvariantsAndRepeatExactly() { assertEquals(0, SimMain.run("--transactions", "--seeds", "1..8", "--twice", "--no-shrink")); }
+    @Test
+    void transactionsKeepTheirInvariantsAndRepeatExactly() {
+        assertEquals(0, SimMain.run("--transactions", "--seeds", "1..8", "--twice", "--no-shrink"));
+    }
 
-@Test
+    @Test
     void aSeedRunTwiceGivesTheSameEvents() {
         List<Fault> some = Simulation.plan(7).subList(0, 10);
         assertEquals(

@@ -1,9 +1,9 @@
 package io.lograft.dataplane.api.transaction;
 
+import io.lograft.proto.internal.v1.TransactionResponse;
 import io.lograft.proto.internal.v1.TransactionStep;
 import io.lograft.proto.v1.ListTransactionsRequest;
 import io.lograft.proto.v1.ListTransactionsResponse;
-import io.lograft.proto.v1.TransactionResponse;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -1,9 +1,9 @@
 package io.lograft.dataplane.api.transaction;
 
 import io.lograft.base.EventLoop;
+import io.lograft.proto.internal.v1.TransactionResponse;
 import io.lograft.proto.internal.v1.TransactionStep;
 import io.lograft.proto.v1.InitProducerResponse;
-import io.lograft.proto.v1.TransactionResponse;
 import java.util.function.Consumer;
 
 /** The rest of the cluster, as a coordinator needs it. Called on {@code loop}; answers there once, in a later task. */

@@ -68,7 +68,7 @@ public record StageOffsets(String group, TransactionRef transaction, List<StateR
     }
 
     private long bytes(Map<TopicIdPartition, PendingOffset> offsets) {
-        long perRecord = RECORD_OVERHEAD_BYTES + group.getBytes(StandardCharsets.UTF_8).length;
+        long perRecord = (long) RECORD_OVERHEAD_BYTES + group.getBytes(StandardCharsets.UTF_8).length;
         return offsets.values().stream()
                 .mapToLong(offset -> perRecord + offset.getSerializedSize())
                 .sum();

@@ -26,6 +26,8 @@
     <module>server</module>
     <module>junit</module>
     <module>cli</module>
+    <!-- Services precede deploy, which packages those that have been built but does not depend on them. -->
+    <module>connect</module>
     <module>deploy</module>
     <module>torture</module>
     <module>bench</module>

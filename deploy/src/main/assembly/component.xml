@@ -55,6 +55,20 @@
         <include>README.md</include>
       </includes>
     </fileSet>
+    <fileSet>
+      <directory>${maven.multiModuleProjectDirectory}/connect/target/service</directory>
+      <outputDirectory>services/connect</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <!-- The service's index of licences refers to it. -->
+      <directory>${maven.multiModuleProjectDirectory}</directory>
+      <outputDirectory>services/connect</outputDirectory>
+      <fileMode>0644</fileMode>
+      <includes>
+        <include>LICENSE</include>
+      </includes>
+    </fileSet>
   </fileSets>
   <dependencySets>
     <dependencySet>

@@ -45,9 +45,21 @@ shift /1
 goto scan
 :scanned
 
+rem A service has its own class path. Where it is missing, the command says so.
+set "service="
+if "%command%"=="migrate" set "service=connect"
+if not "%command%"=="connect" goto classpath
+if "%~2"=="plugin" set "service=connect"
+if "%~2"=="worker" set "service=connect"
+if "%~2"=="worker" set "command=service"
+:classpath
+set "libraries=%home%\lib"
+if defined service if exist "%home%\services\%service%\lib" set "libraries=%home%\services\%service%\lib"
+
 set "collector=-XX:+UseSerialGC"
 set "node_heap=-XX:MaxRAMPercentage=30 -XX:ErgoHeapSizeLimit=8g"
 if "%command%"=="server" goto server
+if "%command%"=="service" goto service
 if "%command%"=="perf" goto perf
 set "heap=-Xms32m -Xmx192m -Xmn20m"
 set options=-XX:TieredStopAtLevel=1
@@ -57,6 +69,14 @@ set options=%options% -Dio.netty.machineId=00:00:00:00:00:00:00:01
 set options=%options% -Dlog4j.provider=org.apache.logging.log4j.simple.internal.SimpleProvider
 set options=%options% -Dorg.apache.logging.log4j.simplelog.level=WARN
 set options=%options% -Dio.netty.jfr.enabled=false
+goto run
+
+:service
+set "heap=-Xms256m -Xmx512m"
+if not "%lograft_size%"=="small" set "heap=%node_heap%"
+if not "%lograft_size%"=="small" set "collector="
+set options=-XX:+ExitOnOutOfMemoryError
+set options=%options% -Dlog4j2.configurationFile="%home%\conf\log4j2-service.xml"
 goto run
 
 :perf
@@ -104,7 +124,7 @@ if not "!own:MaxRAMPercentage=!"=="!own!" set "heap="
 setlocal DisableDelayedExpansion
 if defined LOGRAFT_HEAP_OPTS set "heap=%LOGRAFT_HEAP_OPTS%"
 
-"%java%" -Xshare:auto %heap% %collector% %options% "-Dlograft.home=%home%" "-Dlograft.command=%lograft_command%" %LOGRAFT_JVM_OPTS% -cp "%home%\lib\*" io.lograft.cli.Lograft %*
+"%java%" -Xshare:auto %heap% %collector% %options% "-Dlograft.home=%home%" "-Dlograft.command=%lograft_command%" %LOGRAFT_JVM_OPTS% -cp "%libraries%\*" io.lograft.cli.Lograft %*
 exit /b %ERRORLEVEL%
 
 :nojava

@@ -28,6 +28,22 @@ import io.lograft.cli.config.TopicConfigCommand;
 import io.lograft.cli.config.TopicConfigDelete;
 import io.lograft.cli.config.TopicConfigGet;
 import io.lograft.cli.config.TopicConfigSet;
+import io.lograft.cli.connect.ConnectCommand;
+import io.lograft.cli.connect.ConnectConfig;
+import io.lograft.cli.connect.ConnectCreate;
+import io.lograft.cli.connect.ConnectDelete;
+import io.lograft.cli.connect.ConnectList;
+import io.lograft.cli.connect.ConnectOffsets;
+import io.lograft.cli.connect.ConnectPause;
+import io.lograft.cli.connect.ConnectRestart;
+import io.lograft.cli.connect.ConnectResume;
+import io.lograft.cli.connect.ConnectStatus;
+import io.lograft.cli.connect.ConnectValidate;
+import io.lograft.cli.connect.ConnectWorker;
+import io.lograft.cli.connect.Migrate;
+import io.lograft.cli.connect.PluginCommand;
+import io.lograft.cli.connect.PluginInstall;
+import io.lograft.cli.connect.PluginList;
 import io.lograft.cli.consume.Consume;
 import io.lograft.cli.debug.DebugBundle;
 import io.lograft.cli.debug.DebugCommand;
@@ -139,6 +155,8 @@ public final class CommandTree {
                         "consume",
                         "group",
                         "transaction",
+                        "connect",
+                        "migrate",
                         "perf",
                         "config",
                         "cluster",
@@ -168,6 +186,21 @@ public final class CommandTree {
             case "topic config", "config" -> List.of("get", "set", "delete");
             case "group" -> List.of("list", "describe", "lag", "reset", "delete", "delete-offsets");
             case "transaction" -> List.of("list", "describe", "abort");
+            case "connect" ->
+                List.of(
+                        "worker",
+                        "create",
+                        "list",
+                        "status",
+                        "config",
+                        "validate",
+                        "pause",
+                        "resume",
+                        "restart",
+                        "delete",
+                        "offsets",
+                        "plugin");
+            case "connect plugin" -> List.of("install", "list");
             case "perf" -> List.of("produce", "consume", "e2e");
             case "cluster" -> List.of("describe", "health", "balance");
             case "feature" -> List.of("describe", "upgrade");
@@ -213,6 +246,22 @@ public final class CommandTree {
             case "transaction list" -> new TransactionList();
             case "transaction describe" -> new TransactionDescribe();
             case "transaction abort" -> new TransactionAbort();
+            case "connect" -> new ConnectCommand();
+            case "connect worker" -> new ConnectWorker();
+            case "connect create" -> new ConnectCreate();
+            case "connect list" -> new ConnectList();
+            case "connect status" -> new ConnectStatus();
+            case "connect config" -> new ConnectConfig();
+            case "connect validate" -> new ConnectValidate();
+            case "connect pause" -> new ConnectPause();
+            case "connect resume" -> new ConnectResume();
+            case "connect restart" -> new ConnectRestart();
+            case "connect delete" -> new ConnectDelete();
+            case "connect offsets" -> new ConnectOffsets();
+            case "connect plugin" -> new PluginCommand();
+            case "connect plugin install" -> new PluginInstall();
+            case "connect plugin list" -> new PluginList();
+            case "migrate" -> new Migrate();
             case "perf" -> new PerfCommand();
             case "perf produce" -> new PerfProduce();
             case "perf consume" -> new PerfConsume();

@@ -180,6 +180,9 @@ public final class LocalCluster {
         for (LocalNode node : nodes) {
             deleteTree(node.directory());
         }
+        for (Service service : Service.values()) {
+            new LocalService(this, service).wipe();
+        }
         new PrometheusSetup(this).wipe();
         Files.deleteIfExists(directory.resolve(FILE));
         if (isCurrent()) {

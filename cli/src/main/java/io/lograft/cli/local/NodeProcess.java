@@ -89,20 +89,32 @@ public final class NodeProcess {
      */
     public static NodeProcess start(Path launcher, LocalNode node) throws IOException {
         Files.createDirectories(node.directory());
+        return start(
+                List.of(
+                        launcher.toString(),
+                        "server",
+                        "--config",
+                        node.configFile().toString()),
+                node.directory(),
+                node.logFile(),
+                node.processFile());
+    }
+
+    /** Starts the launcher, which is the first argument, detached in the same way. */
+    static NodeProcess start(List<String> arguments, Path directory, Path log, Path processFile) throws IOException {
         // Without "call", cmd.exe strips the first and the last quote of a line that has several quoted arguments.
         List<String> command =
                 new ArrayList<>(WINDOWS ? List.of("cmd.exe", "/c", "call") : List.of("/bin/sh", "-c", DETACH));
-        command.addAll(List.of(
-                launcher.toString(), "server", "--config", node.configFile().toString()));
+        command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(node.directory().toFile())
+                .directory(directory.toFile())
                 .redirectInput(ProcessBuilder.Redirect.from(new File(WINDOWS ? "NUL" : "/dev/null")))
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(node.logFile().toFile()));
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().keySet().removeIf(name -> name.startsWith("LOGRAFT_") && !JVM_VARIABLES.contains(name));
         builder.environment().put("lograft_size", "small");
         Process process = builder.start();
-        remember(process.toHandle(), node.processFile());
+        remember(process.toHandle(), processFile);
         return new NodeProcess(process.toHandle());
     }
 

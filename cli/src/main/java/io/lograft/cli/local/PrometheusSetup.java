@@ -42,7 +42,12 @@ public final class PrometheusSetup {
                 "  - job_name: lograft",
                 "    static_configs:",
                 "      - targets: " + targets.stream().collect(Collectors.joining(", ", "[", "]")),
-                "");
+                LocalService.enabled(cluster).stream().map(PrometheusSetup::job).collect(Collectors.joining()));
+    }
+
+    private static String job(LocalService local) {
+        return "  - job_name: " + local.service() + "\n    static_configs:\n      - targets: ["
+                + quoted(local.address().toString()) + "]\n";
     }
 
     private static String quoted(String text) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.local.LocalCluster;
 import io.lograft.cli.local.LocalNode;
+import io.lograft.cli.local.LocalService;
 import io.lograft.cli.local.NodeProcess;
 import io.lograft.cli.output.Json;
 import io.lograft.cli.output.Table;
@@ -21,7 +22,26 @@ final class ClusterReport {
             Json.print(System.out, json -> write(json, cluster));
         } else if (cluster.isPresent()) {
             table(cluster.get()).print(System.out);
+            printServices(LocalService.enabled(cluster.get()));
         }
+    }
+
+    private static void printServices(List<LocalService> services) {
+        if (services.isEmpty()) {
+            return;
+        }
+        Table table = new Table("SERVICE", "STATE", "PID", "URL", "LOG");
+        for (LocalService local : services) {
+            Optional<NodeProcess> process = local.process();
+            table.row(
+                    local.service(),
+                    state(process),
+                    process.map(NodeProcess::pid).orElse(null),
+                    local.url(),
+                    local.logFile());
+        }
+        System.out.println();
+        table.print(System.out);
     }
 
     private static Table table(LocalCluster cluster) {
@@ -48,6 +68,15 @@ final class ClusterReport {
         json.writeArrayFieldStart("nodes");
         for (LocalNode node : cluster.map(LocalCluster::nodes).orElse(List.of())) {
             writeNode(json, node);
+        }
+        json.writeEndArray();
+        json.writeArrayFieldStart("services");
+        for (LocalService local : cluster.map(LocalService::enabled).orElse(List.of())) {
+            json.writeStartObject();
+            json.writeStringField("name", local.service().toString());
+            json.writeObjectField("pid", local.process().map(NodeProcess::pid).orElse(null));
+            json.writeStringField("url", local.url());
+            json.writeEndObject();
         }
         json.writeEndArray();
         json.writeEndObject();

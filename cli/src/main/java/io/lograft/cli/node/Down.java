@@ -7,6 +7,7 @@ import io.lograft.cli.common.ExitCode;
 import io.lograft.cli.local.ClusterLock;
 import io.lograft.cli.local.LocalCluster;
 import io.lograft.cli.local.LocalNode;
+import io.lograft.cli.local.LocalService;
 import io.lograft.cli.local.NodeProcess;
 import io.lograft.cli.output.Terminal;
 import java.io.IOException;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Option;
 /** {@code lograft down}: stops the nodes of a local cluster in good order. */
 @Command(
         name = "down",
-        description = "Stop the local cluster. Its data is kept unless --wipe is given.",
+        description = "Stop the local cluster and its services. Its data is kept unless --wipe is given.",
         footerHeading = "%nExamples:%n",
         footer = {"  lograft down", "  lograft down --wipe"})
 public final class Down implements Callable<Integer> {
@@ -52,6 +53,11 @@ public final class Down implements Callable<Integer> {
             return ExitCode.DONE;
         }
         try (ClusterLock lock = ClusterLock.take(cluster.directory())) {
+            // Services commit their offsets while the nodes still run.
+            for (LocalService local : LocalService.enabled(cluster)) {
+                local.stop();
+                terminal.say("stopped " + local.service());
+            }
             int count = stop(cluster, terminal);
             terminal.say(count == 0 ? "no node was running" : "stopped " + count + (count == 1 ? " node" : " nodes"));
             if (wipe) {

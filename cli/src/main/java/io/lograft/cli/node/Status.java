@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 /** {@code lograft status}: the nodes of a local cluster and whether they run. */
 @Command(
         name = "status",
-        description = "Show the state of the local cluster's nodes.",
+        description = "Show the state of the local cluster's nodes and services.",
         footerHeading = "%nExamples:%n",
         footer = {"  lograft status", "  lograft status --data /tmp/lab --output json"})
 public final class Status implements Callable<Integer> {

@@ -9,14 +9,18 @@ import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.local.ClusterLock;
 import io.lograft.cli.local.LocalCluster;
 import io.lograft.cli.local.LocalNode;
+import io.lograft.cli.local.LocalService;
 import io.lograft.cli.local.NodeStarter;
 import io.lograft.cli.local.PrometheusSetup;
+import io.lograft.cli.local.Service;
 import io.lograft.cli.output.Terminal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code lograft up}: brings up a local cluster, or the nodes of it that are stopped. */
 @Command(
@@ -28,7 +32,12 @@ import picocli.CommandLine.Mixin;
             "Writes prometheus.yml to the cluster directory and prints the command to start Prometheus."
         },
         footerHeading = "%nExamples:%n",
-        footer = {"  lograft up", "  lograft up --nodes 5", "  lograft up --data /tmp/lab --base-port 19092 --nodes 1"})
+        footer = {
+            "  lograft up",
+            "  lograft up --nodes 5",
+            "  lograft up --with connect",
+            "  lograft up --data /tmp/lab --base-port 19092 --nodes 1"
+        })
 public final class Up implements Callable<Integer> {
     @Mixin
     private DataOption data;
@@ -42,24 +51,40 @@ public final class Up implements Callable<Integer> {
     @Mixin
     private DryRunOption dryRun;
 
+    @Option(
+            names = "--with",
+            split = ",",
+            paramLabel = "SERVICE",
+            description = "Also start these services: ${COMPLETION-CANDIDATES}.")
+    private List<Service> with = new ArrayList<>();
+
     @Override
     public Integer call() throws Exception {
         Terminal terminal = Terminal.standard();
         Clock clock = new SystemClock();
         LocalCluster cluster = shape.in(data.directory());
+        List<LocalService> services = LocalService.enabledOr(cluster, with);
+        for (LocalService local : services) {
+            local.service().requireIn(Launcher.home());
+            local.requirePort();
+        }
         if (dryRun.isSet()) {
             List<LocalNode> stopped = NodeStarter.stopped(cluster.nodes());
             NodeStarter.refuseTakenPorts(stopped);
             terminal.say(dryRun.told(
                     "",
                     "start " + stopped.size() + " of " + cluster.nodes().size() + " nodes in " + cluster.directory()
-                            + ", for clients on " + cluster.bootstrapServer()));
+                            + ", for clients on " + cluster.bootstrapServer()
+                            + (with.isEmpty() ? "" : ", with " + with)));
             return ExitCode.DONE;
         }
         PrometheusSetup prometheus = new PrometheusSetup(cluster);
         ClusterLock lock = ClusterLock.take(cluster.directory());
         try {
             new ClusterStart(Launcher.script(), clock, terminal).bringUp(cluster);
+            for (LocalService local : services) {
+                local.start(Launcher.script(), terminal::say);
+            }
             prometheus.write(Launcher.home());
             terminal.say("to watch it: " + prometheus.command());
         } finally {

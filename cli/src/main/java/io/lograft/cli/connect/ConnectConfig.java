@@ -1,0 +1,54 @@
+package io.lograft.cli.connect;
+
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.OutputOption;
+import io.lograft.cli.connect.api.ConnectClient;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code lograft connect config}. */
+@Command(
+        name = "config",
+        description = "Show or change a connector's settings. Secrets are masked.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  lograft connect config orders", "  lograft connect config orders --set tasks.max=4"})
+public final class ConnectConfig implements Callable<Integer> {
+    @Parameters(index = "0", paramLabel = "NAME", description = "The connector.")
+    private String name;
+
+    @Mixin
+    private WorkerOption worker;
+
+    @Mixin
+    private OutputOption output;
+
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Change a setting.")
+    private Map<String, String> changes = new TreeMap<>();
+
+    @Option(names = "--unset", paramLabel = "KEY", description = "Remove a setting.")
+    private List<String> removals = new ArrayList<>();
+
+    @Override
+    public Integer call() throws IOException, CommandFailure {
+        ConnectClient client = worker.client();
+        Map<String, String> config = client.config(name);
+        if (!changes.isEmpty() || !removals.isEmpty()) {
+            removals.forEach(config::remove);
+            config.putAll(changes);
+            config = Settings.complete(config, client);
+            Settings.requireValid(config, client, output);
+            client.put(name, config);
+        }
+        Reports.config(name, client.mask(config), output);
+        return ExitCode.DONE;
+    }
+}

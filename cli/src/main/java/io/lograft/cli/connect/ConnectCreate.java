@@ -1,0 +1,65 @@
+package io.lograft.cli.connect;
+
+import io.lograft.base.text.Values;
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.OutputOption;
+import io.lograft.cli.connect.api.ConnectClient;
+import io.lograft.cli.connect.api.ConnectorStatus;
+import io.lograft.cli.output.Terminal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code lograft connect create}. */
+@Command(
+        name = "create",
+        description = {"Validate and create a connector.", "Waits up to 30 s for its tasks, and prints their state."},
+        footerHeading = "%nExamples:%n",
+        footer = {"  lograft connect create orders.json", "  lograft connect create orders.properties --replace"})
+public final class ConnectCreate implements Callable<Integer> {
+    @Parameters(paramLabel = "FILE", description = "A JSON or properties file; - for standard input.")
+    private Path file;
+
+    @Mixin
+    private WorkerOption worker;
+
+    @Mixin
+    private OutputOption output;
+
+    @Option(names = "--replace", description = "Replace the configuration if the connector exists.")
+    private boolean replace;
+
+    @Override
+    public Integer call() throws IOException, CommandFailure {
+        ConnectorFile connector = ConnectorFile.parse(Settings.read(file));
+        ConnectClient client = worker.client();
+        boolean exists = client.names().contains(connector.name());
+        if (exists && !replace) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "connector " + Values.shown(connector.name()) + " already exists; add --replace to change it");
+        }
+        Map<String, String> config = Settings.complete(connector.config(), client);
+        Settings.requireValid(config, client, output);
+        if (exists) {
+            client.put(connector.name(), config);
+        } else {
+            client.create(connector.name(), config, connector.initialState());
+        }
+        Terminal.standard().say((exists ? "updated" : "created") + " connector " + Values.shown(connector.name()));
+        Reports.status(client.awaitStatus(connector.name(), ConnectCreate::hasStarted), output);
+        return ExitCode.DONE;
+    }
+
+    private static boolean hasStarted(ConnectorStatus status) {
+        return Set.of("FAILED", "PAUSED", "STOPPED").contains(status.state())
+                || !status.tasks().isEmpty();
+    }
+}

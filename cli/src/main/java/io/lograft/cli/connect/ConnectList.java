@@ -1,0 +1,58 @@
+package io.lograft.cli.connect;
+
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.OutputOption;
+import io.lograft.cli.connect.api.ConnectClient;
+import io.lograft.cli.connect.api.ConnectorStatus;
+import io.lograft.cli.output.Table;
+import io.lograft.cli.output.Terminal;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code lograft connect list}. */
+@Command(
+        name = "list",
+        description = "List connectors.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  lograft connect list", "  lograft connect list --output json"})
+public final class ConnectList implements Callable<Integer> {
+    @Mixin
+    private WorkerOption worker;
+
+    @Mixin
+    private OutputOption output;
+
+    @Override
+    public Integer call() throws IOException, CommandFailure {
+        ConnectClient client = worker.client();
+        List<ConnectorStatus> connectors = new ArrayList<>();
+        Table table = new Table("CONNECTOR", "TYPE", "STATE", "RUNNING TASKS", "ERROR");
+        for (String name : client.names()) {
+            ConnectorStatus status = client.status(name);
+            connectors.add(status);
+            long running = status.tasks().stream()
+                    .filter(task -> task.state().equals("RUNNING"))
+                    .count();
+            table.row(
+                    name,
+                    status.type(),
+                    status.state(),
+                    running + "/" + status.tasks().size(),
+                    status.firstError().orElse(""));
+        }
+        if (output.json()) {
+            Reports.json(Map.of("connectors", connectors));
+        } else if (connectors.isEmpty()) {
+            Terminal.standard().say("no connectors; create one: lograft connect create FILE");
+        } else {
+            table.print(System.out);
+        }
+        return ExitCode.DONE;
+    }
+}

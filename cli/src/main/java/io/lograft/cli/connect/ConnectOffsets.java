@@ -1,0 +1,74 @@
+package io.lograft.cli.connect;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.OutputOption;
+import io.lograft.cli.connect.api.ConnectClient;
+import io.lograft.cli.connect.api.SecretMask;
+import io.lograft.cli.output.Table;
+import io.lograft.cli.output.Terminal;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code lograft connect offsets}. */
+@Command(
+        name = "offsets",
+        description = "Show or reset a connector's offsets.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  lograft connect offsets orders", "  lograft connect offsets orders --reset"})
+public final class ConnectOffsets implements Callable<Integer> {
+    @Parameters(index = "0", paramLabel = "NAME", description = "The connector.")
+    private String name;
+
+    @Mixin
+    private WorkerOption worker;
+
+    @Mixin
+    private OutputOption output;
+
+    @Option(names = "--reset", description = "Stop the connector and delete its offsets. It starts over when resumed.")
+    private boolean reset;
+
+    @Override
+    public Integer call() throws IOException, CommandFailure {
+        ConnectClient client = worker.client();
+        String path = ConnectClient.path(name);
+        SecretMask mask = client.mask(client.config(name));
+        if (reset) {
+            client.call("PUT", path + "/stop");
+            client.awaitStatus(name, status -> status.isAll("STOPPED"));
+            client.call("DELETE", path + "/offsets", null, mask);
+            Terminal.standard().say("stopped the connector and reset its offsets; `lograft connect resume` starts it");
+        }
+        JsonObject document = client.call("GET", path + "/offsets", null, mask).getAsJsonObject();
+        Table table = new Table("PARTITION", "OFFSET");
+        for (JsonElement element : document.getAsJsonArray("offsets")) {
+            JsonObject entry = element.getAsJsonObject();
+            entry.asMap().values().forEach(ConnectOffsets::maskUrls);
+            table.row(entry.get("partition"), entry.get("offset"));
+        }
+        if (output.json()) {
+            Reports.json(document);
+        } else {
+            table.print(System.out);
+        }
+        return ExitCode.DONE;
+    }
+
+    /** Some sources identify a partition by its connection URL. */
+    private static void maskUrls(JsonElement element) {
+        if (element instanceof JsonObject fields) {
+            fields.asMap()
+                    .replaceAll((key, value) -> value instanceof JsonPrimitive text && text.isString()
+                            ? new JsonPrimitive(SecretMask.maskEmbedded(text.getAsString()))
+                            : value);
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package io.lograft.cli.connect;
+
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.OutputOption;
+import io.lograft.cli.connect.api.ConnectClient;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code lograft connect pause}. */
+@Command(
+        name = "pause",
+        description = "Pause a connector and its tasks.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  lograft connect pause orders"})
+public final class ConnectPause implements Callable<Integer> {
+    @Parameters(index = "0", paramLabel = "NAME", description = "The connector.")
+    private String name;
+
+    @Mixin
+    private WorkerOption worker;
+
+    @Mixin
+    private OutputOption output;
+
+    @Override
+    public Integer call() throws IOException, CommandFailure {
+        ConnectClient client = worker.client();
+        client.call("PUT", ConnectClient.path(name) + "/pause");
+        Reports.status(
+                client.awaitStatus(
+                        name,
+                        status -> status.isAll("PAUSED") || status.firstError().isPresent()),
+                output);
+        return ExitCode.DONE;
+    }
+}

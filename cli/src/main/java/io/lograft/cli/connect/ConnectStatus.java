@@ -1,0 +1,71 @@
+package io.lograft.cli.connect;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.OutputOption;
+import io.lograft.cli.connect.api.ConnectClient;
+import io.lograft.cli.connect.api.ConnectorStatus;
+import io.lograft.cli.output.Terminal;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code lograft connect status}. */
+@Command(
+        name = "status",
+        description = "Show a connector's tasks, the root cause of each failure, and a sink's lag.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  lograft connect status orders", "  lograft connect status --output json"})
+public final class ConnectStatus implements Callable<Integer> {
+    @Parameters(arity = "0..1", paramLabel = "NAME", description = "The connector. Default: all.")
+    private @Nullable String name;
+
+    @Mixin
+    private WorkerOption worker;
+
+    @Mixin
+    private OutputOption output;
+
+    @Override
+    public Integer call() throws IOException, CommandFailure {
+        ConnectClient client = worker.client();
+        List<JsonObject> documents = new ArrayList<>();
+        for (String connector : name == null ? client.names() : List.of(name)) {
+            ConnectorStatus status = client.status(connector);
+            JsonElement lag = status.type().equals("sink") ? lag(client, connector) : JsonNull.INSTANCE;
+            JsonObject document = Reports.tree(status);
+            document.add("lag", lag);
+            documents.add(document);
+            if (!output.json()) {
+                Reports.status(status, output);
+                if (!lag.isJsonNull()) {
+                    System.out.println("lag: " + lag);
+                }
+            }
+        }
+        if (output.json()) {
+            Reports.json(name == null ? Map.of("connectors", documents) : documents.get(0));
+        } else if (documents.isEmpty()) {
+            Terminal.standard().say("no connectors");
+        }
+        return ExitCode.DONE;
+    }
+
+    private static JsonElement lag(ConnectClient client, String connector) {
+        try {
+            return client.call("GET", "/lograft" + ConnectClient.path(connector) + "/lag");
+        } catch (CommandFailure unavailable) {
+            Terminal.standard().say("the lag is unknown: " + unavailable.getMessage());
+            return JsonNull.INSTANCE;
+        }
+    }
+}

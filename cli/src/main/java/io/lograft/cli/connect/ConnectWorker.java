@@ -1,0 +1,91 @@
+package io.lograft.cli.connect;
+
+import io.lograft.base.Address;
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.common.ConnectionOptions;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.connect.api.ConnectRuntime;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code lograft connect worker}. */
+@Command(
+        name = "worker",
+        description = {
+            "Run a Kafka Connect worker in the foreground.",
+            "Workers with the same group ID share the tasks. Flags override the configuration file."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  lograft connect worker",
+            "  lograft connect worker --port 8084",
+            "  lograft connect worker --config connect-distributed.properties"
+        })
+public final class ConnectWorker implements Callable<Integer> {
+    @Mixin
+    private ConnectionOptions cluster;
+
+    @Mixin
+    private PluginDirectoryOption plugins;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--config", paramLabel = "FILE", description = "Kafka Connect worker properties.")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "Serve the REST API on this loopback port. Default: the setting listeners, or "
+                    + WorkerOption.DEFAULT_PORT + ".")
+    private @Nullable Integer port;
+
+    @Option(names = "--group-id", paramLabel = "ID", description = "The workers' group. Default: lograft-connect.")
+    private @Nullable String group;
+
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Set a worker property.")
+    private Map<String, String> overrides = new TreeMap<>();
+
+    @Override
+    public Integer call() throws IOException, CommandFailure {
+        if (port != null && (port < 0 || port > 65_535)) {
+            throw new ParameterException(spec.commandLine(), "--port must be within 0..65535, got " + port);
+        }
+        Map<String, String> settings = file == null ? new TreeMap<>() : Settings.properties(Settings.read(file));
+        settings.putAll(overrides);
+        if (!settings.containsKey("bootstrap.servers")
+                || Stream.of("-b", "--profile").anyMatch(spec.commandLine().getParseResult()::hasMatchedOption)) {
+            settings.put(
+                    "bootstrap.servers",
+                    cluster.addresses().stream().map(Address::toString).collect(Collectors.joining(",")));
+        }
+        if (port != null || !settings.containsKey("listeners")) {
+            settings.put("listeners", "http://127.0.0.1:" + (port == null ? WorkerOption.DEFAULT_PORT : port));
+        }
+        if (group != null) {
+            settings.put("group.id", group);
+        }
+        if (Files.isDirectory(plugins.directory())) {
+            settings.merge(
+                    "plugin.path",
+                    plugins.directory().toString(),
+                    (own, installed) -> own.isBlank() ? installed : own + "," + installed);
+        }
+        ConnectRuntime.load().runWorker(settings);
+        return ExitCode.DONE;
+    }
+}

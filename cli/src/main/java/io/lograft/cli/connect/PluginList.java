@@ -1,0 +1,77 @@
+package io.lograft.cli.connect;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.OutputOption;
+import io.lograft.cli.connect.api.ConnectClient;
+import io.lograft.cli.output.Table;
+import io.lograft.cli.output.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code lograft connect plugin list}. */
+@Command(
+        name = "list",
+        description = "List the plugins installed on this machine, and the connectors that a worker has loaded.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  lograft connect plugin list", "  lograft connect plugin list --all"})
+public final class PluginList implements Callable<Integer> {
+    @Mixin
+    private PluginDirectoryOption plugins;
+
+    @Mixin
+    private WorkerOption worker;
+
+    @Mixin
+    private OutputOption output;
+
+    @Option(names = "--all", description = "Also list converters, transforms and predicates.")
+    private boolean all;
+
+    @Override
+    public Integer call() throws IOException, CommandFailure {
+        ConnectClient client = worker.client();
+        JsonArray loaded = new JsonArray();
+        try {
+            loaded = client.call("GET", "/connector-plugins?connectorsOnly=" + !all)
+                    .getAsJsonArray();
+        } catch (CommandFailure unavailable) {
+            Terminal.standard().say("listing only installed plugins: " + unavailable.getMessage());
+        }
+        if (output.json()) {
+            Reports.json(Map.of("installed", installed(), "plugins", loaded));
+            return ExitCode.DONE;
+        }
+        Table table = new Table("PLUGIN", "TYPE", "VERSION");
+        for (JsonElement element : loaded) {
+            JsonObject plugin = element.getAsJsonObject();
+            table.row(
+                    plugin.get("class").getAsString(),
+                    plugin.get("type").getAsString(),
+                    plugin.has("version") ? plugin.get("version").getAsString() : "");
+        }
+        installed().forEach(directory -> table.row(directory, "installed", ""));
+        table.print(System.out);
+        return ExitCode.DONE;
+    }
+
+    private List<String> installed() throws IOException {
+        if (!Files.isDirectory(plugins.directory())) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(plugins.directory())) {
+            return entries.map(Path::toString).sorted().toList();
+        }
+    }
+}

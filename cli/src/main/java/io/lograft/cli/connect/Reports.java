@@ -1,0 +1,56 @@
+package io.lograft.cli.connect;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonObject;
+import io.lograft.cli.common.OutputOption;
+import io.lograft.cli.connect.api.ConnectorStatus;
+import io.lograft.cli.connect.api.SecretMask;
+import io.lograft.cli.output.Table;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The output that several Connect commands share. */
+final class Reports {
+    private static final Gson GSON = new GsonBuilder()
+            .setPrettyPrinting()
+            .serializeNulls()
+            .disableHtmlEscaping()
+            .create();
+
+    private Reports() {}
+
+    static JsonObject tree(Object document) {
+        return GSON.toJsonTree(document).getAsJsonObject();
+    }
+
+    /** Prints a document. The fields of a map are sorted. */
+    static void json(Object document) {
+        Object ordered = document instanceof Map<?, ?> fields ? new TreeMap<>(fields) : document;
+        System.out.writeBytes((GSON.toJson(ordered) + "\n").getBytes(UTF_8));
+        System.out.flush();
+    }
+
+    static void status(ConnectorStatus status, OutputOption output) {
+        if (output.json()) {
+            json(status);
+            return;
+        }
+        Table table = new Table("CONNECTOR", "TASK", "STATE", "WORKER", "ERROR");
+        table.row(status.name(), "", status.state(), status.worker(), status.error());
+        status.tasks().forEach(task -> table.row(status.name(), task.id(), task.state(), task.worker(), task.error()));
+        table.print(System.out);
+    }
+
+    static void config(String name, SecretMask mask, OutputOption output) {
+        if (output.json()) {
+            json(Map.of("name", name, "config", mask.config()));
+            return;
+        }
+        Table table = new Table("KEY", "VALUE");
+        mask.config().forEach(table::row);
+        table.print(System.out);
+    }
+}

@@ -1,0 +1,35 @@
+package io.lograft.cli.connect.api;
+
+import io.lograft.cli.common.CommandFailure;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** A migration from Kafka. Its state is in the connector's configuration and offsets, so it can be closed and reopened. */
+public interface Migration extends AutoCloseable {
+    /**
+     * What to migrate.
+     *
+     * @param source the client properties for Kafka
+     * @param target Lograft's bootstrap servers
+     * @param quietPeriod how long Kafka must be unchanged before the switch
+     */
+    record Options(Map<String, String> source, String target, Pattern topics, Pattern groups, Duration quietPeriod) {}
+
+    /**
+     * The state after a step.
+     *
+     * @param lag offsets still to copy, by topic
+     * @param waitingFor what prevents the switch; empty if it is safe
+     */
+    record Progress(String connector, Map<String, Long> lag, Set<String> groups, List<String> waitingFor) {}
+
+    /** Mirrors new topics and measures the lag. When everything is copied, also transfers settings and group offsets. */
+    Progress step() throws IOException, CommandFailure, InterruptedException;
+
+    @Override
+    void close();
+}

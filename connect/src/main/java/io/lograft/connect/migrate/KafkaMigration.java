@@ -1,0 +1,171 @@
+package io.lograft.connect.migrate;
+
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.connect.api.ConnectClient;
+import io.lograft.cli.connect.api.ConnectorStatus;
+import io.lograft.cli.connect.api.Migration;
+import io.lograft.cli.connect.api.SecretMask;
+import io.lograft.cli.output.Table;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.commons.lang3.exception.ExceptionUtils;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
+import org.jspecify.annotations.Nullable;
+
+/** Decides when the switch is safe: Kafka is idle, every committed record is on Lograft, and settings and offsets are transferred. */
+public final class KafkaMigration implements Migration {
+    private final Options options;
+    private final ConnectClient worker;
+    private final Cluster source;
+    private final Cluster target;
+    private final TargetTopics copies;
+    private @Nullable Mirror mirror;
+    private @Nullable SourceState previous;
+    private Map<String, Long> lastLag = Map.of();
+    private long unchangedSinceNs;
+
+    private KafkaMigration(Options options, ConnectClient worker) {
+        this.options = options;
+        this.worker = worker;
+        source = Cluster.open("Kafka", options.source());
+        target = Cluster.open("Lograft", Map.of("bootstrap.servers", options.target()));
+        copies = new TargetTopics(source, target);
+    }
+
+    public static Migration open(Options options, ConnectClient worker) throws IOException {
+        try {
+            return new KafkaMigration(options, worker);
+        } catch (KafkaException invalid) {
+            throw failure(options, invalid);
+        }
+    }
+
+    @Override
+    public Progress step() throws IOException, CommandFailure, InterruptedException {
+        if (mirror == null) {
+            mirror = findMirror();
+        }
+        try {
+            return advance(mirror);
+        } catch (KafkaException | IOException failed) {
+            if (ExceptionUtils.indexOfType(failed, RetriableException.class) >= 0) {
+                return new Progress(mirror.name(), lastLag, Set.of(), List.of("retrying: " + failed.getMessage()));
+            }
+            if (failed instanceof KafkaException refused) {
+                throw failure(options, refused);
+            }
+            throw failed;
+        }
+    }
+
+    private static IOException failure(Options options, KafkaException cause) {
+        return new IOException(
+                new SecretMask(options.source(), Set.of()).apply(ExceptionUtils.getRootCauseMessage(cause))
+                        + "; check --from, --from-config and both clusters, then run the command again",
+                cause);
+    }
+
+    private Mirror findMirror() throws IOException, CommandFailure, InterruptedException {
+        String workerCluster = worker.call("GET", "/")
+                .getAsJsonObject()
+                .get("kafka_cluster_id")
+                .getAsString();
+        if (!workerCluster.equals(target.id())) {
+            throw new IOException("the worker at " + worker + " does not belong to " + target.name()
+                    + "; check --url and --bootstrap-server");
+        }
+        String sourceId = source.id();
+        if (sourceId.equals(workerCluster)) {
+            throw new IOException("--from names the target cluster itself; give Kafka's bootstrap servers");
+        }
+        return Mirror.of(worker, sourceId);
+    }
+
+    private Progress advance(Mirror connector) throws IOException, CommandFailure, InterruptedException {
+        Map<String, TopicDescription> topics = topics();
+        connector.include(topics, copies, options);
+        SourceState state = SourceState.read(source, topics.values(), options.groups());
+        List<String> waitingFor = new ArrayList<>(state.obstacles());
+        ConnectorStatus status = worker.status(connector.name());
+        if (status.firstError().isPresent()) {
+            throw new IOException(
+                    "copying failed: " + Table.printable(status.firstError().get())
+                            + "; fix the cause, then run: lograft connect restart " + connector.name());
+        }
+        if (!status.isAll("RUNNING") || status.tasks().isEmpty()) {
+            waitingFor.add("connector " + connector.name() + " is not running yet");
+        }
+        boolean unchanged = state.equals(previous);
+        if (!unchanged) {
+            previous = state;
+            unchangedSinceNs = System.nanoTime();
+        }
+        if (Duration.ofNanos(System.nanoTime() - unchangedSinceNs).compareTo(options.quietPeriod()) < 0) {
+            waitingFor.add("waiting for " + options.quietPeriod().toSeconds()
+                    + " s without writes on Kafka (stop its clients)");
+        }
+        lastLag = lag(state, connector.copied(), unchanged && state.obstacles().isEmpty());
+        if (lastLag.values().stream().anyMatch(behind -> behind > 0)) {
+            waitingFor.add("records are being copied");
+        }
+        if (waitingFor.isEmpty()) {
+            waitingFor.addAll(finish(connector, state, topics.keySet()));
+        }
+        return new Progress(connector.name(), lastLag, state.offsets().keySet(), waitingFor);
+    }
+
+    private List<String> finish(Mirror connector, SourceState state, Set<String> topics)
+            throws IOException, InterruptedException {
+        List<String> obstacles = new OffsetTranslation(source, target, state).commit(connector.offsetSyncs());
+        if (!obstacles.isEmpty()) {
+            return obstacles;
+        }
+        copies.finish(topics);
+        boolean unchanged = state.equals(SourceState.read(source, topics().values(), options.groups()));
+        return unchanged ? List.of() : List.of("Kafka changed while the offsets were translated");
+    }
+
+    private Map<String, TopicDescription> topics() throws IOException, InterruptedException {
+        Map<String, TopicDescription> topics = source.topics(options.topics().asMatchPredicate());
+        if (topics.isEmpty()) {
+            throw new IOException(
+                    source.name() + " has no topic that matches '" + options.topics() + "'; check --from and --topics");
+        }
+        return topics;
+    }
+
+    /** When Kafka is idle, a rest without committed records counts as no lag: MirrorMaker's offset never passes it. */
+    private Map<String, Long> lag(SourceState state, Map<TopicPartition, Long> copied, boolean idle)
+            throws IOException, InterruptedException {
+        Map<TopicPartition, Long> starts = source.reader().starts(state.ends().keySet());
+        Map<String, Long> lag = new TreeMap<>();
+        boolean probe = idle;
+        // Read after the connector's offsets, so that only a truncated log can be shorter than what was copied.
+        Map<TopicPartition, Long> ends = source.ends(state.ends().keySet());
+        for (Map.Entry<TopicPartition, Long> end : state.ends().entrySet()) {
+            TopicPartition partition = end.getKey();
+            long from = Math.max(starts.getOrDefault(partition, 0L), copied.getOrDefault(partition, 0L));
+            if (from > ends.getOrDefault(partition, 0L)) {
+                throw new IOException(partition + " was truncated on Kafka below the copied offset " + from
+                        + "; start over: delete the connector and the copied topics");
+            }
+            probe = probe && source.reader().count(partition, from, end.getValue(), 1) == 0;
+            lag.merge(partition.topic(), probe ? 0 : Math.max(0, end.getValue() - from), Long::sum);
+        }
+        return lag;
+    }
+
+    @Override
+    public void close() {
+        source.close();
+        target.close();
+    }
+}

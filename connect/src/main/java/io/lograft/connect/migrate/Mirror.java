@@ -1,0 +1,129 @@
+package io.lograft.connect.migrate;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.connect.api.ConnectClient;
+import io.lograft.cli.connect.api.Migration;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.connect.converters.ByteArrayConverter;
+import org.apache.kafka.connect.mirror.MirrorSourceConnector;
+
+/** The MirrorMaker connector of a migration. */
+record Mirror(ConnectClient worker, String name) {
+    /** Followed by a topic's name; the value identifies the topic on both clusters, because the connector's offsets do not. */
+    private static final String TOPIC_IDS = "lograft.topic.";
+
+    /** Finds the source cluster's connector. A new one gets a new name, because a deleted connector's offsets remain. */
+    static Mirror of(ConnectClient worker, String sourceClusterId) throws CommandFailure {
+        String prefix = "migrate-" + sourceClusterId.replaceAll("[^\\w-]", "") + "-";
+        return new Mirror(
+                worker,
+                worker.names().stream()
+                        .filter(name -> name.startsWith(prefix))
+                        .findFirst()
+                        .orElse(prefix + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX)));
+    }
+
+    TopicPartition offsetSyncs() {
+        return new TopicPartition(new SameNamePolicy().offsetSyncsTopic(name), 0);
+    }
+
+    /** Adds these topics to the connector. Topics and settings of earlier runs are kept. */
+    void include(Map<String, TopicDescription> topics, TargetTopics copies, Migration.Options options)
+            throws IOException, CommandFailure, InterruptedException {
+        Map<String, String> current = worker.names().contains(name) ? worker.config(name) : Map.of();
+        Map<String, TopicDescription> added = new TreeMap<>(topics);
+        added.keySet().removeIf(topic -> current.containsKey(TOPIC_IDS + topic));
+        if (!added.isEmpty()) {
+            copies.prepare(added);
+        }
+        Map<String, String> config = current.isEmpty() ? defaults(options.target()) : new TreeMap<>(current);
+        options.source().forEach((key, value) -> config.put("source.cluster." + key, value));
+        Map<String, TopicDescription> existing = copies.target().topics(topics::containsKey);
+        for (TopicDescription topic : topics.values()) {
+            TopicDescription copy = existing.get(topic.name());
+            if (copy == null && added.containsKey(topic.name())) {
+                throw new UnknownTopicOrPartitionException("topic " + topic.name() + " is being created");
+            }
+            if (copy == null) {
+                throw deleted(topic);
+            }
+            String ids = topic.topicId() + "," + copy.topicId();
+            if (!config.computeIfAbsent(TOPIC_IDS + topic.name(), key -> ids).equals(ids)) {
+                throw deleted(topic);
+            }
+            copies.matchPartitions(topic, copy);
+        }
+        config.put(
+                "topics",
+                config.keySet().stream()
+                        .filter(key -> key.startsWith(TOPIC_IDS))
+                        .map(key -> key.substring(TOPIC_IDS.length()).replace(".", "\\."))
+                        .collect(Collectors.joining(",")));
+        if (!config.equals(current)) {
+            worker.put(name, config);
+        }
+    }
+
+    private IOException deleted(TopicDescription topic) {
+        return new IOException(
+                "topic " + topic.name() + " was deleted or recreated during the migration; exclude it with --topics,"
+                        + " or start over: delete the connector " + name + " and the copied topics");
+    }
+
+    private Map<String, String> defaults(String target) {
+        Map<String, String> config = new TreeMap<>();
+        config.put("name", name);
+        config.put("connector.class", MirrorSourceConnector.class.getName());
+        config.put("tasks.max", "2");
+        config.put("source.cluster.alias", name);
+        config.put("target.cluster.alias", "lograft");
+        config.put("target.cluster.bootstrap.servers", target);
+        config.put("replication.policy.class", SameNamePolicy.class.getName());
+        config.put("replication.factor", "-1");
+        config.put("topics.exclude", "__consumer_offsets");
+        config.put("refresh.topics.interval.seconds", "10");
+        config.put("sync.topic.configs.enabled", "false");
+        config.put("sync.topic.acls.enabled", "false");
+        config.put("offset-syncs.topic.location", "target");
+        config.put("offset-syncs.topic.replication.factor", "-1");
+        config.put("offset.lag.max", "1000");
+        for (String part : List.of("key", "value", "header")) {
+            config.put(part + ".converter", ByteArrayConverter.class.getName());
+        }
+        config.put("source.consumer.isolation.level", "read_committed");
+        config.put("source.consumer.auto.offset.reset", "earliest");
+        config.put("source.consumer.allow.auto.create.topics", "false");
+        config.put("source.consumer.max.poll.records", "5000");
+        config.put("producer.override.compression.type", "lz4");
+        config.put("producer.override.max.request.size", TargetTopics.BATCH_BYTES_MAX);
+        return config;
+    }
+
+    /** For each partition, the Kafka offset below which Lograft has acknowledged every record. */
+    Map<TopicPartition, Long> copied() throws CommandFailure {
+        Map<TopicPartition, Long> copied = new HashMap<>();
+        for (JsonElement entry : worker.call("GET", ConnectClient.path(name) + "/offsets")
+                .getAsJsonObject()
+                .getAsJsonArray("offsets")) {
+            JsonObject partition = entry.getAsJsonObject().getAsJsonObject("partition");
+            if (entry.getAsJsonObject().get("offset") instanceof JsonObject offset) {
+                copied.put(
+                        new TopicPartition(
+                                partition.get("topic").getAsString(),
+                                partition.get("partition").getAsInt()),
+                        offset.get("offset").getAsLong() + 1);
+            }
+        }
+        return copied;
+    }
+}

@@ -1,0 +1,118 @@
+package io.lograft.connect.migrate;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.mirror.OffsetSync;
+
+/**
+ * Translates group offsets with MirrorMaker's offset syncs, once all records are copied. MirrorMaker's checkpoint connector is not
+ * used: it leaves out a group that precedes the first sync, which then starts at the end, and it ignores a group that was rewound.
+ *
+ * <p>A translation is the target offset of the nearest earlier sync, plus the number of records from there to the group's offset.
+ * Markers and duplicates on the target, and compaction on the source, can only make that too low, so no record is skipped.
+ */
+final class OffsetTranslation {
+    /** Marks offsets that a migration committed, which it may therefore move backwards. */
+    private static final String METADATA = "lograft-migrate";
+
+    private final Cluster source;
+    private final Cluster target;
+    private final SourceState state;
+    /** By partition and committed offset: the last sync before it that is not also before the next lower committed offset. */
+    private final Map<TopicPartition, NavigableMap<Long, Optional<OffsetSync>>> syncs = new HashMap<>();
+
+    OffsetTranslation(Cluster source, Cluster target, SourceState state) {
+        this.source = source;
+        this.target = target;
+        this.state = state;
+        state.offsets()
+                .values()
+                .forEach(offsets -> offsets.forEach(
+                        (partition, committed) -> syncsOf(partition).put(committed.offset(), Optional.empty())));
+    }
+
+    /** Commits the groups' offsets on the target, and returns what prevented that for some of them. */
+    List<String> commit(TopicPartition syncLog) throws IOException, InterruptedException {
+        target.reader().read(syncLog, 0, target.ends(List.of(syncLog)).getOrDefault(syncLog, 0L), record -> {
+            remember(OffsetSync.deserializeRecord(record));
+            return true;
+        });
+        Map<TopicPartition, Long> starts = target.reader().starts(syncs.keySet());
+        Map<TopicPartition, Long> ends = target.ends(syncs.keySet());
+        Set<String> active = target.groups().stream()
+                .filter(Cluster::isActive)
+                .map(GroupListing::groupId)
+                .collect(Collectors.toSet());
+        List<String> obstacles = new ArrayList<>();
+        for (Map.Entry<String, Map<TopicPartition, OffsetAndMetadata>> group :
+                state.offsets().entrySet()) {
+            String id = group.getKey();
+            Map<TopicPartition, OffsetAndMetadata> translated = new HashMap<>();
+            group.getValue().forEach((partition, committed) -> {
+                long offset = Math.max(starts.getOrDefault(partition, 0L), translate(partition, committed.offset()));
+                translated.put(
+                        partition,
+                        new OffsetAndMetadata(
+                                offset, committed.metadata().isEmpty() ? METADATA : committed.metadata()));
+            });
+            if (translated.entrySet().stream()
+                    .anyMatch(entry -> entry.getValue().offset() > ends.getOrDefault(entry.getKey(), 0L))) {
+                obstacles.add("group " + id
+                        + " has read records that are missing on Lograft (check the connector's transforms)");
+            } else if (active.contains(id) || hasReadFurther(id, translated)) {
+                obstacles.add(
+                        "group " + id + " already consumes on Lograft (delete it there, or exclude it with --groups)");
+            } else {
+                target.await(
+                        "commit the offsets of group " + id,
+                        target.admin().alterConsumerGroupOffsets(id, translated).all());
+            }
+        }
+        return obstacles;
+    }
+
+    private NavigableMap<Long, Optional<OffsetSync>> syncsOf(TopicPartition partition) {
+        return syncs.computeIfAbsent(partition, key -> new TreeMap<>());
+    }
+
+    private void remember(OffsetSync sync) {
+        NavigableMap<Long, Optional<OffsetSync>> wanted =
+                syncs.getOrDefault(sync.topicPartition(), Collections.emptyNavigableMap());
+        Long offset = wanted.higherKey(sync.upstreamOffset());
+        if (offset != null) {
+            wanted.put(offset, Optional.of(sync));
+        }
+    }
+
+    private long translate(TopicPartition partition, long offset) {
+        Optional<OffsetSync> sync = syncsOf(partition).headMap(offset, true).descendingMap().values().stream()
+                .flatMap(Optional::stream)
+                .findFirst();
+        long from = sync.map(found -> found.upstreamOffset() + 1).orElse(0L);
+        long to = Math.min(offset, state.ends().getOrDefault(partition, 0L));
+        return sync.map(found -> found.downstreamOffset() + 1).orElse(0L)
+                + source.reader().count(partition, from, to, Long.MAX_VALUE);
+    }
+
+    private boolean hasReadFurther(String group, Map<TopicPartition, OffsetAndMetadata> translated)
+            throws IOException, InterruptedException {
+        return target.offsets(group).entrySet().stream()
+                .anyMatch(own -> !own.getValue().metadata().equals(METADATA)
+                        && own.getValue().offset()
+                                > translated
+                                        .getOrDefault(own.getKey(), own.getValue())
+                                        .offset());
+    }
+}

@@ -1,0 +1,78 @@
+package io.lograft.connect.worker;
+
+import io.lograft.cli.connect.api.SecretMask;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.commons.lang3.exception.ExceptionUtils;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.connect.cli.ConnectDistributed;
+import org.apache.kafka.connect.json.JsonConverter;
+import org.apache.kafka.connect.runtime.Connect;
+
+/** Kafka's distributed worker with defaults that work on a cluster of any size. */
+public final class Worker {
+    private Worker() {}
+
+    /** Returns when the worker has stopped. */
+    public static void run(Map<String, String> settings) throws IOException {
+        Map<String, String> properties = withDefaults(settings);
+        System.err.println("starting a worker of group " + properties.get("group.id") + " for "
+                + properties.get("bootstrap.servers"));
+        Connect<?> connect;
+        try {
+            connect = new ConnectDistributed().startConnect(properties);
+        } catch (KafkaException failure) {
+            String cause = new SecretMask(settings, Set.of())
+                    .apply(failure.getMessage() + " (" + ExceptionUtils.getRootCauseMessage(failure) + ")");
+            throw new IOException(
+                    "cannot start a worker on " + properties.get("listeners") + ": " + cause
+                            + "; check --port, --bootstrap-server and the worker's settings",
+                    failure);
+        }
+        System.err.println("the worker listens on " + connect.rest().serverUrl());
+        connect.awaitStop();
+    }
+
+    static Map<String, String> withDefaults(Map<String, String> settings) {
+        Map<String, String> properties = new TreeMap<>();
+        String group = settings.getOrDefault("group.id", "lograft-connect");
+        properties.put("group.id", group);
+        for (String store : List.of("config", "offset", "status")) {
+            properties.put(store + ".storage.topic", group + "-" + store);
+            properties.put(store + ".storage.replication.factor", "-1");
+        }
+        properties.put("offset.storage.partitions", "5");
+        properties.put("key.converter", JsonConverter.class.getName());
+        properties.put("value.converter", JsonConverter.class.getName());
+        properties.put("exactly.once.source.support", "enabled");
+        properties.put("consumer.isolation.level", "read_committed");
+        properties.put("offset.flush.interval.ms", "5000");
+        // With Kafka's defaults, a dead worker's tasks wait for five minutes.
+        properties.put("scheduled.rebalance.max.delay.ms", "10000");
+        properties.put("consumer.session.timeout.ms", "15000");
+        // Connect otherwise sends 16 KiB at a time, and each request would wait for its own sync.
+        properties.put("producer.batch.size", "131072");
+        if (Stream.of("producer.enable.idempotence", "producer.acks", "producer.retries")
+                .noneMatch(settings::containsKey)) {
+            properties.put("producer.enable.idempotence", "true");
+            properties.put("producer.max.in.flight.requests.per.connection", "5");
+        }
+        properties.put("config.providers", "file,env");
+        properties.put("config.providers.file.class", "org.apache.kafka.common.config.provider.FileConfigProvider");
+        properties.put("config.providers.env.class", "org.apache.kafka.common.config.provider.EnvVarConfigProvider");
+        if (!settings.containsKey("plugin.path")) {
+            // Only third-party plugins may lack service manifests and need the slow class scan.
+            properties.put("plugin.discovery", "service_load");
+        }
+        properties.putAll(settings);
+        properties.merge(
+                "rest.extension.classes",
+                MonitoringExtension.class.getName(),
+                (own, ours) -> own.isBlank() ? ours : own + "," + ours);
+        return properties;
+    }
+}

@@ -358,3 +358,20 @@ tests:
       - alertname: LograftTransactionOpenTooLong
         eval_time: 10m
         exp_alerts: []
+  # LograftConnectTaskFailed
+  - interval: 1m
+    input_series:
+      - series: 'kafka_connect_connector_task_status{job="connect",connector="orders",task="0",status="running"}'
+        values: '1x10'
+      - series: 'kafka_connect_connector_task_status{job="connect",connector="orders",task="1",status="failed"}'
+        values: '_x5 1x5'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftConnectTaskFailed",alertstate="firing"}
+        eval_time: 8m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftConnectTaskFailed",alertstate="firing",severity="warning",connector="orders",job="connect"}'
+            value: 1
+    alert_rule_test:
+      - alertname: LograftConnectTaskFailed
+        eval_time: 4m
+        exp_alerts: []

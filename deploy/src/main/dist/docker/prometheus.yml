@@ -8,3 +8,7 @@ scrape_configs:
   - job_name: lograft
     static_configs:
       - targets: ["lograft-1:9095", "lograft-2:9095", "lograft-3:9095"]
+  # The worker of compose-connect.yaml, if it exists.
+  - job_name: connect
+    dns_sd_configs:
+      - {names: [connect], type: A, port: 8083}

@@ -180,3 +180,15 @@ groups:
           summary: "Node {{ $labels.instance }} uses {{ $value | humanizePercentage }} of the files it may open"
           description: "At the limit it can neither open logs nor take connections."
           runbook: docs/runbooks/LograftOpenFiles.md
+
+  - name: lograft-connect
+    rules:
+      - alert: LograftConnectTaskFailed
+        expr: sum by (job, connector) (kafka_connect_connector_task_status{status="failed"} or kafka_connect_connector_status{status="failed"}) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Connector {{ $labels.connector }} or one of its tasks has failed"
+          description: "It stays failed until it is restarted."
+          runbook: docs/runbooks/LograftConnectTaskFailed.md

@@ -40,7 +40,7 @@ final class DocumentsTest {
 
     /** Pages about Kafka name Kafka's settings as well. */
     private static final Set<String> ABOUT_KAFKA =
-            Set.of("coming-from-kafka.md", "comparison.md", "kafka-compatibility.md");
+            Set.of("coming-from-kafka.md", "comparison.md", "connect", "kafka-compatibility.md");
 
     private static final Pattern SETTING = Pattern.compile("[a-z]+(\\.[a-z]+)+(=.*)?");
     private static final Pattern FILE = Pattern.compile(".*\\.(properties|bat|sh|reserve|md|json|yml|log|org)");

@@ -112,7 +112,9 @@ final class PackagesTest {
 
     private static List<Map<?, ?>> manifests() throws IOException {
         List<Map<?, ?>> manifests = new ArrayList<>();
-        new Yaml().loadAll(Files.readString(MANIFESTS)).forEach(manifest -> manifests.add((Map<?, ?>) manifest));
+        for (Path file : List.of(MANIFESTS, MANIFESTS.resolveSibling("connect.yaml"))) {
+            new Yaml().loadAll(Files.readString(file)).forEach(manifest -> manifests.add((Map<?, ?>) manifest));
+        }
         return manifests;
     }
 

@@ -1,0 +1,326 @@
+package io.lograft.compat.connect;
+
+import static io.lograft.compat.connect.Workspace.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.gson.JsonObject;
+import io.lograft.base.Address;
+import io.lograft.bench.kafka.KafkaCluster;
+import io.lograft.bench.kafka.KafkaJava;
+import io.lograft.cli.connect.api.ConnectClient;
+import io.lograft.cli.connect.api.ConnectorStatus;
+import io.lograft.cli.local.LocalCluster;
+import io.lograft.cli.local.LocalService;
+import io.lograft.cli.local.NodePage;
+import io.lograft.cli.local.NodeProcess;
+import io.lograft.cli.local.Service;
+import io.lograft.compat.Programs;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The pages of docs/connect, with faults. To save time, all tests share three nodes and two workers; those that kill come last. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+final class ConnectIT {
+    private static final int PORTS = 30;
+    private static final String CDC = "change-data-capture.md";
+    private static final String CHECKSUM =
+            "SELECT count(*), md5(string_agg((id, item, quantity)::text, chr(10) ORDER BY id)) FROM orders";
+
+    private Workspace workspace;
+    private LocalCluster cluster;
+    private LocalService first;
+    private Workspace.Running second;
+    private Address secondAddress;
+
+    @BeforeAll
+    void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+        workspace = new Workspace(directory);
+        int base = IntStream.iterate(21_000, port -> port < 23_000, port -> port + PORTS)
+                .filter(port -> IntStream.range(port, port + PORTS).allMatch(ConnectIT::isFree))
+                .findFirst()
+                .orElseThrow();
+        cluster = LocalCluster.planned(workspace.file(".lograft/local"), 3, base);
+        cluster.record();
+        for (var node : cluster.nodes()) {
+            Files.writeString(
+                    node.configFile(),
+                    "group.initial.rebalance.delay.ms=0\nsession.timeout.ms=5000\n",
+                    StandardOpenOption.APPEND);
+        }
+        first = new LocalService(cluster, Service.CONNECT);
+        Path config = Files.createDirectories(first.logFile().getParent()).resolve("connect.properties");
+        Files.writeString(config, """
+        plugin.discovery=service_load
+        session.timeout.ms=6000
+        heartbeat.interval.ms=500
+        scheduled.rebalance.max.delay.ms=0
+        consumer.session.timeout.ms=6000
+        consumer.heartbeat.interval.ms=500
+        offset.flush.interval.ms=1000
+        """);
+        workspace.run(Workspace.blocks(CDC).get(0));
+        secondAddress = new Address("127.0.0.1", base + 14);
+        second =
+                workspace.start("exec ./lograft connect worker --port " + secondAddress.port() + " --config " + config);
+        eventually()
+                .ignoreExceptions()
+                .until(() -> NodePage.get(secondAddress, "/health", 0, 15_000).isOk());
+    }
+
+    @AfterAll
+    void stop() {
+        workspace.close();
+        Stream.concat(first.process().stream(), cluster.nodes().stream().flatMap(node -> NodeProcess.of(node).stream()))
+                .forEach(process -> {
+                    process.kill();
+                    process.awaitEnd(Duration.ofMinutes(1));
+                });
+    }
+
+    @Test
+    @Order(1)
+    void aFileIsCopiedThroughATopic() throws Exception {
+        workspace.run(Workspace.blocks("README.md").get(0));
+        assertEquals(
+                -1, Files.mismatch(workspace.file("testdata/flights.jsonl"), workspace.file("flights-copy.jsonl")));
+        eventually()
+                .until(() -> workspace
+                        .json("connect status file-sink")
+                        .get("lag")
+                        .toString()
+                        .equals("0"));
+        assertContains(
+                "\"position\":" + Files.size(workspace.file("flights-copy.jsonl")),
+                workspace.json("connect offsets file-source"));
+        assertEquals(
+                "PAUSED", workspace.json("connect pause file-sink").get("state").getAsString());
+        assertEquals(
+                "RUNNING",
+                workspace.json("connect resume file-sink").get("state").getAsString());
+        assertEquals(
+                "[]",
+                workspace
+                        .json("connect offsets file-source --reset")
+                        .get("offsets")
+                        .toString());
+        workspace.run("./lograft connect delete file-source; ./lograft connect delete file-sink");
+    }
+
+    @Test
+    @Order(2)
+    void invalidSettingsAreListedAndNothingIsCreated() throws Exception {
+        Files.writeString(workspace.file("invalid.properties"), "connector.class=FileStreamSource\ntasks.max=many\n");
+        JsonObject report = workspace
+                .start("./lograft connect create invalid.properties -o json")
+                .expect(1)
+                .json();
+        assertEquals(
+                Set.of("tasks.max", "topic"), report.getAsJsonObject("errors").keySet());
+        workspace.start("./lograft connect status invalid").expect(5);
+    }
+
+    @Test
+    @Order(3)
+    void aBadRecordFailsItsTaskOrGoesToTheDeadLetterTopic() throws Exception {
+        workspace.run("""
+        ./lograft topic create numbers
+        printf 'oops\\n1\\n2\\n' | ./lograft produce numbers
+        ./lograft connect create - <<EOF
+        name=numbers
+        connector.class=FileStreamSink
+        topics=numbers
+        file=numbers.txt
+        value.converter=org.apache.kafka.connect.json.JsonConverter
+        value.converter.schemas.enable=false
+        EOF
+        """);
+        eventually().untilAsserted(() -> {
+            String status = workspace.run("./lograft connect status numbers").output();
+            assertContains("JsonParseException: Unrecognized token 'oops'", status);
+            assertContains("lag: 3", status);
+        });
+        Address worker = Address.parse(taskOf("numbers", first.address()).worker());
+        assertContains(
+                "kafka_connect_connector_task_status{connector=\"numbers\",status=\"failed\",task=\"0\"} 1",
+                NodePage.get(worker, "/metrics", 1 << 20, 60_000).text());
+
+        workspace.run(
+                "./lograft connect config numbers --set errors.tolerance=all --set errors.deadletterqueue.topic.name=rejected");
+        eventually()
+                .untilAsserted(() ->
+                        assertEquals(Set.of("1", "2"), Set.copyOf(Files.readAllLines(workspace.file("numbers.txt")))));
+        eventually()
+                .untilAsserted(() ->
+                        assertEquals(Set.of("oops"), Set.copyOf(Topics.values(cluster.bootstrapServer(), "rejected"))));
+        workspace.run("./lograft connect restart numbers; ./lograft connect delete numbers");
+    }
+
+    @Test
+    @Order(4)
+    void aKafkaClusterUnderLoadIsMigrated(@TempDir Path data) throws Exception {
+        KafkaJava java = new KafkaJava(
+                Programs.kafkaLibraries(), List.of("-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        Map<String, String> options = Map.of(
+                "log.retention.ms",
+                "-1",
+                "group.initial.rebalance.delay.ms",
+                "0",
+                "offsets.topic.num.partitions",
+                "1",
+                "transaction.state.log.num.partitions",
+                "1",
+                "transaction.state.log.replication.factor",
+                "1",
+                "transaction.state.log.min.isr",
+                "1");
+        try (KafkaCluster kafka = new KafkaCluster(data, 1, java, options)) {
+            kafka.start();
+            try (var scenario = new MigrationScenario(workspace, kafka.bootstrapServers(), cluster.bootstrapServer())) {
+                scenario.run();
+            }
+        }
+    }
+
+    @Test
+    @Order(5)
+    void changeDataCaptureAndAnExactlyOnceSourceSurviveKills(@TempDir Path data) throws Exception {
+        List<String> steps = Workspace.blocks(CDC);
+        try (Postgres postgres = new Postgres(workspace, data, cluster.basePort() + 24)) {
+            workspace.run(String.join("", steps.subList(1, steps.size() - 1)));
+            assertFalse(workspace.json("connect config shop-source").toString().contains(Postgres.PASSWORD));
+            String lines = fileSourceBeside("shop-source");
+            Workspace.Running load = startLoad();
+            eventually()
+                    .until(() -> Integer.parseInt(postgres.query("replica", "SELECT max(id) FROM orders")) > 1100
+                            && !Topics.read(cluster.bootstrapServer(), lines).isEmpty());
+
+            Address survivor = killWorkerOf("shop-source");
+            NodeProcess.of(cluster.node(1)).orElseThrow().kill();
+            for (String connector : List.of("shop-source", "replica-sink", lines)) {
+                eventually()
+                        .ignoreExceptions()
+                        .untilAsserted(() -> assertEquals(
+                                new ConnectorStatus.Task(0, "RUNNING", survivor.toString(), null),
+                                taskOf(connector, survivor)));
+            }
+            Files.createFile(workspace.file("stop"));
+            load.expect(0);
+
+            String expected = postgres.query("shop", CHECKSUM);
+            eventually().untilAsserted(() -> assertEquals(expected, postgres.query("replica", CHECKSUM)));
+            List<String> written = Files.readAllLines(workspace.file("lines.txt"));
+            assertEquals(
+                    written,
+                    eventually()
+                            .until(
+                                    () -> Topics.values(cluster.bootstrapServer(), lines),
+                                    read -> read.contains(written.get(written.size() - 1))));
+            workspace.run("export LOGRAFT_CONNECT_URL=" + survivor + "\n" + steps.get(steps.size() - 1));
+        }
+    }
+
+    @Test
+    @Order(6)
+    void upRestartsADeadWorkerAndDownStopsIt() throws Exception {
+        second.process().destroyForcibly().waitFor();
+        first.process().ifPresent(NodeProcess::kill);
+        eventually().until(() -> first.process().isEmpty());
+        String services = "[{\"name\":\"connect\",\"pid\":%s,\"url\":\"" + first.url() + "\"}]";
+        assertEquals(
+                services.formatted("null"),
+                workspace.json("status").get("services").toString());
+        JsonObject status = workspace.json("up --with connect");
+        NodeProcess restarted = first.process().orElseThrow();
+        assertEquals(services.formatted(restarted.pid()), status.get("services").toString());
+        workspace.run("./lograft down --wipe");
+        assertFalse(restarted.isAlive());
+        assertFalse(Files.exists(cluster.directory()));
+    }
+
+    /** Inserts, updates and deletes rows, and appends to lines.txt, until the file "stop" exists. */
+    private Workspace.Running startLoad() throws IOException {
+        return workspace.start("""
+        n=1000
+        until [ -e stop ]; do
+          seq $n $((n + 9)) >>lines.txt
+          echo "INSERT INTO orders SELECT i, 'new ' || i, 1 FROM generate_series($n + 1, $n + 10) i;"
+          echo "UPDATE orders SET quantity = quantity + 1 WHERE id IN (1, $n - 501); DELETE FROM orders WHERE id = $n - 300;"
+          n=$((n + 10))
+          sleep 0.1
+        done | psql -q -v ON_ERROR_STOP=1 -d shop
+        """);
+    }
+
+    /** Adds sources of lines.txt until one shares the connector's worker. Returns its name, which is also its topic. */
+    private String fileSourceBeside(String connector) throws Exception {
+        Files.createFile(workspace.file("lines.txt"));
+        for (int i = 0; i < 6; i++) {
+            String name = "lines-" + i;
+            Files.writeString(workspace.file(name), """
+        connector.class=FileStreamSource
+        file=lines.txt
+        topic=%s
+        value.converter=org.apache.kafka.connect.storage.StringConverter
+        exactly.once.support=required
+        """.formatted(name));
+            workspace.run("./lograft connect create " + name);
+            if (taskOf(name, first.address())
+                    .worker()
+                    .equals(taskOf(connector, first.address()).worker())) {
+                return name;
+            }
+        }
+        throw new AssertionError("the workers do not share the tasks");
+    }
+
+    /** Returns the other worker's address. */
+    private Address killWorkerOf(String connector) throws Exception {
+        if (taskOf(connector, first.address()).worker().equals(secondAddress.toString())) {
+            second.process().destroyForcibly();
+            return first.address();
+        }
+        first.process().orElseThrow().kill();
+        return secondAddress;
+    }
+
+    private static ConnectorStatus.Task taskOf(String connector, Address worker) throws Exception {
+        return new ConnectClient(worker.toString())
+                .awaitStatus(connector, status -> !status.tasks().isEmpty())
+                .tasks()
+                .get(0);
+    }
+
+    private static void assertContains(String expected, Object actual) {
+        assertTrue(actual.toString().contains(expected), () -> expected + " is missing from " + actual);
+    }
+
+    private static boolean isFree(int port) {
+        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return socket.isBound();
+        } catch (IOException taken) {
+            return false;
+        }
+    }
+}

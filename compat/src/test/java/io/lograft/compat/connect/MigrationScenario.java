@@ -1,0 +1,194 @@
+package io.lograft.compat.connect;
+
+import static io.lograft.compat.connect.Workspace.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** The migration how-to, from a Kafka whose offsets differ from the copies': its log has a deleted start and aborted transactions. */
+final class MigrationScenario implements AutoCloseable {
+    private static final String PAYMENTS = "payments";
+    /** MirrorMaker's identity policy would rename it. */
+    private static final String HEARTBEATS = "device.heartbeats";
+
+    private static final int PARTITIONS = 3;
+    private static final int LOG_START = 150;
+    private static final Map<String, String> SETTINGS = Map.of(
+            "cleanup.policy", "compact", "message.timestamp.type", "LogAppendTime", "max.message.bytes", "20000");
+
+    private final Workspace workspace;
+    private final String kafka;
+    private final String lograft;
+    private final Admin source;
+    private final Admin target;
+    private final KafkaProducer<String, String> producer;
+    private int sent;
+
+    MigrationScenario(Workspace workspace, String kafka, String lograft) {
+        this.workspace = workspace;
+        this.kafka = kafka;
+        this.lograft = lograft;
+        source = Admin.create(Map.of("bootstrap.servers", kafka));
+        target = Admin.create(Map.of("bootstrap.servers", lograft));
+        producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", kafka, "transactional.id", "load"),
+                new StringSerializer(),
+                new StringSerializer());
+        workspace.export(Map.of("KAFKA", kafka));
+    }
+
+    void run() throws Exception {
+        fillKafka();
+        Workspace.Running migrate =
+                workspace.start(Workspace.blocks("migrate-from-kafka.md").get(0));
+        eventually().until(() -> {
+            assertTrue(migrate.process().isAlive(), migrate.output());
+            // A transaction is always open, so a slow machine cannot make Kafka look idle.
+            nextTransaction(true);
+            return migrate.output().contains("open transaction")
+                    && !Topics.read(lograft, PAYMENTS).isEmpty();
+        });
+        waitsForAnActiveGroup(migrate);
+        commit("at-start", LOG_START);
+        commit("midway", 1234);
+        producer.abortTransaction();
+        String output = migrate.expect(0).output();
+        assertTrue(output.contains("safe to switch"), output);
+        checkTopics();
+        checkGroup("at-start");
+        checkGroup("midway");
+
+        commit("midway", 321);
+        String connector = workspace
+                .json("migrate --from $KAFKA --quiet-period 1s")
+                .get("connector")
+                .getAsString();
+        checkGroup("midway");
+
+        workspace.run("./lograft connect delete " + connector);
+        output = workspace.start("./lograft migrate --from $KAFKA").expect(1).output();
+        assertTrue(output.contains("already has records on Lograft"), output);
+    }
+
+    private void fillKafka() throws Exception {
+        source.createTopics(List.of(
+                        new NewTopic(PAYMENTS, PARTITIONS, (short) 1),
+                        new NewTopic(HEARTBEATS, 1, (short) 1).configs(SETTINGS),
+                        new NewTopic("empty", 2, (short) 1)))
+                .all()
+                .get();
+        producer.initTransactions();
+        producer.beginTransaction();
+        for (int i = 0; i < 20; i++) {
+            nextTransaction(i % 4 != 3);
+        }
+        source.deleteRecords(everyPartition(RecordsToDelete.beforeOffset(LOG_START)))
+                .all()
+                .get();
+    }
+
+    private void waitsForAnActiveGroup(Workspace.Running migrate) {
+        try (var member = new KafkaConsumer<>(
+                Map.<String, Object>of("bootstrap.servers", kafka, "group.id", "live"),
+                new StringDeserializer(),
+                new StringDeserializer())) {
+            member.subscribe(List.of(PAYMENTS));
+            eventually().until(() -> {
+                assertTrue(migrate.process().isAlive(), migrate.output());
+                nextTransaction(true);
+                member.poll(Duration.ofMillis(100));
+                return migrate.output().contains("stop group live");
+            });
+        }
+    }
+
+    /** Ends the open transaction, and writes the records of the next. */
+    private void nextTransaction(boolean commit) throws Exception {
+        if (commit) {
+            producer.commitTransaction();
+        } else {
+            producer.abortTransaction();
+        }
+        producer.beginTransaction();
+        for (int i = 0; i < 300; i++, sent++) {
+            var record = new ProducerRecord<>(PAYMENTS, sent % PARTITIONS, "key " + sent, "payment " + sent);
+            record.headers().add("trace", new byte[] {(byte) sent, (byte) 0xff});
+            var unused = producer.send(record);
+        }
+        producer.send(new ProducerRecord<>(HEARTBEATS, "device " + sent, null)).get();
+        producer.flush();
+    }
+
+    private void commit(String group, long offset) throws Exception {
+        source.alterConsumerGroupOffsets(group, everyPartition(new OffsetAndMetadata(offset)))
+                .all()
+                .get();
+    }
+
+    private void checkTopics() throws Exception {
+        for (String topic : List.of(PAYMENTS, HEARTBEATS)) {
+            assertEquals(contents(Topics.read(kafka, topic)), contents(Topics.read(lograft, topic)));
+        }
+        assertEquals(
+                2,
+                target.describeTopics(List.of("empty"))
+                        .allTopicNames()
+                        .get()
+                        .get("empty")
+                        .partitions()
+                        .size());
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, HEARTBEATS);
+        Config config = target.describeConfigs(List.of(topic)).all().get().get(topic);
+        SETTINGS.forEach((key, value) -> assertEquals(value, config.get(key).value(), key));
+        assertEquals("-1", config.get("retention.ms").value(), "inherited from Kafka's broker");
+    }
+
+    private void checkGroup(String group) {
+        List<String> unread = contents(Topics.read(kafka, PAYMENTS, group, "none"));
+        Set<String> resumed = Set.copyOf(contents(Topics.read(lograft, PAYMENTS, group, "none")));
+        assertFalse(unread.isEmpty());
+        assertTrue(resumed.containsAll(unread), group + " skips records");
+        assertTrue(resumed.size() - unread.size() < 100, group + " repeats " + (resumed.size() - unread.size()));
+    }
+
+    private static List<String> contents(List<ConsumerRecord<String, String>> records) {
+        return records.stream()
+                .map(record -> record.partition() + " " + record.timestamp() + " " + record.key() + " " + record.value()
+                        + " " + Arrays.toString(record.headers().toArray()))
+                .toList();
+    }
+
+    private static <T> Map<TopicPartition, T> everyPartition(T value) {
+        return IntStream.range(0, PARTITIONS)
+                .boxed()
+                .collect(Collectors.toMap(index -> new TopicPartition(PAYMENTS, index), index -> value));
+    }
+
+    @Override
+    public void close() {
+        producer.close(Duration.ZERO);
+        source.close();
+        target.close();
+    }
+}

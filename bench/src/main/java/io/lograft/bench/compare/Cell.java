@@ -16,7 +16,9 @@ enum Cell {
     END_TO_END("e2e", Load.END_TO_END, 1_024, 1),
     TAIL("tail", Load.TAIL, 1_024, 6),
     TAIL_3("tail-3", Load.TAIL_3, 1_024, 6),
-    CATCH_UP("catch-up", Load.CATCH_UP, 1_024, 6);
+    CATCH_UP("catch-up", Load.CATCH_UP, 1_024, 6),
+    TRANSACTIONS_1("transactions-1", Load.TRANSACTIONS, 100, 3, 1),
+    TRANSACTIONS_32("transactions-32", Load.TRANSACTIONS, 100, 3, 32);
 
     /** What is done to a topic. */
     enum Load {
@@ -33,19 +35,27 @@ enum Cell {
         /** The same, and three consumers that each read all. */
         TAIL_3,
         /** A consumer reads all that is there. */
-        CATCH_UP
+        CATCH_UP,
+        /** Each producer commits one transaction after the other. */
+        TRANSACTIONS
     }
 
     private final String word;
     private final Load load;
     private final int recordBytes;
     private final int partitions;
+    private final int producers;
 
     Cell(String word, Load load, int recordBytes, int partitions) {
+        this(word, load, recordBytes, partitions, 1);
+    }
+
+    Cell(String word, Load load, int recordBytes, int partitions, int producers) {
         this.word = word;
         this.load = load;
         this.recordBytes = recordBytes;
         this.partitions = partitions;
+        this.producers = producers;
     }
 
     static List<String> words() {
@@ -71,9 +81,13 @@ enum Cell {
         return partitions;
     }
 
+    int producers() {
+        return producers;
+    }
+
     /** Whether what counts is how long a record takes, and not how many there are. */
     boolean isLatency() {
-        return load != Load.PRODUCE && load != Load.CATCH_UP;
+        return load != Load.PRODUCE && load != Load.CATCH_UP && load != Load.TRANSACTIONS;
     }
 
     @Override

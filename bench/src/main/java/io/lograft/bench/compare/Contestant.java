@@ -44,6 +44,9 @@ interface Contestant extends Closeable {
     /** The same, but each record goes to the next of so many partitions, and has {@link #PATIENT_MS} to be acknowledged. */
     LoadProducer producerInTurn(String topic, int partitions);
 
+    /** With the settings of {@link #producer}. Unlike the other methods, thread-safe. */
+    TransactionalProducer transactionalProducer(String transactionalId, int lingerMs);
+
     LoadConsumer consumerFromBeginning(String topic);
 
     LoadConsumer consumerFromNow(String topic);

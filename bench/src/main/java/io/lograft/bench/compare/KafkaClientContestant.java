@@ -5,9 +5,13 @@ import io.lograft.bench.kafka.KafkaLoadProducer;
 import io.lograft.cli.load.LoadConsumer;
 import io.lograft.cli.load.LoadProducer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.NullMarked;
 
 /** A cluster that is loaded through Kafka's Java client. */
@@ -31,6 +35,30 @@ abstract class KafkaClientContestant implements Contestant {
     @Override
     public LoadProducer producerInTurn(String topic, int partitions) {
         return new KafkaLoadProducer(options(0, PATIENT_MS), topic, partitions);
+    }
+
+    @Override
+    public TransactionalProducer transactionalProducer(String transactionalId, int lingerMs) {
+        Map<String, Object> options = options(lingerMs, DELIVERY_TIMEOUT_MS);
+        options.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, transactionalId);
+        var producer = new KafkaProducer<>(options, new ByteArraySerializer(), new ByteArraySerializer());
+        producer.initTransactions();
+        return new TransactionalProducer() {
+            @Override
+            public void commit(String topic, int partitions, List<byte[]> values) {
+                producer.beginTransaction();
+                for (int i = 0; i < values.size(); i++) {
+                    // A failed send fails the commit.
+                    var unused = producer.send(new ProducerRecord<>(topic, i % partitions, null, values.get(i)));
+                }
+                producer.commitTransaction();
+            }
+
+            @Override
+            public void close() {
+                producer.close();
+            }
+        };
     }
 
     private Map<String, Object> options(int lingerMs, int deliveryMs) {

@@ -6,7 +6,9 @@ import io.lograft.cli.load.LograftLoadConsumer;
 import io.lograft.cli.load.LograftLoadProducer;
 import io.lograft.client.LograftClient;
 import io.lograft.client.NewTopic;
+import io.lograft.client.Producer;
 import io.lograft.client.ProducerConfig;
+import io.lograft.client.ProducerRecord;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +69,32 @@ final class LograftContestant implements Contestant {
     @Override
     public LoadProducer producerInTurn(String topic, int partitions) {
         return new LograftLoadProducer(client.producer(config(0, PATIENT_MS)), topic, partitions);
+    }
+
+    @Override
+    public TransactionalProducer transactionalProducer(String transactionalId, int lingerMs) {
+        // Kafka's producers cannot share connections either.
+        LograftClient own = LograftClient.connect(cluster.bootstrapServers());
+        Producer producer = own.producer(
+                config(lingerMs, DELIVERY_TIMEOUT_MS).with(ProducerConfig.TRANSACTIONAL_ID, transactionalId));
+        producer.initTransactions();
+        return new TransactionalProducer() {
+            @Override
+            public void commit(String topic, int partitions, List<byte[]> values) {
+                producer.beginTransaction();
+                for (int i = 0; i < values.size(); i++) {
+                    // A failed send fails the commit.
+                    var unused = producer.send(new ProducerRecord(topic, values.get(i)).withPartition(i % partitions));
+                }
+                producer.commitTransaction();
+            }
+
+            @Override
+            public void close() {
+                producer.close();
+                own.close();
+            }
+        };
     }
 
     private static ProducerConfig config(int lingerMs, int deliveryMs) {

@@ -40,6 +40,7 @@ final class Trial {
     private String lasting;
     private int topics;
     private String filled;
+    private TransactionLoad transactions;
     private int voidRounds;
     private boolean warmingUp;
 
@@ -109,6 +110,9 @@ final class Trial {
 
     /** Deletes the topics that lasted for more than a round. */
     void end() {
+        if (transactions != null) {
+            transactions.close();
+        }
         Stream.of(lasting, filled).filter(Objects::nonNull).forEach(contestant::deleteTopic);
     }
 
@@ -161,6 +165,7 @@ final class Trial {
                 case HALF -> produce(topic, perSecond, ms);
                 case TAIL -> endToEnd(topic, TAIL_PACE, ms);
                 case TAIL_3 -> besideTwoMore(topic, ms);
+                case TRANSACTIONS -> transactions(topic, ms);
                 default -> endToEnd(topic, pace(), ms);
             };
         } finally {
@@ -206,6 +211,18 @@ final class Trial {
             refuseFailures(sends);
             return meter.end(figures);
         }
+    }
+
+    private Round transactions(String topic, long ms) throws IOException {
+        if (transactions == null) {
+            // The producers and their topic last for all rounds: new ones would have to warm up again.
+            lasting = topic;
+            transactions = new TransactionLoad(cell, topic, payload, clock);
+            transactions.connect(contestant, lingerMs);
+        }
+        transactions.run(LEAD_IN_MS);
+        meter.begin();
+        return meter.end(transactions.run(ms));
     }
 
     private Round catchUp() throws IOException {

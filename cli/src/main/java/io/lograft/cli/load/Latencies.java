@@ -10,7 +10,7 @@ public record Latencies(double p50, double p95, double p99, double p999, double 
     private static final double P99 = 99;
     private static final double P999 = 99.9;
 
-    static Latencies of(Histogram nanos) {
+    public static Latencies of(Histogram nanos) {
         return new Latencies(at(nanos, P50), at(nanos, P95), at(nanos, P99), at(nanos, P999), ms(nanos.getMaxValue()));
     }
 

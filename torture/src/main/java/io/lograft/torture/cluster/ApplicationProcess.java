@@ -22,6 +22,12 @@ public final class ApplicationProcess implements AutoCloseable {
      * @param log where it prints to: warnings only
      */
     public ApplicationProcess(Class<?> main, List<String> arguments, int heapMiB, Path log) throws IOException {
+        this(List.of(), main, arguments, heapMiB, log);
+    }
+
+    /** Starts it through a command that replaces itself with the JVM, such as {@code env} or {@code nsenter}. */
+    public ApplicationProcess(List<String> wrapper, Class<?> main, List<String> arguments, int heapMiB, Path log)
+            throws IOException {
         this.log = log;
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -35,6 +41,7 @@ public final class ApplicationProcess implements AutoCloseable {
                 "-cp",
                 System.getProperty("java.class.path"),
                 main.getName()));
+        command.addAll(0, wrapper);
         command.addAll(arguments);
         process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -44,6 +51,11 @@ public final class ApplicationProcess implements AutoCloseable {
 
     public boolean isAlive() {
         return process.isAlive();
+    }
+
+    /** Writes a line to its standard input. */
+    public void send(String line) throws IOException {
+        process.outputWriter().append(line).append('\n').flush();
     }
 
     /** Asks it to end, and waits until it has. */

@@ -11,6 +11,9 @@ public interface ClusterClient extends AutoCloseable {
     /** A new reader of these partitions, from their beginning. */
     RecordReader newReader(String topic, List<Integer> partitions);
 
+    /** As {@link #newReader}, with {@code isolation.level=read_committed}. */
+    RecordReader newCommittedReader(String topic, List<Integer> partitions);
+
     /** A new member of the group; {@code onRevoked} is told how many partitions it loses. */
     CommittingMember newMember(String topic, String group, IntConsumer onRevoked);
 

@@ -26,8 +26,17 @@ public final class LograftClusterClient implements ClusterClient {
 
     @Override
     public RecordReader newReader(String topic, List<Integer> partitions) {
+        return reader(topic, partitions, "read_uncommitted");
+    }
+
+    @Override
+    public RecordReader newCommittedReader(String topic, List<Integer> partitions) {
+        return reader(topic, partitions, "read_committed");
+    }
+
+    private RecordReader reader(String topic, List<Integer> partitions, String isolationLevel) {
         return new LograftReader(
-                client.consumer(),
+                client.consumer(ConsumerConfig.defaults().with(ConsumerConfig.ISOLATION_LEVEL, isolationLevel)),
                 partitions.stream()
                         .map(partition -> new TopicPartition(topic, partition))
                         .toList());

@@ -239,6 +239,11 @@ public final class Network implements Hosts {
         relay.delay(ms, moreOrLessMs);
     }
 
+    /** Holds back the next request on a relayed connection that contains this text, and disconnects its client. */
+    public HeldRequest holdRequest(String text) {
+        return relay.holdRequest(text);
+    }
+
     /** The host sends and receives no faster than this; what comes faster waits for a while, and is lost then. */
     public void slowDown(Host host, int kilobitsPerSecond) throws IOException {
         Machine machine = machineOf(host);

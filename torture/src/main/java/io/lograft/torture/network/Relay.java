@@ -3,6 +3,7 @@ package io.lograft.torture.network;
 import io.lograft.base.Address;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -31,6 +32,8 @@ final class Relay implements Closeable {
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private volatile Delay delay = new Delay(0, 0);
 
+    private volatile HeldRequest wanted;
+
     /** Owned by the loop. */
     private final Random random = new Random(SEED);
 
@@ -48,6 +51,12 @@ final class Relay implements Closeable {
             throw new IllegalArgumentException("nothing arrives before it was sent: " + middleMs + " - " + spreadMs);
         }
         delay = new Delay(middleMs, spreadMs);
+    }
+
+    HeldRequest holdRequest(String text) {
+        HeldRequest request = new HeldRequest(text);
+        wanted = request;
+        return request;
     }
 
     /** The port on this address that leads to the server from now on. */
@@ -113,6 +122,16 @@ final class Relay implements Closeable {
 
         @Override
         public void channelRead(ChannelHandlerContext from, Object piece) {
+            HeldRequest request = wanted;
+            boolean fromClient = from.channel().parent() != null;
+            if (fromClient && request != null && request.matches((ByteBuf) piece)) {
+                wanted = null;
+                from.pipeline().remove(this);
+                to.pipeline().remove(Direction.class);
+                request.hold((ByteBuf) piece, to);
+                from.close();
+                return;
+            }
             later(() -> to.writeAndFlush(piece));
         }
 

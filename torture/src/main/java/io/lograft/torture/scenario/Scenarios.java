@@ -47,6 +47,7 @@ import io.lograft.torture.scenario.stress.Overload;
 import io.lograft.torture.scenario.time.ClockJumps;
 import io.lograft.torture.scenario.time.ShortPauses;
 import io.lograft.torture.scenario.time.ZombieLeader;
+import io.lograft.torture.scenario.transaction.Transactions;
 import java.util.List;
 
 /** All scenarios there are. */
@@ -95,6 +96,7 @@ public final class Scenarios {
             new ClientSoak(),
             new CompactionRaces(),
             new GroupRaces(),
+            new Transactions(),
             new HostileMembers(),
             new HostilePeers(),
             new AddBroker(),

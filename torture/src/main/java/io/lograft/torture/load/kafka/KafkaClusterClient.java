@@ -37,21 +37,32 @@ public final class KafkaClusterClient implements ClusterClient {
     }
 
     /** One that is told when the log was cut below its place, instead of going elsewhere by itself. */
-    private KafkaConsumer<byte[], byte[]> consumer() {
+    private KafkaConsumer<byte[], byte[]> consumer(String isolationLevel) {
         return new KafkaConsumer<>(
                 Map.of(
                         CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
                         bootstrapServers,
                         ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
-                        "none"),
+                        "none",
+                        ConsumerConfig.ISOLATION_LEVEL_CONFIG,
+                        isolationLevel),
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer());
     }
 
     @Override
     public RecordReader newReader(String topic, List<Integer> partitions) {
+        return reader(topic, partitions, "read_uncommitted");
+    }
+
+    @Override
+    public RecordReader newCommittedReader(String topic, List<Integer> partitions) {
+        return reader(topic, partitions, "read_committed");
+    }
+
+    private RecordReader reader(String topic, List<Integer> partitions, String isolationLevel) {
         return new KafkaReader(
-                consumer(),
+                consumer(isolationLevel),
                 partitions.stream()
                         .map(partition -> new TopicPartition(topic, partition))
                         .toList());
@@ -93,7 +104,7 @@ public final class KafkaClusterClient implements ClusterClient {
     @Override
     public long endOffset(String topic, int partition) {
         TopicPartition wanted = new TopicPartition(topic, partition);
-        try (KafkaConsumer<byte[], byte[]> consumer = consumer()) {
+        try (KafkaConsumer<byte[], byte[]> consumer = consumer("read_uncommitted")) {
             return consumer.endOffsets(List.of(wanted)).get(wanted);
         }
     }

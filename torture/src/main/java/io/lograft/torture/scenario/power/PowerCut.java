@@ -78,7 +78,7 @@ public final class PowerCut implements BenchScenario {
     }
 
     /** Nobody writes between the first cut and the last, and nobody notices. */
-    static void cutPower(List<NodeProcess> victims) throws IOException {
+    public static void cutPower(List<NodeProcess> victims) throws IOException {
         for (NodeProcess node : victims) {
             node.stop();
         }

@@ -1,0 +1,5 @@
+/** Faults during exactly-once processing. */
+@NullMarked
+package io.lograft.torture.scenario.transaction;
+
+import org.jspecify.annotations.NullMarked;

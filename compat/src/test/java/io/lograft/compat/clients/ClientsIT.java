@@ -130,6 +130,29 @@ class ClientsIT {
                         .toList());
     }
 
+    @Test
+    void allSkipWhatAnOldKafkaClientAborted(LograftCluster cluster) throws Exception {
+        cluster.createTopic("ledger", 1);
+        Programs.run(scratch, "", drivers().get("java2"), "transact", cluster.bootstrapServers(), "ledger");
+        for (var driver : drivers().entrySet()) {
+            String group = driver.getKey() + "-ledger";
+            String read = Programs.run(
+                    scratch, "", driver.getValue(), "consume", cluster.bootstrapServers(), "ledger", group, "2");
+            assertEquals(
+                    List.of("first|v|origin=app", "last|v|origin=app"),
+                    read.lines().toList(),
+                    group);
+        }
+        assertEquals(Map.of(), cluster.admin().listGroupOffsets("aborted").join());
+        assertEquals(
+                4,
+                cluster.admin()
+                        .listGroupOffsets("last")
+                        .join()
+                        .get(new TopicPartition("ledger", 0))
+                        .offset());
+    }
+
     private void assertAllRead(LograftCluster cluster, String topic, List<String> expected, long offsets)
             throws Exception {
         for (var driver : drivers().entrySet()) {

@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -21,6 +23,7 @@ public final class JavaDriver {
         switch (args[0]) {
             case "produce" -> produce(args[1], args[2], args[3], args[4]);
             case "consume" -> consume(args[1], args[2], args[3], Integer.parseInt(args[4]));
+            case "transact" -> transact(args[1], args[2]);
             default -> {
                 try (LograftCluster cluster = LograftCluster.start()) {
                     produce(cluster.bootstrapServers(), "auto", "app", "v");
@@ -44,9 +47,46 @@ public final class JavaDriver {
         }
     }
 
+    /** Runs three transactions, of which the second aborts. Each has a record, and an offset for a group named like its key. */
+    private static void transact(String servers, String topic) throws Exception {
+        try (var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", servers, "transactional.id", topic),
+                new StringSerializer(),
+                new StringSerializer())) {
+            producer.initTransactions();
+            for (String key : List.of("first", "aborted", "last")) {
+                var record = new ProducerRecord<>(topic, key, "v");
+                record.headers().add("origin", "app".getBytes(UTF_8));
+                try (var consumer = new KafkaConsumer<>(
+                        Map.of("bootstrap.servers", servers, "group.id", key),
+                        new StringDeserializer(),
+                        new StringDeserializer())) {
+                    producer.beginTransaction();
+                    long offset = producer.send(record).get().offset();
+                    producer.sendOffsetsToTransaction(
+                            Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(offset)),
+                            consumer.groupMetadata());
+                }
+                if (key.equals("aborted")) {
+                    producer.abortTransaction();
+                } else {
+                    producer.commitTransaction();
+                }
+            }
+        }
+    }
+
     private static void consume(String servers, String topic, String group, int count) {
         try (var consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", servers, "group.id", group, "auto.offset.reset", "earliest"),
+                Map.of(
+                        "bootstrap.servers",
+                        servers,
+                        "group.id",
+                        group,
+                        "auto.offset.reset",
+                        "earliest",
+                        "isolation.level",
+                        "read_committed"),
                 new StringDeserializer(),
                 new StringDeserializer())) {
             consumer.subscribe(List.of(topic));

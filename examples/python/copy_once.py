@@ -82,6 +82,8 @@ def copy(given):
         try:
             for response in reader.messaging.Subscribe(iter(requests.get, None)):
                 deadline = None
+                if response.HasField("started") and not response.started.read_committed:
+                    sys.exit(f"copy_once.py: {reader.address} does not support read_committed; upgrade it")
                 if not response.HasField("records"):
                     continue
                 request = transaction(given, producer, response.records)

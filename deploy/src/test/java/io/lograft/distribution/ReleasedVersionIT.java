@@ -61,7 +61,10 @@ final class ReleasedVersionIT {
 
             String setting = "$cli topic config set plain message.timestamp.type=LogAppendTime\n";
             assertTrue(shell.bash(current + setting).expect(1).err().contains("lograft feature upgrade"));
+            String transaction = current + "$cli transaction describe nobody";
+            assertTrue(shell.bash(transaction).expect(1).err().contains("transactions need feature level 6"));
             output(shell, current + "$cli feature upgrade\n" + setting);
+            assertTrue(shell.bash(transaction).expect(5).err().contains("nobody"));
             assertEquals(extended, output(shell, old + readAll));
         } finally {
             shell.wipe(shell.home().resolve(".lograft/local"));

@@ -16,8 +16,10 @@ class ApiTableTest {
     void keysVersionsAndHeadersAreKafkas() {
         for (KafkaApi api : KafkaApi.values()) {
             ApiKeys theirs = ApiKeys.forId(api.key());
+            // Only brokers send its later versions.
+            short latest = api == KafkaApi.ADD_PARTITIONS_TO_TXN ? 3 : theirs.latestVersion(false);
             assertEquals(
-                    List.of(theirs.name(), theirs.oldestVersion(), theirs.latestVersion(false)),
+                    List.of(theirs.name(), theirs.oldestVersion(), latest),
                     List.of(api.name(), api.minVersion(), api.maxVersion()));
             for (short version = api.minVersion(); version <= api.maxVersion(); version++) {
                 assertEquals(theirs.requestHeaderVersion(version), api.requestHeaderVersion(version), api.name());

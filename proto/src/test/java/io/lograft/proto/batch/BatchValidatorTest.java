@@ -30,7 +30,10 @@ class BatchValidatorTest {
         accepted(batch -> batch.stamp(Long.MAX_VALUE, 5));
         refused(ErrorCode.INVALID_BATCH, "magic 1", batch -> batch.buffer().put(BatchLayout.MAGIC, (byte) 1));
         refused(ErrorCode.INVALID_BATCH, "control", batch -> attributes(batch, 0x20));
-        refused(ErrorCode.INVALID_BATCH, "transactional", batch -> attributes(batch, 0x10));
+        refused(ErrorCode.INVALID_BATCH, "transactional", batch -> {
+            batch.setProducer(-1, (short) -1, -1);
+            attributes(batch, 0x10);
+        });
         refused(ErrorCode.INVALID_BATCH, "log-append time", batch -> attributes(batch, 0x08));
         refused(ErrorCode.INVALID_BATCH, "0x40", batch -> attributes(batch, 0x40));
         refused(ErrorCode.INVALID_BATCH, "0x8000", batch -> attributes(batch, 0x8000));

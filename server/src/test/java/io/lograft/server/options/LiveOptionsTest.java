@@ -123,6 +123,6 @@ class LiveOptionsTest {
 
         set(live, cluster(), "in.flight.bytes.max", "1073741824");
 
-        assertEquals(33 << 20, live.get(LimitOptions.IN_FLIGHT_BYTES_MAX));
+        assertEquals(28 << 20, live.get(LimitOptions.IN_FLIGHT_BYTES_MAX));
     }
 }

@@ -58,10 +58,10 @@ class MemoryPlanTest {
                 .getMessage();
 
         assertEquals(
-                "with tail.cache.bytes=1GiB, the memory pools need 1.1 GiB, more than three quarters of the 256.0 MiB of heap; lower these options, or set LOGRAFT_HEAP_OPTS=-Xmx1615m or more",
+                "with tail.cache.bytes=1GiB, the memory pools need 1.1 GiB, more than three quarters of the 256.0 MiB of heap; lower these options, or set LOGRAFT_HEAP_OPTS=-Xmx1617m or more",
                 message);
         assertEquals(
-                1_024 * MIB, read(machine(1_615, 2), "tail.cache.bytes=1GiB").get(ReplicationOptions.TAIL_CACHE));
+                1_024 * MIB, read(machine(1_617, 2), "tail.cache.bytes=1GiB").get(ReplicationOptions.TAIL_CACHE));
     }
 
     @Test

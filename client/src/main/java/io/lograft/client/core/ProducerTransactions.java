@@ -236,8 +236,9 @@ public final class ProducerTransactions {
 
     /** Aborts, unless no transaction is open or somebody may still commit it. For a producer that is closing. */
     public CompletableFuture<Void> abortUnprepared(long timeoutMs) {
-        return CompletableFuture.supplyAsync(() -> isActive() && !mayBeCommitted, loop)
-                .thenCompose(open -> open ? abort(timeoutMs) : done());
+        CompletableFuture<Boolean> open = new CompletableFuture<>();
+        loop.execute(() -> open.complete(isActive() && !mayBeCommitted));
+        return open.thenCompose(isOpen -> isOpen ? abort(timeoutMs) : done());
     }
 
     /** A write failed before it reached the accumulator, so the open transaction must not commit. */

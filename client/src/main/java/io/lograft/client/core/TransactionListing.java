@@ -121,9 +121,10 @@ public final class TransactionListing {
     private <T> CompletableFuture<List<T>> round(
             Supplier<Stream<CompletableFuture<List<T>>>> requests, long deadlineMs, int failures) {
         long delayMs = failures == 0 ? 0 : backoff.delayMs(failures, rng);
-        return CompletableFuture.supplyAsync(
-                        () -> requests.get().toList(), task -> loop.run(() -> loop.schedule(delayMs, task)))
-                .thenCompose(TransactionListing::concatenate)
+        CompletableFuture<Boolean> due = new CompletableFuture<>();
+        CompletableFuture<List<T>> replies = due.thenCompose(now -> concatenate(requests.get().toList()));
+        loop.run(() -> loop.schedule(delayMs, () -> due.complete(true)));
+        return replies
                 .exceptionallyCompose(failed -> {
                     LograftException why = Failures.of(failed);
                     if (!why.code().retriable() || metadata.isClosed()) {

@@ -71,27 +71,45 @@ class TransactionLimitsTest {
 
     private void start(String option, String value) {
         cluster = LograftCluster.start(1, Map.of(option, value));
-        channel = ManagedChannelBuilder.forTarget(cluster.bootstrapServers()).usePlaintext().build();
+        channel = ManagedChannelBuilder.forTarget(cluster.bootstrapServers())
+                .usePlaintext()
+                .build();
         stub = TransactionServiceGrpc.newBlockingStub(channel);
     }
 
     private InitTransactionsResponse init(String id) {
-        return stub.initTransactions(InitTransactionsRequest.newBuilder().setTransactionalId(id).setTimeoutMs(600_000).build());
+        return stub.initTransactions(InitTransactionsRequest.newBuilder()
+                .setTransactionalId(id)
+                .setTimeoutMs(600_000)
+                .build());
     }
 
     private TransactionalProducer initialized(String id) {
-        return await().atMost(LIMIT).until(() -> init(id), InitTransactionsResponse::hasProducer).getProducer();
+        return await().atMost(LIMIT)
+                .until(() -> init(id), InitTransactionsResponse::hasProducer)
+                .getProducer();
     }
 
     private void begin(TransactionalProducer producer) {
-        assertFalse(stub.addToTransaction(AddToTransactionRequest.newBuilder().setProducer(producer).addGroups("g").build()).hasError());
+        assertFalse(stub.addToTransaction(AddToTransactionRequest.newBuilder()
+                        .setProducer(producer)
+                        .addGroups("g")
+                        .build())
+                .hasError());
     }
 
     private ErrorCode commit(TransactionalProducer producer) {
-        return stub.endTransaction(EndTransactionRequest.newBuilder().setProducer(producer).setCommit(true).build()).getError().getCode();
+        return stub.endTransaction(EndTransactionRequest.newBuilder()
+                        .setProducer(producer)
+                        .setCommit(true)
+                        .build())
+                .getError()
+                .getCode();
     }
 
     private List<String> ids() {
-        return cluster.admin().listTransactions().join().stream().map(TransactionDescription::transactionalId).toList();
+        return cluster.admin().listTransactions().join().stream()
+                .map(TransactionDescription::transactionalId)
+                .toList();
     }
 }

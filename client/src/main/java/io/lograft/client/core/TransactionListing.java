@@ -122,22 +122,22 @@ public final class TransactionListing {
             Supplier<Stream<CompletableFuture<List<T>>>> requests, long deadlineMs, int failures) {
         long delayMs = failures == 0 ? 0 : backoff.delayMs(failures, rng);
         CompletableFuture<Boolean> due = new CompletableFuture<>();
-        CompletableFuture<List<T>> replies = due.thenCompose(now -> concatenate(requests.get().toList()));
+        CompletableFuture<List<T>> replies =
+                due.thenCompose(now -> concatenate(requests.get().toList()));
         loop.run(() -> loop.schedule(delayMs, () -> due.complete(true)));
-        return replies
-                .exceptionallyCompose(failed -> {
-                    LograftException why = Failures.of(failed);
-                    if (!why.code().retriable() || metadata.isClosed()) {
-                        throw why;
-                    }
-                    if (loop.clock().monotonicMs() >= deadlineMs) {
-                        throw new LograftException(
-                                ErrorCode.TIMED_OUT,
-                                "not every node reported its transactions in time (last error: " + why.getMessage()
-                                        + "); check `lograft cluster health`");
-                    }
-                    return round(requests, deadlineMs, failures + 1);
-                });
+        return replies.exceptionallyCompose(failed -> {
+            LograftException why = Failures.of(failed);
+            if (!why.code().retriable() || metadata.isClosed()) {
+                throw why;
+            }
+            if (loop.clock().monotonicMs() >= deadlineMs) {
+                throw new LograftException(
+                        ErrorCode.TIMED_OUT,
+                        "not every node reported its transactions in time (last error: " + why.getMessage()
+                                + "); check `lograft cluster health`");
+            }
+            return round(requests, deadlineMs, failures + 1);
+        });
     }
 
     private static <T> CompletableFuture<List<T>> concatenate(List<CompletableFuture<List<T>>> parts) {

@@ -1,9 +1,11 @@
 package io.lograft.cli.connect;
 
 import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.common.DryRunOption;
 import io.lograft.cli.common.ExitCode;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.connect.api.ConnectClient;
+import io.lograft.cli.output.Terminal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +39,9 @@ public final class ConnectConfig implements Callable<Integer> {
     @Option(names = "--unset", paramLabel = "KEY", description = "Remove a setting.")
     private List<String> removals = new ArrayList<>();
 
+    @Mixin
+    private DryRunOption dryRun;
+
     @Override
     public Integer call() throws IOException, CommandFailure {
         ConnectClient client = worker.client();
@@ -44,9 +49,14 @@ public final class ConnectConfig implements Callable<Integer> {
         if (!changes.isEmpty() || !removals.isEmpty()) {
             removals.forEach(config::remove);
             config.putAll(changes);
-            config = Settings.complete(config, client);
+            // A source's offsets are keyed by its file name, so a stored relative name must stay.
+            config = changes.containsKey("file") ? Settings.complete(config, client) : Settings.withDefaults(config);
             Settings.requireValid(config, client, output);
-            client.put(name, config);
+            if (dryRun.isSet()) {
+                Terminal.standard().say(dryRun.told("", "apply these settings"));
+            } else {
+                client.put(name, config);
+            }
         }
         Reports.config(name, client.mask(config), output);
         return ExitCode.DONE;

@@ -2,6 +2,7 @@ package io.lograft.cli.connect;
 
 import io.lograft.base.text.Values;
 import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.common.DryRunOption;
 import io.lograft.cli.common.ExitCode;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.connect.api.ConnectClient;
@@ -36,6 +37,9 @@ public final class ConnectCreate implements Callable<Integer> {
     @Option(names = "--replace", description = "Replace the configuration if the connector exists.")
     private boolean replace;
 
+    @Mixin
+    private DryRunOption dryRun;
+
     @Override
     public Integer call() throws IOException, CommandFailure {
         ConnectorFile connector = ConnectorFile.parse(Settings.read(file));
@@ -48,6 +52,11 @@ public final class ConnectCreate implements Callable<Integer> {
         }
         Map<String, String> config = Settings.complete(connector.config(), client);
         Settings.requireValid(config, client, output);
+        if (dryRun.isSet()) {
+            Terminal.standard().say(dryRun.told("", (exists ? "update" : "create") + " the connector"));
+            Reports.config(connector.name(), client.mask(config), output);
+            return ExitCode.DONE;
+        }
         if (exists) {
             client.put(connector.name(), config);
         } else {

@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.common.DryRunOption;
 import io.lograft.cli.common.ExitCode;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.connect.api.ConnectClient;
@@ -36,12 +37,17 @@ public final class ConnectOffsets implements Callable<Integer> {
     @Option(names = "--reset", description = "Stop the connector and delete its offsets. It starts over when resumed.")
     private boolean reset;
 
+    @Mixin
+    private DryRunOption dryRun;
+
     @Override
     public Integer call() throws IOException, CommandFailure {
         ConnectClient client = worker.client();
         String path = ConnectClient.path(name);
         SecretMask mask = client.mask(client.config(name));
-        if (reset) {
+        if (reset && dryRun.isSet()) {
+            Terminal.standard().say(dryRun.told("", "stop the connector and delete these offsets"));
+        } else if (reset) {
             client.call("PUT", path + "/stop");
             client.awaitStatus(name, status -> status.isAll("STOPPED"));
             client.call("DELETE", path + "/offsets", null, mask);

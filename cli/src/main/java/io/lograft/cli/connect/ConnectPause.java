@@ -4,6 +4,7 @@ import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.common.ExitCode;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.connect.api.ConnectClient;
+import io.lograft.cli.connect.api.ConnectorStatus;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -30,11 +31,9 @@ public final class ConnectPause implements Callable<Integer> {
     public Integer call() throws IOException, CommandFailure {
         ConnectClient client = worker.client();
         client.call("PUT", ConnectClient.path(name) + "/pause");
-        Reports.status(
-                client.awaitStatus(
-                        name,
-                        status -> status.isAll("PAUSED") || status.firstError().isPresent()),
-                output);
+        ConnectorStatus result = client.awaitStatus(
+                name, status -> status.isAll("PAUSED") || status.firstError().isPresent());
+        Reports.outcome(result, result.isAll("PAUSED"), output);
         return ExitCode.DONE;
     }
 }

@@ -37,7 +37,8 @@ public final class ConnectRestart implements Callable<Integer> {
     public Integer call() throws IOException, CommandFailure {
         ConnectClient client = worker.client();
         client.call("POST", ConnectClient.path(name) + "/restart?includeTasks=true&onlyFailed=" + onlyFailed);
-        Reports.status(client.awaitStatus(name, ConnectRestart::hasRestarted), output);
+        ConnectorStatus result = client.awaitStatus(name, ConnectRestart::hasRestarted);
+        Reports.outcome(result, hasRestarted(result) && result.firstError().isEmpty(), output);
         return ExitCode.DONE;
     }
 

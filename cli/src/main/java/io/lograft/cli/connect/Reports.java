@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.common.ExitCode;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.connect.api.ConnectorStatus;
 import io.lograft.cli.connect.api.SecretMask;
@@ -42,6 +44,18 @@ final class Reports {
         table.row(status.name(), "", status.state(), status.worker(), status.error());
         status.tasks().forEach(task -> table.row(status.name(), task.id(), task.state(), task.worker(), task.error()));
         table.print(System.out);
+    }
+
+    /** Prints the status after a change, and fails unless the change has taken effect. */
+    static void outcome(ConnectorStatus status, boolean reached, OutputOption output) throws CommandFailure {
+        status(status, output);
+        if (!reached) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    status.firstError().isPresent()
+                            ? "the connector or a task has failed; fix the cause, then run `lograft connect restart`"
+                            : "the change has not taken effect yet; follow it with `lograft connect status`");
+        }
     }
 
     static void config(String name, SecretMask mask, OutputOption output) {

@@ -47,13 +47,18 @@ final class Settings {
         return settings;
     }
 
-    /** Adjusts the settings whose meaning in Kafka Connect would surprise on a small or local cluster. */
-    static Map<String, String> complete(Map<String, String> given, ConnectClient worker) {
+    static Map<String, String> withDefaults(Map<String, String> given) {
         Map<String, String> config = new TreeMap<>(given);
         if (config.containsKey("errors.deadletterqueue.topic.name")) {
             // Kafka's default of 3 fails on fewer brokers.
             config.putIfAbsent("errors.deadletterqueue.topic.replication.factor", "-1");
         }
+        return config;
+    }
+
+    /** Adds the defaults, and resolves a file connector's path for a worker on this host. */
+    static Map<String, String> complete(Map<String, String> given, ConnectClient worker) {
+        Map<String, String> config = withDefaults(given);
         String file = config.getOrDefault("file", "");
         if (worker.isLoopback()
                 && config.getOrDefault("connector.class", "").contains("FileStream")
@@ -70,10 +75,13 @@ final class Settings {
             throws CommandFailure {
         Map<String, String> errors = new TreeMap<>(worker.validate(config));
         config.forEach((key, value) -> {
-            if (value.equals(SecretMask.MASK) && !key.startsWith("transforms.")) {
+            if (value.contains(SecretMask.MASK) && !key.startsWith("transforms.")) {
                 errors.put(key, "is masked; give the real value");
             }
         });
+        if (config.getOrDefault("name", "").matches("(?s).*[/\\\\%].*|\\.\\.?")) {
+            errors.put("name", "cannot be used in the REST API's paths; avoid /, \\, % and names of only dots");
+        }
         if (errors.isEmpty()) {
             return;
         }

@@ -6,6 +6,7 @@ import io.lograft.cli.local.LocalCluster;
 import io.lograft.cli.local.LocalService;
 import io.lograft.cli.local.Service;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -31,7 +32,8 @@ final class WorkerOption {
         if (url != null && !url.isBlank()) {
             return new ConnectClient(url);
         }
-        return new ConnectClient(
-                local().filter(LocalService::isEnabled).map(LocalService::url).orElse("127.0.0.1:" + DEFAULT_PORT));
+        return new ConnectClient(local().filter(local -> Files.exists(local.logFile()))
+                .map(LocalService::url)
+                .orElse("127.0.0.1:" + DEFAULT_PORT));
     }
 }

@@ -57,7 +57,7 @@ final class ConnectIT {
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         workspace = new Workspace(directory);
-        int base = IntStream.iterate(21_000, port -> port < 23_000, port -> port + PORTS)
+        int base = IntStream.iterate(23_000, port -> port < 25_000, port -> port + PORTS)
                 .filter(port -> IntStream.range(port, port + PORTS).allMatch(ConnectIT::isFree))
                 .findFirst()
                 .orElseThrow();

@@ -86,6 +86,16 @@ final class MigrationScenario implements AutoCloseable {
                 .getAsString();
         checkGroup("midway");
 
+        target.deleteRecords(everyPartition(RecordsToDelete.beforeOffset(10)))
+                .all()
+                .get();
+        Workspace.Running blocked = workspace.start("exec ./lograft migrate --from $KAFKA --quiet-period 1s");
+        eventually().until(() -> {
+            assertTrue(blocked.process().isAlive(), blocked.output());
+            return blocked.output().contains("that group at-start has not read");
+        });
+        blocked.process().destroyForcibly().waitFor();
+
         workspace.run("./lograft connect delete " + connector);
         output = workspace.start("./lograft migrate --from $KAFKA").expect(1).output();
         assertTrue(output.contains("already has records on Lograft"), output);

@@ -31,6 +31,7 @@ public final class KafkaMigration implements Migration {
     private @Nullable SourceState previous;
     private Map<String, Long> lastLag = Map.of();
     private long unchangedSinceNs;
+    private boolean relaxed;
 
     private KafkaMigration(Options options, ConnectClient worker) {
         this.options = options;
@@ -103,6 +104,11 @@ public final class KafkaMigration implements Migration {
         if (!status.isAll("RUNNING") || status.tasks().isEmpty()) {
             waitingFor.add("connector " + connector.name() + " is not running yet");
         }
+        if (!relaxed && previous != null && !previous.ends().equals(state.ends())) {
+            // Writes may have resumed after the final settings were applied.
+            copies.relax(topics.keySet());
+            relaxed = true;
+        }
         boolean unchanged = state.equals(previous);
         if (!unchanged) {
             previous = state;
@@ -128,6 +134,7 @@ public final class KafkaMigration implements Migration {
         if (!obstacles.isEmpty()) {
             return obstacles;
         }
+        relaxed = false;
         copies.finish(topics);
         boolean unchanged = state.equals(SourceState.read(source, topics().values(), options.groups()));
         return unchanged ? List.of() : List.of("Kafka changed while the offsets were translated");

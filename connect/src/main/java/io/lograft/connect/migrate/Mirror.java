@@ -37,7 +37,7 @@ record Mirror(ConnectClient worker, String name) {
         return new TopicPartition(new SameNamePolicy().offsetSyncsTopic(name), 0);
     }
 
-    /** Adds these topics to the connector. Topics and settings of earlier runs are kept. */
+    /** Makes the connector copy exactly these topics. Its other settings are kept. */
     void include(Map<String, TopicDescription> topics, TargetTopics copies, Migration.Options options)
             throws IOException, CommandFailure, InterruptedException {
         Map<String, String> current = worker.names().contains(name) ? worker.config(name) : Map.of();
@@ -65,10 +65,7 @@ record Mirror(ConnectClient worker, String name) {
         }
         config.put(
                 "topics",
-                config.keySet().stream()
-                        .filter(key -> key.startsWith(TOPIC_IDS))
-                        .map(key -> key.substring(TOPIC_IDS.length()).replace(".", "\\."))
-                        .collect(Collectors.joining(",")));
+                topics.keySet().stream().map(topic -> topic.replace(".", "\\.")).collect(Collectors.joining(",")));
         if (!config.equals(current)) {
             worker.put(name, config);
         }

@@ -30,6 +30,7 @@ final class OffsetTranslation {
     private final Cluster source;
     private final Cluster target;
     private final SourceState state;
+    private final Map<TopicPartition, Long> sourceStarts;
     /** By partition and committed offset: the last sync before it that is not also before the next lower committed offset. */
     private final Map<TopicPartition, NavigableMap<Long, Optional<OffsetSync>>> syncs = new HashMap<>();
 
@@ -37,10 +38,11 @@ final class OffsetTranslation {
         this.source = source;
         this.target = target;
         this.state = state;
+        sourceStarts = source.reader().starts(state.ends().keySet());
         state.offsets()
                 .values()
-                .forEach(offsets -> offsets.forEach(
-                        (partition, committed) -> syncsOf(partition).put(committed.offset(), Optional.empty())));
+                .forEach(offsets -> offsets.forEach((partition, committed) ->
+                        syncsOf(partition).put(position(partition, committed), Optional.empty())));
     }
 
     /** Commits the groups' offsets on the target, and returns what prevented that for some of them. */
@@ -60,20 +62,33 @@ final class OffsetTranslation {
                 state.offsets().entrySet()) {
             String id = group.getKey();
             Map<TopicPartition, OffsetAndMetadata> translated = new HashMap<>();
+            List<TopicPartition> lost = new ArrayList<>();
             group.getValue().forEach((partition, committed) -> {
-                long offset = Math.max(starts.getOrDefault(partition, 0L), translate(partition, committed.offset()));
+                long position = position(partition, committed);
+                long offset = translate(partition, position);
+                long start = starts.getOrDefault(partition, 0L);
+                if (offset < start
+                        && source.reader()
+                                        .count(partition, position, state.ends().getOrDefault(partition, 0L), 1)
+                                > 0) {
+                    lost.add(partition);
+                }
                 translated.put(
                         partition,
                         new OffsetAndMetadata(
-                                offset, committed.metadata().isEmpty() ? METADATA : committed.metadata()));
+                                Math.max(start, offset),
+                                committed.metadata().isEmpty() ? METADATA : committed.metadata()));
             });
-            if (translated.entrySet().stream()
+            if (!lost.isEmpty()) {
+                obstacles.add("Lograft has already deleted records of " + lost + " that group " + id
+                        + " has not read (let it catch up on Kafka, or exclude it with --groups)");
+            } else if (translated.entrySet().stream()
                     .anyMatch(entry -> entry.getValue().offset() > ends.getOrDefault(entry.getKey(), 0L))) {
                 obstacles.add("group " + id
                         + " has read records that are missing on Lograft (check the connector's transforms)");
             } else if (active.contains(id) || hasReadFurther(id, translated)) {
-                obstacles.add(
-                        "group " + id + " already consumes on Lograft (delete it there, or exclude it with --groups)");
+                obstacles.add("group " + id
+                        + " has members or later offsets on Lograft (delete it there, or exclude it with --groups)");
             } else {
                 target.await(
                         "commit the offsets of group " + id,
@@ -81,6 +96,10 @@ final class OffsetTranslation {
             }
         }
         return obstacles;
+    }
+
+    private long position(TopicPartition partition, OffsetAndMetadata committed) {
+        return Math.max(committed.offset(), sourceStarts.getOrDefault(partition, 0L));
     }
 
     private NavigableMap<Long, Optional<OffsetSync>> syncsOf(TopicPartition partition) {

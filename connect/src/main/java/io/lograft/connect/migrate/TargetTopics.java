@@ -55,7 +55,12 @@ record TargetTopics(Cluster source, Cluster target) {
                         topic.name(), Optional.of(topic.partitions().size()), Optional.empty()))
                 .toList();
         target.await("create topics", target.admin().createTopics(missing).all());
-        configure(topics.keySet(), WHILE_COPYING);
+        relax(topics.keySet());
+    }
+
+    /** Applies the settings under which records are copied unchanged. */
+    void relax(Set<String> topics) throws IOException, InterruptedException {
+        configure(topics, WHILE_COPYING);
     }
 
     /** Adds the partitions that were added on Kafka. */
@@ -93,7 +98,8 @@ record TargetTopics(Cluster source, Cluster target) {
                 String value = overrides.containsKey(key) ? overrides.get(key) : copiedValue(original.get(key));
                 if (value != null) {
                     changes.add(new AlterConfigOp(new ConfigEntry(key, value), OpType.SET));
-                } else if (current.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG) {
+                } else if (current.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG
+                        && !key.equals("min.insync.replicas")) {
                     changes.add(new AlterConfigOp(current, OpType.DELETE));
                 }
             }

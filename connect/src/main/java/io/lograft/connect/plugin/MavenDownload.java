@@ -19,6 +19,8 @@ import org.eclipse.aether.resolution.ArtifactRequest;
 import org.eclipse.aether.resolution.ArtifactResult;
 import org.eclipse.aether.resolution.DependencyRequest;
 import org.eclipse.aether.transfer.AbstractTransferListener;
+import org.eclipse.aether.transfer.ChecksumFailureException;
+import org.eclipse.aether.transfer.TransferCancelledException;
 import org.eclipse.aether.transfer.TransferEvent;
 import org.eclipse.aether.util.filter.DependencyFilterUtils;
 
@@ -76,6 +78,15 @@ final class MavenDownload extends AbstractTransferListener {
                 .resolveDependencies(
                         session, new DependencyRequest(graph, DependencyFilterUtils.classpathFilter("runtime")))
                 .getArtifactResults();
+    }
+
+    /** Maven only warns by default. Its strict policy would also refuse repositories that publish no checksums. */
+    @Override
+    public void transferCorrupted(TransferEvent event) throws TransferCancelledException {
+        if (event.getException() instanceof ChecksumFailureException mismatch && mismatch.isRetryWorthy()) {
+            throw new TransferCancelledException(mismatch.getMessage(), mismatch);
+        }
+        terminal.say("no checksum to verify " + describe(event));
     }
 
     @Override

@@ -30,6 +30,9 @@ public final class PluginInstaller {
     private static final Pattern FILE_NAME =
             Pattern.compile("(?i)([^.].*?)(-\\d+\\.\\d.*)?\\.(jar|zip|tar|tgz|tar\\.gz)");
 
+    /** Only a directory with this file is replaced. */
+    static final String MARKER = ".lograft-plugin";
+
     private final Path directory;
     private final Terminal terminal;
 
@@ -62,6 +65,9 @@ public final class PluginInstaller {
 
     private Path install(String name, List<Path> files) throws IOException {
         Path target = directory.resolve(name);
+        if (Files.exists(target) && Files.notExists(target.resolve(MARKER))) {
+            throw new IOException(target + " exists and was not installed by this command; remove it first");
+        }
         Path staging = Files.createTempDirectory(Files.createDirectories(directory), ".install");
         try {
             Path content = Files.createDirectory(staging.resolve("new"));
@@ -69,12 +75,23 @@ public final class PluginInstaller {
                 add(file, content);
             }
             requireJars(content, name);
-            if (Files.exists(target)) {
-                Files.move(target, staging.resolve("old"));
-            }
-            return Files.move(content, target);
+            Files.writeString(content.resolve(MARKER), "");
+            return replace(target, content, staging.resolve("old"));
         } finally {
             Utils.delete(staging.toFile());
+        }
+    }
+
+    private static Path replace(Path target, Path content, Path backup) throws IOException {
+        if (Files.notExists(target)) {
+            return Files.move(content, target);
+        }
+        Files.move(target, backup);
+        try {
+            return Files.move(content, target);
+        } catch (IOException failure) {
+            Files.move(backup, target);
+            throw failure;
         }
     }
 

@@ -50,6 +50,14 @@ final class PluginInstallerTest {
         assertEquals(List.of(home.resolve("plugins/acme/acme-1.0.jar")), files());
     }
 
+    @Test
+    void aForeignDirectoryIsKept() throws IOException {
+        Path own = Files.createFile(
+                Files.createDirectories(home.resolve("plugins/acme")).resolve("notes"));
+        assertRefused("was not installed by this command", "acme-1.0.jar", jar());
+        assertEquals(List.of(own), files());
+    }
+
     private void assertRefused(String cause, String name, byte[] content) {
         String message =
                 assertThrows(IOException.class, () -> install(name, content)).getMessage();
@@ -63,7 +71,9 @@ final class PluginInstallerTest {
 
     private List<Path> files() throws IOException {
         try (Stream<Path> files = Files.walk(home)) {
-            return files.filter(Files::isRegularFile).toList();
+            return files.filter(Files::isRegularFile)
+                    .filter(file -> !file.endsWith(PluginInstaller.MARKER))
+                    .toList();
         }
     }
 

@@ -55,7 +55,8 @@ public final class SecretMask {
     public String apply(String message) {
         String result = message;
         for (String secret : secrets) {
-            result = result.replace(secret, MASK);
+            // Masking "postgres" within "postgresql" would reveal it.
+            result = result.replaceAll("(?<!\\p{Alnum})" + Pattern.quote(secret) + "(?!\\p{Alnum})", MASK);
         }
         return maskEmbedded(result);
     }

@@ -63,6 +63,15 @@ final class LeaderReads {
                     LeaderEpochs.message(subscription.leaderEpoch(), leaderEpoch));
             return;
         }
+        if (subscription.offset() > log.endOffset() && context.mayBeFenced()) {
+            // A new leader may have this offset. Reporting it as out of range would reset the consumer.
+            end(
+                    subscription,
+                    ErrorCode.NOT_LEADER,
+                    "offset " + subscription.offset() + " is beyond this log, whose leader has lost contact with the"
+                            + " controller; refresh metadata and retry");
+            return;
+        }
         if (!subscription.isChecked() && endsAtCheck(subscription)) {
             return;
         }

@@ -116,6 +116,11 @@ public final class ReplicaContext {
         ownBrokerEpoch = epoch;
     }
 
+    /** Whether this broker's session may have expired at the controller. */
+    boolean mayBeFenced() {
+        return nowMs() - lastControllerContactMs.getAsLong() >= options.controllerSessionTimeoutMs();
+    }
+
     /** Whether the controller has not been heard for so long that another leader may exist. */
     public boolean isCutOffFromController() {
         return nowMs() - lastControllerContactMs.getAsLong() > 2 * options.controllerSessionTimeoutMs();

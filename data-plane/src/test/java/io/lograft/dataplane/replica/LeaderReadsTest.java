@@ -25,6 +25,7 @@ class LeaderReadsTest {
     private final SimLoop loop = new SimNode(scheduler, "broker").newDataLoop("data");
     private final StuckLogs log = new StuckLogs(ID);
     private final List<String> answers = new ArrayList<>();
+    private final long contactMs = loop.clock().monotonicMs();
     private final LeaderReads reads = reads();
 
     @Test
@@ -56,6 +57,15 @@ class LeaderReadsTest {
     }
 
     @Test
+    void aLeaderWhoseSessionMayHaveExpiredDoesNotResetAConsumer() {
+        log.growTo(10);
+        scheduler.runFor(DataPlaneOptions.of(1).controllerSessionTimeoutMs());
+        begin(11);
+        begin(11, EPOCH);
+        assertEquals(List.of("NOT_LEADER", "NOT_LEADER"), answers);
+    }
+
+    @Test
     void whoHasReadWhatALaterLeaderWroteIsNotTurnedBack() {
         log.growTo(10);
         begin(9, EPOCH + 1);
@@ -78,7 +88,7 @@ class LeaderReadsTest {
                         throw new AssertionError("nothing to report");
                     }
                 },
-                () -> 0,
+                () -> contactMs,
                 id -> LeaderHint.UNKNOWN,
                 new Counters());
         return new LeaderReads(context, log, EPOCH, 0, 10, new PartitionGauges(context.counters(), "t"));

@@ -32,7 +32,9 @@ public final class ConnectResume implements Callable<Integer> {
         ConnectClient client = worker.client();
         client.call("PUT", ConnectClient.path(name) + "/resume");
         ConnectorStatus result = client.awaitStatus(
-                name, status -> status.isAll("RUNNING") || status.firstError().isPresent());
+                name,
+                status -> (status.isAll("RUNNING") && !status.tasks().isEmpty())
+                        || status.firstError().isPresent());
         Reports.outcome(result, result.isAll("RUNNING"), output);
         return ExitCode.DONE;
     }

@@ -183,8 +183,10 @@ final class ConnectIT {
         KafkaJava java = new KafkaJava(
                 Programs.kafkaLibraries(), List.of("-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
         Map<String, String> options = Map.of(
-                "log.retention.ms",
+                "log.retention.hours",
                 "-1",
+                "message.max.bytes",
+                "10485760",
                 "group.initial.rebalance.delay.ms",
                 "0",
                 "offsets.topic.num.partitions",

@@ -172,6 +172,15 @@ final class MigrationScenario implements AutoCloseable {
         Config config = target.describeConfigs(List.of(topic)).all().get().get(topic);
         SETTINGS.forEach((key, value) -> assertEquals(value, config.get(key).value(), key));
         assertEquals("-1", config.get("retention.ms").value(), "inherited from Kafka's broker");
+        ConfigResource payments = new ConfigResource(ConfigResource.Type.TOPIC, PAYMENTS);
+        assertEquals(
+                "8388608",
+                target.describeConfigs(List.of(payments))
+                        .all()
+                        .get()
+                        .get(payments)
+                        .get("max.message.bytes")
+                        .value());
     }
 
     private void checkGroup(String group) {

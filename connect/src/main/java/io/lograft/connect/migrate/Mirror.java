@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.connect.api.ConnectClient;
 import io.lograft.cli.connect.api.Migration;
+import io.lograft.cli.output.Terminal;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -68,6 +69,14 @@ record Mirror(ConnectClient worker, String name) {
                 topics.keySet().stream().map(topic -> topic.replace(".", "\\.")).collect(Collectors.joining(",")));
         if (!config.equals(current)) {
             worker.put(name, config);
+            for (String topic :
+                    current.getOrDefault("topics", "").replace("\\", "").split(",", -1)) {
+                if (!topic.isEmpty() && !topics.containsKey(topic)) {
+                    Terminal.standard()
+                            .say("topic " + topic
+                                    + " is no longer copied; if it still has producers on Kafka, add it to --topics");
+                }
+            }
         }
     }
 

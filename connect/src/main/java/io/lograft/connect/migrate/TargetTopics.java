@@ -1,5 +1,6 @@
 package io.lograft.connect.migrate;
 
+import io.lograft.cli.output.Terminal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,13 @@ record TargetTopics(Cluster source, Cluster target) {
     private static final Pattern NOT_COPIED =
             Pattern.compile(".*\\.throttled\\.replicas|remote\\..*|local\\.retention\\..*");
 
+    /** Kafka reports these as defaults even if a broker sets them in hours or minutes. */
+    private static final Set<String> ALWAYS_COPIED = Set.of("retention.ms", "segment.ms");
+
+    /** Kafka allows more. */
+    private static final Map<String, Long> MAXIMA =
+            Map.of("max.message.bytes", Long.valueOf(BATCH_BYTES_MAX), "segment.bytes", 1L << 30);
+
     /** Creates topics that this migration has not copied to yet. Existing ones must be empty. */
     void prepare(Map<String, TopicDescription> topics) throws IOException, InterruptedException {
         Map<String, TopicDescription> existing = target.topics(topics::containsKey);
@@ -55,6 +63,8 @@ record TargetTopics(Cluster source, Cluster target) {
                         topic.name(), Optional.of(topic.partitions().size()), Optional.empty()))
                 .toList();
         target.await("create topics", target.admin().createTopics(missing).all());
+        // A refused setting must show now, not when the applications are stopped.
+        finish(topics.keySet());
         relax(topics.keySet());
     }
 
@@ -97,7 +107,7 @@ record TargetTopics(Cluster source, Cluster target) {
                 }
                 String value = overrides.containsKey(key) ? overrides.get(key) : copiedValue(original.get(key));
                 if (value != null) {
-                    changes.add(new AlterConfigOp(new ConfigEntry(key, value), OpType.SET));
+                    changes.add(new AlterConfigOp(new ConfigEntry(key, capped(topic, key, value)), OpType.SET));
                 } else if (current.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG
                         && !key.equals("min.insync.replicas")) {
                     changes.add(new AlterConfigOp(current, OpType.DELETE));
@@ -111,9 +121,19 @@ record TargetTopics(Cluster source, Cluster target) {
         }
     }
 
+    private static String capped(String topic, String key, String value) {
+        Long max = MAXIMA.get(key);
+        if (max == null || Long.parseLong(value) <= max) {
+            return value;
+        }
+        Terminal.standard()
+                .say("topic " + topic + " has " + key + "=" + value + " on Kafka; using Lograft's maximum, " + max);
+        return max.toString();
+    }
+
     /** Broker-wide values are copied too, since retention is often set there. The minimum ISR depends on the cluster's size. */
     private static @Nullable String copiedValue(@Nullable ConfigEntry entry) {
-        if (entry == null || entry.isDefault()) {
+        if (entry == null || (entry.isDefault() && !ALWAYS_COPIED.contains(entry.name()))) {
             return null;
         }
         return entry.name().equals("min.insync.replicas") && entry.source() != ConfigSource.DYNAMIC_TOPIC_CONFIG

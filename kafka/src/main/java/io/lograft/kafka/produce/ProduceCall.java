@@ -86,7 +86,8 @@ final class ProduceCall {
                                 message.transactionalId(), request.version() >= FIRST_IMPLICIT_ADD_VERSION),
                 acks,
                 timeoutMs,
-                batches);
+                batches,
+                done);
         return done;
     }
 

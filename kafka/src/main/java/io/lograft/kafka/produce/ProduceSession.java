@@ -7,6 +7,7 @@ import io.lograft.kafka.request.ClientConnection;
 import io.lograft.kafka.request.ClientConnection.Intake;
 import io.lograft.kafka.request.ConnectionState;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Passes one connection's produce requests to the broker, and pauses the connection while they wait for memory. */
@@ -14,6 +15,7 @@ final class ProduceSession implements ConnectionState {
     private final ClientConnection connection;
     private final ProduceQueue queue;
     private final FirstSequences sequences;
+    private final RequestGroups groups;
     private int unsubmitted;
     private boolean closed;
 
@@ -21,6 +23,7 @@ final class ProduceSession implements ConnectionState {
         this.connection = connection;
         this.queue = connection.broker().partitions().newProduceQueue(connection.loop(), this::updateIntake);
         this.sequences = new FirstSequences(connection.broker().memory().connections(), connection.isJavaClient());
+        this.groups = new RequestGroups(connection.loop());
     }
 
     FirstSequences sequences() {
@@ -36,16 +39,23 @@ final class ProduceSession implements ConnectionState {
             ProduceQueue.@Nullable Transaction transaction,
             Acks acks,
             long timeoutMs,
-            List<ProduceQueue.Batch> batches) {
+            List<ProduceQueue.Batch> batches,
+            CompletableFuture<?> answer) {
         unsubmitted++;
-        connection.loop().execute(() -> {
+        Runnable start = () -> {
             if (closed) {
                 return;
             }
             queue.submit(caller, transaction, acks, timeoutMs, batches);
             unsubmitted--;
             updateIntake();
-        });
+        };
+        long bytes = 0;
+        for (ProduceQueue.Batch batch : batches) {
+            bytes += batch.bytes().remaining();
+        }
+        // With acks=0 the producer has no window, and waits for no sync.
+        groups.add(acks == Acks.NONE ? 0 : bytes, start, answer);
         updateIntake();
     }
 

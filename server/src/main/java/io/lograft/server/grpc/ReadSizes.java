@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.util.UncheckedBooleanSupplier;
-import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class ReadSizes extends AdaptiveRecvByteBufAllocator {
-    private @Nullable IntSupplier sizes;
+    private @Nullable Supplier<ByteBuf> buffers;
 
-    public void set(IntSupplier bytes) {
-        sizes = bytes;
+    /** Each read fills at most the next of these buffers. */
+    public void set(Supplier<ByteBuf> next) {
+        buffers = next;
     }
 
     @Override
@@ -37,7 +38,7 @@ public final class ReadSizes extends AdaptiveRecvByteBufAllocator {
 
         @Override
         public ByteBuf allocate(ByteBufAllocator allocator) {
-            return sizes == null ? adaptive.allocate(allocator) : allocator.ioBuffer(sizes.getAsInt());
+            return buffers == null ? adaptive.allocate(allocator) : buffers.get();
         }
 
         @Override

@@ -32,6 +32,9 @@ final class FrameReceiver {
     private @Nullable Partial partial;
     private long excessBytes;
 
+    /** The free part of {@link #received}, if the latest read was given that. */
+    private @Nullable ByteBuf lent;
+
     /** The frame whose length has been read. */
     private static final class Partial {
         final int length;
@@ -56,9 +59,21 @@ final class FrameReceiver {
         this.onGranted = onGranted;
     }
 
-    /** How many bytes the next read from the socket may take. Without room, Netty reads only after the peer has closed. */
-    int readBytes() {
-        return hasRoom() ? Math.min(READ_BYTES_MAX, coveredBytes() - received.readableBytes()) : READ_BYTES_MAX;
+    /**
+     * The buffer for the next read from the socket, which the caller releases or passes to {@link #add}. The rest of a frame is read
+     * into its place. Without room, Netty reads only after the peer has closed.
+     */
+    ByteBuf nextBuffer() {
+        lent = null;
+        int bytes = hasRoom() ? Math.min(READ_BYTES_MAX, coveredBytes() - received.readableBytes()) : READ_BYTES_MAX;
+        if (!hasRoom() || !holdsMemory()) {
+            return allocator.ioBuffer(bytes);
+        }
+        if (received.writableBytes() < bytes) {
+            moveTo(coveredBytes());
+        }
+        lent = received.retainedSlice(received.writerIndex(), bytes).clear();
+        return lent;
     }
 
     private int coveredBytes() {
@@ -71,7 +86,14 @@ final class FrameReceiver {
     }
 
     /** Takes ownership of bytes from the socket. Returns false if there is no memory for them. */
+    @SuppressWarnings("ReferenceEquality") // Buffers are equal if their contents are.
     boolean add(ByteBuf bytes) {
+        if (bytes == lent) {
+            lent = null;
+            received.writerIndex(received.writerIndex() + bytes.readableBytes());
+            bytes.release();
+            return true;
+        }
         if (!received.isReadable() && bytes.capacity() <= LOOKAHEAD_BYTES) {
             received.release();
             received = bytes;

@@ -55,7 +55,7 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements Link<Li
         this.requests = new FrameReceiver(channel.alloc(), memory.clientRequests(), loop, this::deliver);
         this.responses = new ResponseSender(channel, memory.responses(), () -> loop.execute(this::onReady));
         this.handler = frontEnd.accept(this, peer, loop);
-        channel.config().<ReadSizes>getRecvByteBufAllocator().set(requests::readBytes);
+        channel.config().<ReadSizes>getRecvByteBufAllocator().set(requests::nextBuffer);
     }
 
     @Override

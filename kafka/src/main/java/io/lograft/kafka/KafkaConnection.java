@@ -80,6 +80,7 @@ final class KafkaConnection implements LinkHandler<Frame> {
         @Nullable
         Supplier<CompletableFuture<? extends ApiMessage>> handler;
 
+        /** Null before the handler is called, and once the response is queued. */
         @Nullable
         CompletableFuture<? extends ApiMessage> response;
 
@@ -198,7 +199,19 @@ final class KafkaConnection implements LinkHandler<Frame> {
         } catch (RuntimeException failure) {
             response = CompletableFuture.failedFuture(failure);
         }
-        exchange.response = response.whenComplete((message, failure) -> scheduleAdvance());
+        exchange.response = response;
+        var unused = response.whenComplete((message, failure) -> onCompleted(exchange));
+    }
+
+    /**
+     * A response that no pool covers is queued, and so charged, in the task that built it. Otherwise every connection of the loop could
+     * hold one, for example with the metadata of all topics. Its request ran alone, so it is the next in order.
+     */
+    private void onCompleted(Exchange exchange) {
+        scheduleAdvance();
+        if (!closed && exchange.api != KafkaApi.PRODUCE && exchange.api != KafkaApi.FETCH) {
+            respond(exchange);
+        }
     }
 
     private void scheduleAdvance() {
@@ -212,12 +225,12 @@ final class KafkaConnection implements LinkHandler<Frame> {
         advanceScheduled = false;
         while (!exchanges.isEmpty()) {
             Exchange first = exchanges.element();
-            if (first.response == null) {
+            if (first.handler != null) {
                 start(first);
-            } else if (first.response.isDone()) {
+            } else if (first.response == null || first.response.isDone()) {
                 exchanges.remove();
                 hold(-first.bytes);
-                respond(first, first.response);
+                respond(first);
                 first.request.finish();
             } else {
                 break;
@@ -226,7 +239,12 @@ final class KafkaConnection implements LinkHandler<Frame> {
         gateReading();
     }
 
-    private void respond(Exchange exchange, CompletableFuture<? extends ApiMessage> response) {
+    private void respond(Exchange exchange) {
+        CompletableFuture<? extends ApiMessage> response = exchange.response;
+        if (response == null) {
+            return;
+        }
+        exchange.response = null;
         KafkaRequest request = exchange.request;
         List<ByteBuffer> frame;
         try {

@@ -129,6 +129,9 @@ final class CreateTopicsHandler implements KafkaHandler<CreateTopicsRequestData>
                             .setReadOnly(ConfigValues.isReadOnly(entry))
                             .setConfigSource(ConfigValues.source(entry)));
         }
+        if (!request.responseBudget().admits(result)) {
+            result.setConfigs(List.of()).setTopicConfigErrorCode(Errors.THROTTLING_QUOTA_EXCEEDED.code());
+        }
         return result.setTopicId(TopicRef.uuid(TopicId.fromBytes(topic.getId().toByteArray())))
                 .setNumPartitions(topic.getPartitionsCount())
                 .setReplicationFactor((short) topic.getPartitions(0).getReplicasCount());

@@ -53,7 +53,18 @@ final class DescribeConfigsHandler implements KafkaHandler<DescribeConfigsReques
                                 .filter(entry -> keys.isEmpty() || keys.contains(entry.getName()))
                                 .filter(entry -> entry.getIsSet() || !target.isCluster())
                                 .map(entry -> translate(entry, target, message))
-                                .toList()));
+                                .toList()))
+                .thenApply(result -> charge(result, request));
+    }
+
+    private static DescribeConfigsResult charge(DescribeConfigsResult result, KafkaRequest request) {
+        if (result.configs().isEmpty() || request.responseBudget().admits(result)) {
+            return result;
+        }
+        return result.setConfigs(List.of())
+                .setErrorCode(request.error(Errors.THROTTLING_QUOTA_EXCEEDED))
+                .setErrorMessage(
+                        "the settings do not fit into connection.state.bytes.max; describe fewer resources per request");
     }
 
     private static CompletableFuture<Found> find(ConfigTarget target, KafkaRequest request) {

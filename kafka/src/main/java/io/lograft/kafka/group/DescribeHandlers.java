@@ -79,7 +79,7 @@ final class DescribeHandlers {
     static CompletableFuture<DescribeGroupsResponseData> classicGroups(
             DescribeGroupsRequestData message, KafkaRequest request) {
         DescribeGroupsResponseData response = new DescribeGroupsResponseData();
-        ResponseBudget budget = new ResponseBudget(request);
+        ResponseBudget budget = request.responseBudget();
         return request.forEach(
                 message.groups(),
                 response,
@@ -129,7 +129,7 @@ final class DescribeHandlers {
     static CompletableFuture<ConsumerGroupDescribeResponseData> consumerGroups(
             ConsumerGroupDescribeRequestData message, KafkaRequest request) {
         var response = new ConsumerGroupDescribeResponseData();
-        ResponseBudget budget = new ResponseBudget(request);
+        ResponseBudget budget = request.responseBudget();
         return request.forEach(
                 message.groupIds(),
                 response,

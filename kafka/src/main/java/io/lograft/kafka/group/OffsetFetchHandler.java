@@ -35,7 +35,7 @@ final class OffsetFetchHandler implements KafkaHandler<OffsetFetchRequestData> {
             return fetch(batched(message), message.requireStable(), request).thenApply(OffsetFetchHandler::unbatched);
         }
         OffsetFetchResponseData response = new OffsetFetchResponseData();
-        ResponseBudget budget = new ResponseBudget(request);
+        ResponseBudget budget = request.responseBudget();
         return request.forEach(
                 message.groups(),
                 response,

@@ -1,5 +1,6 @@
 package io.lograft.kafka.request;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.lograft.base.CallType;
 import io.lograft.base.ErrorCode;
@@ -17,6 +18,8 @@ import java.util.stream.Collectors;
 public final class AdminRequests {
     private static final int CALLS_IN_FLIGHT_MAX = 32;
     private static final int CALL_BYTES_MAX = 1 << 20;
+    private static final String TEXT_OMITTED =
+            "the reason does not fit into connection.state.bytes.max; send fewer items per request to see it";
 
     private AdminRequests() {}
 
@@ -31,14 +34,26 @@ public final class AdminRequests {
                             "the change has " + message.getSerializedSize() + " bytes, at most " + CALL_BYTES_MAX
                                     + " are allowed; split it")));
         }
-        return request.call(type, message, error -> withError(prototype, error));
+        return request.call(type, message, error -> withError(prototype, error))
+                .thenApply(response -> chargeErrorText(response, request));
+    }
+
+    /** Every item of a request can fail with a text of its own. Without memory for it, only the code is kept. */
+    private static <P extends Message> P chargeErrorText(P response, KafkaRequest request) {
+        Error error = (Error) response.getField(errorField(response));
+        int length = error.getMessage().length();
+        return length == 0 || request.responseBudget().admits(length)
+                ? response
+                : withError(response, error.toBuilder().setMessage(TEXT_OMITTED).build());
+    }
+
+    private static FieldDescriptor errorField(Message response) {
+        return response.getDescriptorForType().findFieldByName("error");
     }
 
     @SuppressWarnings("unchecked") // A message's builder builds the same type.
     private static <P extends Message> P withError(P prototype, Error error) {
-        return (P) prototype.toBuilder()
-                .setField(prototype.getDescriptorForType().findFieldByName("error"), error)
-                .build();
+        return (P) prototype.toBuilder().setField(errorField(prototype), error).build();
     }
 
     /** Applies the step to all items, a few at a time, and returns the results in order. */

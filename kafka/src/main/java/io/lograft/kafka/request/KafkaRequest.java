@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** One request in progress. Owned by the connection's loop. */
 public final class KafkaRequest {
@@ -24,6 +25,7 @@ public final class KafkaRequest {
     private Errors firstError = Errors.NONE;
     private boolean responseExpected = true;
     private Runnable cleanup = () -> {};
+    private @Nullable ResponseBudget responseBudget;
     private boolean finished;
 
     public KafkaRequest(ClientConnection connection, Caller caller, short version) {
@@ -67,6 +69,13 @@ public final class KafkaRequest {
 
     public Errors firstError() {
         return firstError;
+    }
+
+    public ResponseBudget responseBudget() {
+        if (responseBudget == null) {
+            responseBudget = new ResponseBudget(this);
+        }
+        return responseBudget;
     }
 
     /** For {@code acks=0}: nothing is sent, and an error closes the connection. */

@@ -36,7 +36,7 @@ final class PartitionHandlers {
     static CompletableFuture<DescribeProducersResponseData> describeProducers(
             DescribeProducersRequestData message, KafkaRequest request) {
         var response = new DescribeProducersResponseData();
-        ResponseBudget budget = new ResponseBudget(request);
+        ResponseBudget budget = request.responseBudget();
         return request.forEach(message.topics(), response, topic -> {
             TopicResponse ofTopic = new TopicResponse().setName(topic.name());
             return request.forEach(

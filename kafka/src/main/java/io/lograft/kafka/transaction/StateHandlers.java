@@ -52,7 +52,7 @@ final class StateHandlers {
     static CompletableFuture<DescribeTransactionsResponseData> describe(
             DescribeTransactionsRequestData message, KafkaRequest request) {
         var response = new DescribeTransactionsResponseData();
-        ResponseBudget budget = new ResponseBudget(request);
+        ResponseBudget budget = request.responseBudget();
         return request.forEach(
                 message.transactionalIds(),
                 response,
@@ -113,7 +113,7 @@ final class StateHandlers {
         if (message.durationFilter() >= 0) {
             query.setOlderThanMs(message.durationFilter());
         }
-        return listPages(query, response, new ResponseBudget(request), request);
+        return listPages(query, response, request.responseBudget(), request);
     }
 
     private static CompletableFuture<ListTransactionsResponseData> listPages(

@@ -6,6 +6,7 @@ import io.lograft.dataplane.api.Acks;
 import io.lograft.kafka.request.ClientConnection;
 import io.lograft.kafka.request.ClientConnection.Intake;
 import io.lograft.kafka.request.ConnectionState;
+import io.lograft.proto.batch.RecordBatch;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -51,11 +52,13 @@ final class ProduceSession implements ConnectionState {
             updateIntake();
         };
         long bytes = 0;
+        long newestMs = 0;
         for (ProduceQueue.Batch batch : batches) {
             bytes += batch.bytes().remaining();
+            newestMs = Math.max(newestMs, RecordBatch.of(batch.bytes()).maxTimestamp());
         }
         // With acks=0 the producer has no window, and waits for no sync.
-        groups.add(acks == Acks.NONE ? 0 : bytes, start, answer);
+        groups.add(acks == Acks.NONE ? 0 : bytes, connection.loop().clock().wallMs() - newestMs, start, answer);
         updateIntake();
     }
 

@@ -28,6 +28,9 @@ final class RequestGroups {
     /** Kafka's default {@code linger.ms}. */
     static final long WAIT_MS_MAX = 5;
 
+    /** A producer that keeps up sends young records, and waiting would be a large part of their latency. */
+    static final int AGE_PER_WAIT = 20;
+
     private record Waiting(Runnable start, CompletableFuture<?> answer) {}
 
     private final EventLoop loop;
@@ -49,9 +52,10 @@ final class RequestGroups {
      * Runs {@code start} in a later task.
      *
      * @param bytes of the request's batches
+     * @param ageMs of the request's newest record; a wrong timestamp can only remove the wait, or leave it to the other limits
      * @param answer completes on the loop
      */
-    void add(long bytes, Runnable start, CompletableFuture<?> answer) {
+    void add(long bytes, long ageMs, Runnable start, CompletableFuture<?> answer) {
         boolean paused = unanswered == 0 && nowNs() - answeredNs > latencyNs;
         unanswered++;
         if (paused || bytes < BACKLOG_BYTES_MIN) {
@@ -61,8 +65,9 @@ final class RequestGroups {
         }
         group.add(new Waiting(start, answer));
         groupBytes += bytes;
-        long waitMs = Math.min(WAIT_MS_MAX, TimeUnit.NANOSECONDS.toMillis(latencyNs / 2));
-        if (backlogRequests == 0 || waitMs == 0 || group.size() == WINDOW || groupBytes >= GROUP_BYTES_MAX) {
+        long waitMs =
+                Math.min(Math.min(WAIT_MS_MAX, ageMs / AGE_PER_WAIT), TimeUnit.NANOSECONDS.toMillis(latencyNs / 2));
+        if (backlogRequests == 0 || waitMs <= 0 || group.size() == WINDOW || groupBytes >= GROUP_BYTES_MAX) {
             startGroup();
         } else if (timer == null) {
             timer = loop.schedule(waitMs, this::startGroup);

@@ -24,6 +24,7 @@ class RequestGroupsTest {
     private final EventLoop loop = new SimNode(scheduler, "broker").newDataLoop("data");
     private final RequestGroups groups = new RequestGroups(loop);
     private final List<CompletableFuture<Boolean>> inProgress = new ArrayList<>();
+    private long ageMs = SLOW_MS;
     private int sent;
     private int started;
 
@@ -67,6 +68,14 @@ class RequestGroupsTest {
     @Test
     void nothingWaitsWhileRequestsAreAnsweredQuickly() {
         roundTrip(WINDOW, 0);
+        send(1, FULL);
+        assertEquals(0, waiting());
+    }
+
+    @Test
+    void aProducerThatKeepsUpNeverWaitsEvenWithAFullWindow() {
+        ageMs = RequestGroups.AGE_PER_WAIT - 1;
+        roundTrip(WINDOW, SLOW_MS);
         send(1, FULL);
         assertEquals(0, waiting());
     }
@@ -117,7 +126,7 @@ class RequestGroupsTest {
                 assertEquals(number, started++);
                 inProgress.add(answer);
             };
-            loop.execute(() -> groups.add(bytes, start, answer));
+            loop.execute(() -> groups.add(bytes, ageMs, start, answer));
         }
         scheduler.runFor(1);
     }

@@ -11,14 +11,18 @@ set "distribution=%root%deploy\target\lograft-%version%"
 
 rem A service is built when a command first needs it.
 set "service="
+set "second_service="
 if "%~1"=="migrate" set "service=connect"
 if "%~1"=="connect" set "service=connect"
+if "%~1"=="sql" set "second_service=sql"
 if not "%~1"=="up" goto chosen
 for %%A in (%*) do if /i "%%~A"=="connect" set "service=connect"
+for %%A in (%*) do if /i "%%~A"=="sql" set "second_service=sql"
 :chosen
 set "modules="
 if not exist "%distribution%.tar.gz" set "modules=deploy"
 if defined service if not exist "%distribution%\services\%service%\lib" set "modules=deploy,%service%"
+if defined second_service if not exist "%distribution%\services\sql\lib" set "modules=deploy,connect,sql"
 
 if defined modules (
   echo lograft: building %version% ^(once^) 1>&2

@@ -48,6 +48,8 @@ goto scan
 rem A service has its own class path. Where it is missing, the command says so.
 set "service="
 if "%command%"=="migrate" set "service=connect"
+if "%command%"=="sql" if "%~2"=="server" set "service=sql"
+if "%service%"=="sql" set "command=service"
 if not "%command%"=="connect" goto classpath
 if "%~2"=="plugin" set "service=connect"
 if "%~2"=="worker" set "service=connect"
@@ -73,10 +75,12 @@ goto run
 
 :service
 set "heap=-Xms256m -Xmx512m"
+if "%service%"=="sql" set "heap=-Xms256m -Xmx1g"
 if not "%lograft_size%"=="small" set "heap=%node_heap%"
 if not "%lograft_size%"=="small" set "collector="
 set options=-XX:+ExitOnOutOfMemoryError
 set options=%options% -Dlog4j2.configurationFile="%home%\conf\log4j2-service.xml"
+if "%service%"=="sql" set options=%options% --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.util=ALL-UNNAMED
 goto run
 
 :perf

@@ -71,6 +71,8 @@ import io.lograft.cli.perf.PerfProduce;
 import io.lograft.cli.produce.Produce;
 import io.lograft.cli.reassign.TopicReassign;
 import io.lograft.cli.shell.ShellCommand;
+import io.lograft.cli.sql.SqlCommand;
+import io.lograft.cli.sql.SqlServer;
 import io.lograft.cli.topic.TopicAddPartitions;
 import io.lograft.cli.topic.TopicCommand;
 import io.lograft.cli.topic.TopicCreate;
@@ -157,6 +159,7 @@ public final class CommandTree {
                         "transaction",
                         "connect",
                         "migrate",
+                        "sql",
                         "perf",
                         "config",
                         "cluster",
@@ -201,6 +204,7 @@ public final class CommandTree {
                         "offsets",
                         "plugin");
             case "connect plugin" -> List.of("install", "list");
+            case "sql" -> List.of("server");
             case "perf" -> List.of("produce", "consume", "e2e");
             case "cluster" -> List.of("describe", "health", "balance");
             case "feature" -> List.of("describe", "upgrade");
@@ -262,6 +266,8 @@ public final class CommandTree {
             case "connect plugin install" -> new PluginInstall();
             case "connect plugin list" -> new PluginList();
             case "migrate" -> new Migrate();
+            case "sql" -> new SqlCommand();
+            case "sql server" -> new SqlServer();
             case "perf" -> new PerfCommand();
             case "perf produce" -> new PerfProduce();
             case "perf consume" -> new PerfConsume();

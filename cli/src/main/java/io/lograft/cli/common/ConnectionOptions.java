@@ -8,6 +8,8 @@ import io.lograft.cli.profile.Profiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -56,6 +58,15 @@ public final class ConnectionOptions {
             return ofProfile("$" + PROFILE_VARIABLE, name.strip());
         }
         return parse("the local cluster", local());
+    }
+
+    /** Sets a service's {@code bootstrap.servers}, unless it has one and no flag overrides it. */
+    public void applyTo(Map<String, String> settings) throws IOException {
+        if (!settings.containsKey("bootstrap.servers") || servers != null || profile != null) {
+            settings.put(
+                    "bootstrap.servers",
+                    addresses().stream().map(Address::toString).collect(Collectors.joining(",")));
+        }
     }
 
     /** The nodes that are asked where a command is told none: as {@link #addresses}. */

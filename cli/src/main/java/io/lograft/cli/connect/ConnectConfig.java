@@ -5,6 +5,7 @@ import io.lograft.cli.common.DryRunOption;
 import io.lograft.cli.common.ExitCode;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.connect.api.ConnectClient;
+import io.lograft.cli.connect.api.ConnectorSettings;
 import io.lograft.cli.output.Terminal;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -50,7 +51,9 @@ public final class ConnectConfig implements Callable<Integer> {
             removals.forEach(config::remove);
             config.putAll(changes);
             // A source's offsets are keyed by its file name, so a stored relative name must stay.
-            config = changes.containsKey("file") ? Settings.complete(config, client) : Settings.withDefaults(config);
+            config = changes.containsKey("file")
+                    ? Settings.complete(config, client)
+                    : ConnectorSettings.withDefaults(config);
             Settings.requireValid(config, client, output);
             if (dryRun.isSet()) {
                 Terminal.standard().say(dryRun.told("", "apply these settings"));

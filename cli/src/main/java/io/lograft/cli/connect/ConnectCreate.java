@@ -4,6 +4,7 @@ import io.lograft.base.text.Values;
 import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.common.DryRunOption;
 import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.InputFile;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.connect.api.ConnectClient;
 import io.lograft.cli.connect.api.ConnectorStatus;
@@ -42,7 +43,7 @@ public final class ConnectCreate implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, CommandFailure {
-        ConnectorFile connector = ConnectorFile.parse(Settings.read(file));
+        ConnectorFile connector = ConnectorFile.parse(InputFile.read(file));
         ConnectClient client = worker.client();
         boolean exists = client.names().contains(connector.name());
         if (exists && !replace) {

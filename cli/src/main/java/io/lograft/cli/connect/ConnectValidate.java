@@ -3,6 +3,7 @@ package io.lograft.cli.connect;
 import io.lograft.base.text.Values;
 import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.InputFile;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.connect.api.ConnectClient;
 import java.io.IOException;
@@ -31,7 +32,7 @@ public final class ConnectValidate implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, CommandFailure {
-        ConnectorFile connector = ConnectorFile.parse(Settings.read(file));
+        ConnectorFile connector = ConnectorFile.parse(InputFile.read(file));
         ConnectClient client = worker.client();
         Map<String, String> config = Settings.complete(connector.config(), client);
         Settings.requireValid(config, client, output);

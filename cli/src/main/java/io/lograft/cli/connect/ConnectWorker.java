@@ -1,9 +1,9 @@
 package io.lograft.cli.connect;
 
-import io.lograft.base.Address;
 import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.common.ConnectionOptions;
 import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.InputFile;
 import io.lograft.cli.connect.api.ConnectRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,8 +11,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,14 +63,9 @@ public final class ConnectWorker implements Callable<Integer> {
         if (port != null && (port < 0 || port > 65_535)) {
             throw new ParameterException(spec.commandLine(), "--port must be within 0..65535, got " + port);
         }
-        Map<String, String> settings = file == null ? new TreeMap<>() : Settings.properties(Settings.read(file));
+        Map<String, String> settings = file == null ? new TreeMap<>() : InputFile.properties(InputFile.read(file));
         settings.putAll(overrides);
-        if (!settings.containsKey("bootstrap.servers")
-                || Stream.of("-b", "--profile").anyMatch(spec.commandLine().getParseResult()::hasMatchedOption)) {
-            settings.put(
-                    "bootstrap.servers",
-                    cluster.addresses().stream().map(Address::toString).collect(Collectors.joining(",")));
-        }
+        cluster.applyTo(settings);
         if (port != null || !settings.containsKey("listeners")) {
             settings.put("listeners", "http://127.0.0.1:" + (port == null ? WorkerOption.DEFAULT_PORT : port));
         }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.lograft.base.text.TextFile;
 import io.lograft.base.text.Values;
+import io.lograft.cli.common.InputFile;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
@@ -31,7 +32,7 @@ record ConnectorFile(String name, Map<String, String> config, String initialStat
     /** A connector without a name is named after its file. */
     static ConnectorFile parse(TextFile file) throws IOException {
         Map<String, String> config =
-                JSON_START.matcher(file.text()).lookingAt() ? json(file) : Settings.properties(file);
+                JSON_START.matcher(file.text()).lookingAt() ? json(file) : InputFile.properties(file);
         String state = Objects.requireNonNullElse(config.remove("initial_state"), "RUNNING");
         String name = config.getOrDefault("name", file.name().replaceAll("^.*[/\\\\]|\\.\\w+$|^-$", ""))
                 .strip();

@@ -4,6 +4,7 @@ import io.lograft.base.Address;
 import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.common.ConnectionOptions;
 import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.InputFile;
 import io.lograft.cli.common.Launcher;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.common.QuantityConverters;
@@ -92,7 +93,7 @@ public final class Migrate implements Callable<Integer> {
             throw new CommandFailure(ExitCode.USAGE, "--quiet-period must be at least 1s, got " + quietSeconds);
         }
         Map<String, String> source =
-                sourceConfig == null ? new TreeMap<>() : Settings.properties(Settings.read(sourceConfig));
+                sourceConfig == null ? new TreeMap<>() : InputFile.properties(InputFile.read(sourceConfig));
         source.put("bootstrap.servers", from);
         String target = cluster.addresses().stream().map(Address::toString).collect(Collectors.joining(","));
         Migration.Options options =

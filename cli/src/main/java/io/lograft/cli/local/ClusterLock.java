@@ -8,6 +8,7 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 
 /** Keeps a second command from starting or ending nodes of a local cluster at the same time. */
 public final class ClusterLock implements Closeable {
@@ -25,16 +26,23 @@ public final class ClusterLock implements Closeable {
      * @throws IOException if another command holds it
      */
     public static ClusterLock take(Path directory) throws IOException {
+        return tryTake(directory)
+                .orElseThrow(() -> new IOException(
+                        "the local cluster in " + directory + " is busy: another lograft command starts or "
+                                + "stops its nodes; try again when that one is done"));
+    }
+
+    /** Empty if another command holds it. */
+    public static Optional<ClusterLock> tryTake(Path directory) throws IOException {
         Files.createDirectories(directory);
         Path file = directory.resolve("lock");
         FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock = channel.tryLock();
         if (lock == null) {
             channel.close();
-            throw new IOException("the local cluster in " + directory + " is busy: another lograft command starts or "
-                    + "stops its nodes; try again when that one is done");
+            return Optional.empty();
         }
-        return new ClusterLock(file, channel);
+        return Optional.of(new ClusterLock(file, channel));
     }
 
     /** Deletes the lock's file, and the directory if nothing else is in it: the cluster is gone. */

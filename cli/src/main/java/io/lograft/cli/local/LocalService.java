@@ -117,7 +117,7 @@ public record LocalService(LocalCluster cluster, Service service) {
                 processFile());
     }
 
-    private boolean isHealthy() {
+    public boolean isHealthy() {
         try {
             return NodePage.get(address(), "/health", 0, HEALTH_LIMIT_MS).isOk();
         } catch (IOException notListening) {
@@ -129,7 +129,7 @@ public record LocalService(LocalCluster cluster, Service service) {
         return cluster.basePort() + service.portOffset();
     }
 
-    private Path directory() {
+    public Path directory() {
         return cluster.directory().resolve("service-" + service);
     }
 

@@ -9,7 +9,8 @@ import org.jspecify.annotations.NullMarked;
 /** A process that runs beside the brokers, with its own class path in the distribution's {@code services/NAME/lib}. */
 @NullMarked
 public enum Service {
-    CONNECT("worker", 4);
+    CONNECT("worker", 4),
+    SQL("server", 5);
 
     private final String subcommand;
     private final int portOffset;

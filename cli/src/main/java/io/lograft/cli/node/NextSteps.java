@@ -19,6 +19,7 @@ final class NextSteps {
         out.println("  " + lograft + " cluster describe");
         out.println("  " + lograft + " topic describe " + topic);
         out.println("  " + lograft + " consume " + topic + " --from-beginning --max-messages 3");
+        out.println("  " + lograft + " sql -e \"SELECT COUNT(*) AS n FROM " + topic + "\"");
         out.println("  " + lograft + " status" + data);
         out.println("  " + lograft + " down --wipe" + data);
     }

@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  lograft up",
             "  lograft up --nodes 5",
-            "  lograft up --with connect",
+            "  lograft up --with connect,sql",
             "  lograft up --data /tmp/lab --base-port 19092 --nodes 1"
         })
 public final class Up implements Callable<Integer> {

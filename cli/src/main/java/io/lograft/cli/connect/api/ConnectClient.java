@@ -24,10 +24,12 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A client of the Kafka Connect REST API. It retries during rebalances, and its errors contain no secrets. */
@@ -144,6 +146,17 @@ public final class ConnectClient {
             }
         }
         return errors;
+    }
+
+    /** {@code source} or {@code sink}; empty if the worker has no connector with this full or short class name. */
+    public Optional<String> pluginType(String connectorClass) throws CommandFailure {
+        return call("GET", "/connector-plugins").getAsJsonArray().asList().stream()
+                .map(JsonElement::getAsJsonObject)
+                .filter(plugin -> Stream.of("", "Connector")
+                        .anyMatch(suffix ->
+                                ("." + plugin.get("class").getAsString()).endsWith("." + connectorClass + suffix)))
+                .map(plugin -> plugin.get("type").getAsString())
+                .findFirst();
     }
 
     /** A mask that also covers the keys that the plugin declares as passwords. */

@@ -1,0 +1,176 @@
+package io.lograft.cli.sql;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.lograft.cli.output.RecordOutput;
+import io.lograft.cli.output.Table;
+import io.lograft.cli.output.Terminal;
+import io.lograft.cli.sql.api.SqlClient;
+import java.io.ByteArrayOutputStream;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Prints rows to standard output, and everything else to standard error. A table's columns are as wide as their first rows need; a push
+ * query's rows appear as they arrive, and widen their columns if they must.
+ */
+final class ResultPrinter implements SqlClient.Listener {
+    private static final int MEASURED_ROWS_MAX = 1_000;
+    private static final int MEASURED_CHARS_MAX = 1 << 20;
+    private static final int PUSH_WIDTH_MIN = 13;
+    private static final int WIDTH_MAX = 80;
+    private static final int EXCERPT_MAX = 200;
+    private static final String DELETED = "(deleted)";
+
+    private final boolean json;
+    private final Terminal terminal = Terminal.standard();
+    private final RecordOutput out = new RecordOutput(new FileOutputStream(FileDescriptor.out));
+    private final List<List<String>> pending = new ArrayList<>();
+    private List<String> columns = List.of();
+    private int[] widths = new int[0];
+    private boolean push;
+    private long rows;
+    private long pendingChars;
+
+    ResultPrinter(boolean json) {
+        this.json = json;
+    }
+
+    /** The error, the line that it is in, and a mark under its column. */
+    static String describe(SqlClient.Failure failure, String script) {
+        String line =
+                script.lines().skip(Math.max(0, failure.line() - 1)).findFirst().orElse("");
+        String text = Table.printable(failure.toString());
+        if (failure.line() == 0 || line.length() > EXCERPT_MAX) {
+            return text;
+        }
+        return text + "\n  " + Table.printable(line.replace('\t', ' ')) + "\n  " + " ".repeat(failure.column() - 1)
+                + "^";
+    }
+
+    /** Prints nothing more. Thread-safe. */
+    void cancel() {
+        out.end();
+    }
+
+    void error(String text) {
+        say("error: " + text);
+    }
+
+    /** Also when the reader of a pipe has gone. */
+    @Override
+    public boolean isCancelled() {
+        return out.isClosed();
+    }
+
+    @Override
+    public void columns(List<String> names, boolean follows) {
+        end();
+        columns = names;
+        push = follows;
+        widths = IntStream.generate(() -> follows ? PUSH_WIDTH_MIN : 0)
+                .limit(names.size())
+                .toArray();
+        if (!json) {
+            add(names.stream().map(Table::printable).toList());
+        }
+    }
+
+    @Override
+    public void row(JsonObject row, boolean deleted) {
+        rows++;
+        if (json) {
+            if (deleted) {
+                row.addProperty("$deleted", true);
+            }
+            print(row.toString());
+        } else {
+            List<String> cells = new ArrayList<>(
+                    columns.stream().map(column -> cell(row.get(column))).toList());
+            if (deleted) {
+                cells.add(DELETED);
+            }
+            add(cells);
+        }
+        if (rows % MEASURED_ROWS_MAX == 0 || pendingChars > MEASURED_CHARS_MAX) {
+            flush();
+        }
+    }
+
+    private static String cell(JsonElement value) {
+        if (value.isJsonNull()) {
+            return "NULL";
+        }
+        return Table.printable((value.isJsonPrimitive() ? value.getAsString() : value.toString()).replace('\n', ' '));
+    }
+
+    private void add(List<String> cells) {
+        for (int i = 0; i < widths.length; i++) {
+            widths[i] = Math.max(widths[i], Math.min(WIDTH_MAX, cells.get(i).length()));
+            pendingChars += cells.get(i).length();
+        }
+        pending.add(cells);
+    }
+
+    @Override
+    public void message(String text) {
+        say(Table.printable(text));
+    }
+
+    @Override
+    public void warning(String text) {
+        flush();
+        say("warning: " + Table.printable(text));
+    }
+
+    @Override
+    public void pause() {
+        if (push || json) {
+            flush();
+        }
+    }
+
+    @Override
+    public void end() {
+        flush();
+        if (!json && !columns.isEmpty() && terminal.isWatched()) {
+            say("(" + rows + (rows == 1 ? " row)" : " rows)"));
+        }
+        columns = List.of();
+        rows = 0;
+    }
+
+    private void flush() {
+        for (List<String> cells : pending) {
+            print(IntStream.range(0, cells.size())
+                    .mapToObj(i -> i == cells.size() - 1
+                            ? cells.get(i)
+                            : cells.get(i)
+                                    + " "
+                                            .repeat(Math.max(
+                                                    0, widths[i] - cells.get(i).length())))
+                    .collect(Collectors.joining("  ")));
+        }
+        pending.clear();
+        pendingChars = 0;
+        out.flush();
+    }
+
+    private void print(String line) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.writeBytes((line + System.lineSeparator()).getBytes(UTF_8));
+        out.write(bytes);
+    }
+
+    private void say(String text) {
+        if (!isCancelled()) {
+            terminal.say(text);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.lograft.cli.sql;
+
+import io.lograft.cli.common.ConnectionOptions;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.InputFile;
+import io.lograft.cli.local.LocalCluster;
+import io.lograft.cli.local.LocalService;
+import io.lograft.cli.local.Service;
+import io.lograft.cli.sql.api.SqlRuntime;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code lograft sql server}. */
+@Command(
+        name = "server",
+        description = {
+            "Run the SQL server in the foreground.",
+            "It embeds Apache Flink unless flink.url is set. Flags override the configuration file; see docs/sql/server.md."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  lograft sql server",
+            "  lograft sql server --config sql.properties",
+            "  lograft sql server --set flink.url=http://flink:8081 --set checkpoint.dir=/mnt/shared/checkpoints"
+        })
+public final class SqlServer implements Callable<Integer> {
+    static final int DEFAULT_PORT = 8088;
+
+    @Mixin
+    private ConnectionOptions cluster;
+
+    @Option(names = "--config", paramLabel = "FILE", description = "The server's settings, as properties.")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "Serve the HTTP API on this port, on loopback unless bind.address is set. Default: the local "
+                    + "cluster's base port + 5, or " + DEFAULT_PORT + " for another cluster.")
+    private @Nullable Integer port;
+
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Override a setting.")
+    private Map<String, String> overrides = new TreeMap<>();
+
+    @Override
+    public Integer call() throws Exception {
+        Map<String, String> settings = file == null ? new TreeMap<>() : InputFile.properties(InputFile.read(file));
+        settings.putAll(overrides);
+        cluster.applyTo(settings);
+        if (port != null) {
+            settings.put("port", port.toString());
+        }
+        defaults(settings.getOrDefault("bootstrap.servers", "")).forEach(settings::putIfAbsent);
+        SqlRuntime.load().runServer(settings);
+        return ExitCode.DONE;
+    }
+
+    /** For the local cluster, those of its own service, so that {@code lograft sql} finds the server and its queries. */
+    private static Map<String, String> defaults(String bootstrapServers) throws IOException {
+        Optional<LocalCluster> local = LocalCluster.current()
+                .filter(cluster -> List.of(cluster.bootstrapServer().split(",", -1))
+                        .contains(bootstrapServers.split(",", -1)[0].strip().replace("localhost", "127.0.0.1")));
+        if (local.isEmpty()) {
+            return Map.of(
+                    "port", Integer.toString(DEFAULT_PORT),
+                    "state.dir",
+                            Path.of(System.getProperty("user.home"), ".lograft", "sql")
+                                    .toString());
+        }
+        LocalService service = new LocalService(local.get(), Service.SQL);
+        return Map.of(
+                "port", Integer.toString(service.address().port()),
+                "state.dir", service.directory().resolve("state").toString(),
+                "connect.url", new LocalService(local.get(), Service.CONNECT).url());
+    }
+}

@@ -28,6 +28,7 @@
     <module>cli</module>
     <!-- Services precede deploy, which packages those that have been built but does not depend on them. -->
     <module>connect</module>
+    <module>sql</module>
     <module>deploy</module>
     <module>torture</module>
     <module>bench</module>

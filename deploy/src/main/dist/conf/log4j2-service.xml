@@ -11,6 +11,11 @@
   <Loggers>
     <!-- Rebalances, and connectors and tasks that start and stop. -->
     <Logger name="org.apache.kafka.connect.runtime.distributed.DistributedHerder" level="INFO"/>
+    <!-- The SQL server's start, and that of each persistent query. Flink warns about routine events, and queries report their failures. -->
+    <Logger name="io.lograft.sql" level="${sys:lograft.log.level:-INFO}"/>
+    <Logger name="org.apache.flink" level="${sys:lograft.log.level:-ERROR}"/>
+    <!-- A transaction that expired before it was committed: its records are lost. -->
+    <Logger name="org.apache.flink.connector.kafka.sink.internal.KafkaCommitter" level="WARN"/>
     <Root level="${sys:lograft.log.level:-WARN}">
       <AppenderRef ref="console"/>
     </Root>

@@ -1,0 +1,159 @@
+package io.lograft.sql;
+
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.sql.api.SqlRuntime;
+import io.lograft.sql.catalog.Metastore;
+import io.lograft.sql.catalog.Topics;
+import io.lograft.sql.connector.Clients;
+import io.lograft.sql.engine.FlinkCluster;
+import io.lograft.sql.engine.FlinkErrors;
+import io.lograft.sql.engine.PersistentQueries;
+import io.lograft.sql.engine.Planner;
+import io.lograft.sql.engine.QueryRunner;
+import io.lograft.sql.engine.Settings;
+import io.lograft.sql.engine.TransientQueries;
+import io.lograft.sql.http.HttpApi;
+import io.lograft.sql.statement.Services;
+import io.lograft.sql.statement.TableCopies;
+import io.lograft.sql.syntax.SqlError;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.apache.flink.configuration.Configuration;
+import org.apache.flink.core.fs.FileSystem;
+import org.apache.flink.core.plugin.PluginUtils;
+import org.apache.flink.util.FileUtils;
+import org.apache.kafka.common.KafkaException;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/** Wires the server, and supervises its persistent queries on the calling thread. */
+public final class FlinkSqlRuntime implements SqlRuntime {
+    private static final Logger LOG = LogManager.getLogger(FlinkSqlRuntime.class);
+    private static final Duration SUPERVISION_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(20);
+
+    private final CountDownLatch stopping = new CountDownLatch(1);
+    private final CountDownLatch stopped = new CountDownLatch(1);
+
+    @Override
+    public void runServer(Map<String, String> given) throws Exception {
+        Settings settings;
+        try {
+            settings = Settings.of(given);
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));
+        }
+        Path state = Files.createDirectories(settings.stateDirectory());
+        try (FileChannel lock =
+                FileChannel.open(state.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            if (lock.tryLock() == null) {
+                throw new IOException("another SQL server uses " + state
+                        + "; connect to it, or set another state.dir and service.id");
+            }
+            // A killed server leaves its working files behind.
+            FileUtils.deleteDirectory(state.resolve("tmp").toFile());
+            System.setProperty(
+                    "java.io.tmpdir",
+                    Files.createDirectories(state.resolve("tmp")).toString());
+            Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
+            serve(settings);
+        } finally {
+            stopped.countDown();
+        }
+    }
+
+    private void serve(Settings settings) throws Exception {
+        String brokers = settings.client().get("bootstrap.servers");
+        LOG.info("starting the SQL service {} for {}", settings.serviceId(), brokers);
+        Configuration flink = Configuration.fromMap(settings.flink());
+        FileSystem.initialize(flink, PluginUtils.createPluginManagerFromRootFolder(flink));
+        try (Topics topics = new Topics(new Clients(settings.client()));
+                Metastore metastore = new Metastore(topics, settings.prefix());
+                FlinkCluster cluster = FlinkCluster.open(settings)) {
+            Planner planner = new Planner(settings, cluster, metastore, topics);
+            Services services = new Services(
+                    settings,
+                    topics,
+                    metastore,
+                    planner,
+                    new QueryRunner(planner, cluster),
+                    new TransientQueries(settings, metastore.version()),
+                    new PersistentQueries(settings, cluster, planner, metastore, topics),
+                    new TableCopies(topics));
+            serve(services);
+        } catch (KafkaException failure) {
+            throw new CommandFailure(
+                    ExitCode.CANNOT_CONNECT,
+                    "cannot use the cluster at " + brokers + ": " + FlinkErrors.cause(failure)
+                            + "; check --bootstrap-server, and `lograft feature describe`");
+        }
+    }
+
+    private void serve(Services services) throws Exception {
+        Settings settings = services.settings();
+        HttpApi http = new HttpApi(services);
+        try {
+            http.bind();
+        } catch (IOException taken) {
+            throw new IOException(
+                    "cannot listen on port " + settings.port() + ": " + FlinkErrors.cause(taken)
+                            + "; choose another --port",
+                    taken);
+        }
+        List<String> lost = services.persistent().withoutCheckpoints();
+        if (!lost.isEmpty() && !settings.allowLostCheckpoints()) {
+            throw new IOException(
+                    settings.checkpointDirectory() + " lacks the checkpoints of " + String.join(", ", lost)
+                            + "; use the state.dir or checkpoint.dir of the server that ran them, or another service.id."
+                            + " If they are lost, set allow.lost.checkpoints=true and drop these queries");
+        }
+        services.metastore().takeOver();
+        http.start();
+        LOG.info(
+                "the SQL server listens on http://{}:{}", settings.bindAddress().getHostAddress(), http.port());
+        try {
+            supervise(services);
+        } finally {
+            services.transients().all().forEach(TransientQueries.Query::terminate);
+            http.stop();
+        }
+    }
+
+    private void supervise(Services services) throws IOException, InterruptedException {
+        Metastore metastore = services.metastore();
+        do {
+            try {
+                metastore.refresh();
+                if (metastore.isOwner()) {
+                    services.persistent().reconcile(services.transients());
+                }
+            } catch (IOException | KafkaException | SqlError unreachable) {
+                LOG.warn("cannot supervise the persistent queries: {}", FlinkErrors.cause(unreachable));
+            }
+            if (!metastore.isOwner()) {
+                throw new IOException("another SQL server has taken over " + metastore.topic()
+                        + "; give each server of a cluster its own service.id");
+            }
+        } while (!stopping.await(SUPERVISION_INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
+    }
+
+    private void stop() {
+        stopping.countDown();
+        try {
+            if (!stopped.await(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+                LOG.warn("exiting without a graceful shutdown; the queries resume from their checkpoints");
+            }
+        } catch (InterruptedException hurried) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.lograft.sql.catalog;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.lograft.sql.schema.Column;
+import io.lograft.sql.schema.Encoding;
+import io.lograft.sql.schema.Encoding.Format;
+import io.lograft.sql.schema.Json;
+import io.lograft.sql.schema.Relation;
+import io.lograft.sql.schema.SampledType;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.apache.flink.table.types.logical.RowType;
+import org.apache.flink.table.types.logical.VarCharType;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/** What names mean during one statement. Each topic is sampled, and its end fixed, at most once. Not thread-safe. */
+public final class Relations {
+    private final Metastore metastore;
+    private final Topics topics;
+    private final Predicate<String> hidden;
+    private final Map<String, Relation> used = new LinkedHashMap<>();
+    private final Map<String, Map<TopicPartition, Long>> ends = new HashMap<>();
+    private @Nullable Set<String> topicNames;
+
+    /** @param hidden names that the session has given another meaning */
+    public Relations(Metastore metastore, Topics topics, Predicate<String> hidden) {
+        this.metastore = metastore;
+        this.topics = topics;
+        this.hidden = hidden;
+    }
+
+    /** A declared stream or table, or else a topic. Empty for Flink's own tables and views. */
+    public Optional<Relation> find(String name) {
+        if (hidden.test(name) || metastore.flinkObjects.find(name).isPresent()) {
+            return Optional.empty();
+        }
+        Optional<Relation> found = metastore
+                .relations
+                .find(name)
+                .or(() -> topic(name).map(topic -> used.containsKey(topic) ? used.get(topic) : inferred(topic)));
+        found.ifPresent(relation -> used.put(relation.name(), relation));
+        return found;
+    }
+
+    /** The relations that were found so far. */
+    public Collection<Relation> used() {
+        return List.copyOf(used.values());
+    }
+
+    /** The topic with this name, or with one that differs only in case. */
+    public Optional<String> topic(String name) {
+        return topicNames().contains(name)
+                ? Optional.of(name)
+                : topicNames().stream().filter(name::equalsIgnoreCase).findFirst();
+    }
+
+    /** All names that a query can read. */
+    List<String> names() {
+        List<String> names = new ArrayList<>(topicNames());
+        metastore.relations.all().forEach(relation -> names.add(relation.name()));
+        metastore.flinkObjects.all().forEach(object -> names.add(object.name()));
+        return names.stream().distinct().toList();
+    }
+
+    /** Whether nothing has ever been written to it. */
+    public boolean isEmpty(String topic) {
+        return ends(topic).values().stream().allMatch(end -> end == 0);
+    }
+
+    Map<TopicPartition, Long> ends(String topic) {
+        return ends.computeIfAbsent(topic, topics::ends);
+    }
+
+    private Set<String> topicNames() {
+        if (topicNames == null) {
+            topicNames = topics.names();
+        }
+        return topicNames;
+    }
+
+    /** The fields of a topic's JSON objects; empty if it is empty or holds anything else. */
+    public List<Column> sampledColumns(String topic) {
+        SampledType sample = new SampledType();
+        for (byte[] value : topics.sample(topic)) {
+            try {
+                sample.add(Json.MAPPER.readTree(value));
+            } catch (IOException notJson) {
+                sample.add(TextNode.valueOf(""));
+            }
+        }
+        return sample.type() instanceof RowType row
+                ? row.getFields().stream()
+                        .map(field -> Column.of(field.getName(), field.getType(), Column.Role.VALUE))
+                        .toList()
+                : List.of();
+    }
+
+    private Relation inferred(String topic) {
+        List<Column> columns = sampledColumns(topic);
+        return new Relation(
+                topic,
+                Relation.Kind.TOPIC,
+                topic,
+                columns.isEmpty() ? List.of(Column.of("value", VarCharType.STRING_TYPE, Column.Role.VALUE)) : columns,
+                Encoding.of(Format.KAFKA),
+                Encoding.of(columns.isEmpty() ? Format.KAFKA : Format.JSON),
+                null,
+                false,
+                "");
+    }
+}

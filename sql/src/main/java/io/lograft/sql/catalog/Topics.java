@@ -1,0 +1,179 @@
+package io.lograft.sql.catalog;
+
+import static io.lograft.sql.connector.Clients.await;
+
+import io.lograft.sql.connector.Clients;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+
+/** The cluster's topics, through clients that all statements share. Thread-safe. */
+public final class Topics implements AutoCloseable {
+    private static final int SAMPLE_RECORDS = 1_000;
+    private static final int SAMPLE_BYTES_MAX = 4 << 20;
+    private static final int SAMPLE_PARTITIONS_MAX = 20;
+    private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(30);
+
+    private final Semaphore samplers = new Semaphore(4, true);
+    private final Clients clients;
+    private final Admin admin;
+    private final KafkaProducer<byte[], byte[]> producer;
+
+    public Topics(Clients clients) {
+        this.clients = clients;
+        admin = clients.admin();
+        producer = clients.producer();
+    }
+
+    public Clients clients() {
+        return clients;
+    }
+
+    public Admin admin() {
+        return admin;
+    }
+
+    public Set<String> names() {
+        return new TreeSet<>(await(admin.listTopics().names()));
+    }
+
+    public Map<String, TopicDescription> describe(Collection<String> names) {
+        return await(admin.describeTopics(names).allTopicNames());
+    }
+
+    public Optional<TopicDescription> describe(String name) {
+        try {
+            return Optional.of(Clients.describe(admin, name));
+        } catch (UnknownTopicOrPartitionException absent) {
+            return Optional.empty();
+        }
+    }
+
+    public Map<TopicPartition, Long> ends(String topic) {
+        return Clients.ends(admin, Clients.partitions(Clients.describe(admin, topic)));
+    }
+
+    public String retentionMs(String topic) {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        return await(admin.describeConfigs(List.of(resource)).all())
+                .values()
+                .iterator()
+                .next()
+                .get("retention.ms")
+                .value();
+    }
+
+    /** Returns when the partitions' leaders serve it. */
+    public void create(NewTopic topic) {
+        await(admin.createTopics(List.of(topic)).all());
+        long startedNs = System.nanoTime();
+        while (describe(topic.name()).isEmpty() && System.nanoTime() - startedNs < WAIT_LIMIT.toNanos()) {
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+        ends(topic.name());
+    }
+
+    public void delete(String topic) {
+        await(admin.deleteTopics(List.of(topic)).all());
+    }
+
+    /** Returns when all are acknowledged. */
+    public void send(List<ProducerRecord<byte[], byte[]>> records) {
+        List<Future<?>> sent = new ArrayList<>();
+        records.forEach(record -> sent.add(producer.send(record)));
+        sent.forEach(Clients::await);
+    }
+
+    /** Values from the start and the end of the partitions, so that both old and recently added fields are seen. */
+    List<byte[]> sample(String topic) {
+        samplers.acquireUninterruptibly();
+        try {
+            return readSample(topic);
+        } finally {
+            samplers.release();
+        }
+    }
+
+    private List<byte[]> readSample(String topic) {
+        Map<TopicPartition, Long> ends = ends(topic);
+        try (KafkaConsumer<byte[], byte[]> consumer = clients.consumer(false)) {
+            consumer.assign(ends.keySet());
+            Map<TopicPartition, Long> starts = consumer.beginningOffsets(ends.keySet());
+            List<TopicPartition> partitions = starts.entrySet().stream()
+                    .filter(start -> start.getValue() < ends.getOrDefault(start.getKey(), 0L))
+                    .map(Map.Entry::getKey)
+                    .limit(SAMPLE_PARTITIONS_MAX)
+                    .toList();
+            int each = SAMPLE_RECORDS / 2 / Math.max(1, partitions.size());
+            consumer.assign(partitions);
+            partitions.forEach(partition -> consumer.seek(partition, starts.getOrDefault(partition, 0L)));
+            Map<TopicPartition, Long> sampled = new HashMap<>();
+            List<byte[]> values = read(consumer, ends, each, sampled);
+            partitions.forEach(partition -> consumer.seek(
+                    partition, Math.max(sampled.getOrDefault(partition, 0L), ends.getOrDefault(partition, 0L) - each)));
+            values.addAll(read(consumer, ends, each, sampled));
+            return values;
+        }
+    }
+
+    /** Up to {@code each} values per assigned partition; notes the offsets after them in {@code sampled}. */
+    private static List<byte[]> read(
+            KafkaConsumer<byte[], byte[]> consumer,
+            Map<TopicPartition, Long> ends,
+            int each,
+            Map<TopicPartition, Long> sampled) {
+        List<byte[]> values = new ArrayList<>();
+        Map<TopicPartition, Integer> counts = new HashMap<>();
+        long bytes = 0;
+        long startedNs = System.nanoTime();
+        consumer.resume(consumer.assignment());
+        while (bytes < SAMPLE_BYTES_MAX) {
+            consumer.pause(consumer.assignment().stream()
+                    .filter(partition -> counts.getOrDefault(partition, 0) >= each
+                            || consumer.position(partition) >= ends.getOrDefault(partition, 0L))
+                    .toList());
+            if (consumer.paused().equals(consumer.assignment())) {
+                break;
+            }
+            if (System.nanoTime() - startedNs > WAIT_LIMIT.toNanos()) {
+                throw new TimeoutException("cannot sample " + consumer.assignment());
+            }
+            for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
+                TopicPartition partition = new TopicPartition(record.topic(), record.partition());
+                if (record.value() != null && counts.merge(partition, 1, Integer::sum) <= each) {
+                    sampled.put(partition, record.offset() + 1);
+                    values.add(record.value());
+                    bytes += record.value().length;
+                }
+            }
+        }
+        return values;
+    }
+
+    @Override
+    public void close() {
+        producer.close(Duration.ofSeconds(5));
+        admin.close(Duration.ofSeconds(5));
+    }
+}

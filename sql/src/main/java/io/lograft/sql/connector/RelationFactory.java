@@ -1,0 +1,86 @@
+package io.lograft.sql.connector;
+
+import io.lograft.sql.schema.Json;
+import io.lograft.sql.schema.Relation;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import org.apache.flink.configuration.ConfigOption;
+import org.apache.flink.configuration.ConfigOptions;
+import org.apache.flink.configuration.Configuration;
+import org.apache.flink.configuration.ReadableConfig;
+import org.apache.flink.table.api.config.ExecutionConfigOptions;
+import org.apache.flink.table.connector.sink.DynamicTableSink;
+import org.apache.flink.table.connector.source.DynamicTableSource;
+import org.apache.flink.table.factories.DynamicTableSinkFactory;
+import org.apache.flink.table.factories.DynamicTableSourceFactory;
+
+/** The connector of the catalog's tables. Table options are frozen in a persistent query's plan; the job's configuration is not. */
+public final class RelationFactory implements DynamicTableSourceFactory, DynamicTableSinkFactory {
+    public static final String IDENTIFIER = "lograft";
+
+    /** Table option: the relation as JSON. */
+    public static final ConfigOption<String> RELATION =
+            ConfigOptions.key("relation").stringType().noDefaultValue();
+    /** Table option: offsets by partition. Partitions that it lacks are read from their start. */
+    public static final ConfigOption<Map<String, String>> START =
+            ConfigOptions.key("start").mapType().defaultValue(Map.of());
+    /** Table option: offsets by partition, if the read is bounded. */
+    public static final ConfigOption<Map<String, String>> END =
+            ConfigOptions.key("end").mapType().defaultValue(Map.of());
+
+    /** Job configuration: Kafka client properties. */
+    public static final ConfigOption<Map<String, String>> CLIENT =
+            ConfigOptions.key("lograft.client").mapType().noDefaultValue();
+    /** Job configuration: how far the watermark stays behind each partition's newest time. If it is set, late records are counted. */
+    public static final ConfigOption<Duration> GRACE =
+            ConfigOptions.key("lograft.grace").durationType().noDefaultValue();
+    /** Job configuration of a persistent query: its consumer group, and the prefix of its transactional IDs. */
+    public static final ConfigOption<String> GROUP =
+            ConfigOptions.key("lograft.group").stringType().defaultValue("");
+
+    /** Flink aborts all transactions with its prefix, so no query's prefix may start with another's. */
+    public static String transactionPrefix(String group) {
+        return group + "/";
+    }
+
+    @Override
+    public String factoryIdentifier() {
+        return IDENTIFIER;
+    }
+
+    @Override
+    public Set<ConfigOption<?>> requiredOptions() {
+        return Set.of(RELATION);
+    }
+
+    @Override
+    public Set<ConfigOption<?>> optionalOptions() {
+        return Set.of(START, END);
+    }
+
+    @Override
+    public DynamicTableSource createDynamicTableSource(Context context) {
+        Configuration options = Configuration.fromMap(context.getCatalogTable().getOptions());
+        ReadableConfig job = context.getConfiguration();
+        return new RelationSource(
+                new TopicRead(
+                        Json.read(options.get(RELATION), Relation.class),
+                        new Clients(job.get(CLIENT)),
+                        options.get(START),
+                        options.get(END),
+                        job.get(GROUP),
+                        job.getOptional(GRACE),
+                        job.get(ExecutionConfigOptions.TABLE_EXEC_SOURCE_IDLE_TIMEOUT)),
+                context.getPhysicalRowDataType());
+    }
+
+    @Override
+    public DynamicTableSink createDynamicTableSink(Context context) {
+        return new RelationSink(
+                Json.read(context.getCatalogTable().getOptions().getOrDefault(RELATION.key(), ""), Relation.class),
+                new Clients(context.getConfiguration().get(CLIENT)),
+                context.getConfiguration().get(GROUP),
+                context.getPhysicalRowDataType().getChildren().size());
+    }
+}

@@ -1,0 +1,119 @@
+package io.lograft.sql.connector;
+
+import io.lograft.sql.schema.Pseudocolumn;
+import io.lograft.sql.schema.Relation;
+import io.lograft.sql.syntax.SqlError;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.apache.flink.table.data.GenericRowData;
+import org.apache.flink.table.data.RowData;
+import org.apache.flink.table.functions.FunctionContext;
+import org.apache.flink.table.functions.LookupFunction;
+import org.apache.flink.table.types.logical.RowType;
+import org.apache.kafka.clients.admin.Admin;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table's side of a stream-table join. Flink's temporal join would hold each record until the table's watermark has passed it,
+ * and a table that rarely changes has none.
+ */
+public final class TableLookup extends LookupFunction {
+    private static final long serialVersionUID = 1L;
+    private static final Duration STALENESS_MAX = Duration.ofMillis(100);
+
+    private final Projection projection;
+    private final Clients clients;
+    private final RowData.FieldGetter[] fields;
+    private final int[] lookupFields;
+    private final RowData.FieldGetter[] lookupValues;
+    private final int[] keyFields;
+    private final int timeField;
+    private transient @Nullable TableCopy copy;
+    private transient @Nullable Admin admin;
+    private transient long caughtUpNs;
+
+    /** @param lookupFields the fields for which the join gives a value, which must include the primary key */
+    TableLookup(Projection projection, Clients clients, int[] lookupFields) {
+        this.projection = projection;
+        this.clients = clients;
+        this.lookupFields = lookupFields;
+        Relation relation = projection.relation();
+        RowType type = TableCopy.rowType(relation, projection.pseudocolumns());
+        int[] stored = projection.fields();
+        fields = IntStream.of(stored)
+                .mapToObj(i -> RowData.createFieldGetter(type.getTypeAt(i), i))
+                .toArray(RowData.FieldGetter[]::new);
+        lookupValues = IntStream.range(0, lookupFields.length)
+                .mapToObj(i -> RowData.createFieldGetter(type.getTypeAt(stored[lookupFields[i]]), i))
+                .toArray(RowData.FieldGetter[]::new);
+        keyFields = IntStream.of(relation.lookupOrder())
+                .map(projection.columns()::indexOf)
+                .toArray();
+        timeField = projection.indexOf(Pseudocolumn.LOGRAFT_AS_OF);
+        if (!IntStream.of(keyFields).allMatch(key -> IntStream.of(lookupFields).anyMatch(field -> field == key))) {
+            throw new SqlError(
+                    "a join with the table " + relation.name() + " must compare its whole primary key with =");
+        }
+    }
+
+    @Override
+    public void open(FunctionContext context) throws IOException {
+        admin = clients.admin();
+        copy = new TableCopy(projection.relation(), projection.pseudocolumns(), true, clients, admin);
+        catchUp();
+    }
+
+    /** The copy's thread alone could fall behind the stream, during a bulk load of the table for example. */
+    private void catchUp() throws IOException {
+        if (!Objects.requireNonNull(copy).awaitCurrent(Objects.requireNonNull(admin))) {
+            throw new IOException(
+                    "the topic " + projection.relation().topic() + " was recreated or has new partitions");
+        }
+        caughtUpNs = System.nanoTime();
+    }
+
+    @Override
+    public Collection<RowData> lookup(RowData values) throws IOException {
+        if (System.nanoTime() - caughtUpNs > STALENESS_MAX.toNanos()) {
+            catchUp();
+        }
+        GenericRowData wanted = new GenericRowData(fields.length);
+        for (int i = 0; i < lookupFields.length; i++) {
+            if (values.isNullAt(i)) {
+                return List.of();
+            }
+            wanted.setField(lookupFields[i], lookupValues[i].getFieldOrNull(values));
+        }
+        List<Object> key = new ArrayList<>();
+        IntStream.of(keyFields).forEach(field -> key.add(wanted.getField(field)));
+        long timeMs = timeField < 0 || wanted.isNullAt(timeField) ? Long.MAX_VALUE : wanted.getLong(timeField);
+        RowData found = Objects.requireNonNull(copy).version(key, timeMs);
+        if (found == null) {
+            return List.of();
+        }
+        for (int i = 0; i < fields.length; i++) {
+            Object value = fields[i].getFieldOrNull(found);
+            if (wanted.isNullAt(i)) {
+                wanted.setField(i, value);
+            } else if (i != timeField && !Objects.deepEquals(value, wanted.getField(i))) {
+                return List.of();
+            }
+        }
+        return List.of(wanted);
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (copy != null) {
+            copy.close();
+        }
+        if (admin != null) {
+            admin.close(Duration.ZERO);
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package io.lograft.sql.connector;
+
+import io.lograft.sql.format.BadRecord;
+import io.lograft.sql.format.RecordDecoder;
+import io.lograft.sql.schema.Pseudocolumn;
+import io.lograft.sql.schema.Relation;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.flink.api.common.eventtime.WatermarkStrategy;
+import org.apache.flink.api.common.functions.OpenContext;
+import org.apache.flink.api.common.typeinfo.TypeInformation;
+import org.apache.flink.api.common.typeinfo.Types;
+import org.apache.flink.connector.kafka.source.KafkaSource;
+import org.apache.flink.connector.kafka.source.KafkaSourceBuilder;
+import org.apache.flink.connector.kafka.source.enumerator.initializer.OffsetsInitializer;
+import org.apache.flink.connector.kafka.source.reader.deserializer.KafkaRecordDeserializationSchema;
+import org.apache.flink.streaming.api.datastream.DataStream;
+import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
+import org.apache.flink.streaming.api.functions.ProcessFunction;
+import org.apache.flink.table.connector.ProviderContext;
+import org.apache.flink.table.data.GenericRowData;
+import org.apache.flink.table.data.RowData;
+import org.apache.flink.types.Either;
+import org.apache.flink.util.Collector;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a relation's topic with Flink's Kafka source. The source emits a row or the reason for skipping a record, because only a
+ * following operator can reach the job's accumulators.
+ *
+ * @param end empty if the read is unbounded
+ * @param group empty if no offsets are committed
+ */
+record TopicRead(
+        Relation relation,
+        Clients clients,
+        Map<String, String> start,
+        Map<String, String> end,
+        String group,
+        Optional<Duration> grace,
+        Duration idleTimeout) {
+    boolean bounded() {
+        return !end.isEmpty();
+    }
+
+    DataStream<RowData> rows(
+            ProviderContext context,
+            StreamExecutionEnvironment environment,
+            Projection projection,
+            TypeInformation<RowData> type) {
+        var records = environment.fromSource(
+                source(new Decoding(projection, type)), watermarks(projection), relation.topic());
+        var rows =
+                records.process(new Counting(grace.isPresent())).returns(type).name("count");
+        context.generateUid("kafka").ifPresent(records::uid);
+        context.generateUid("count").ifPresent(rows::uid);
+        return rows;
+    }
+
+    private KafkaSource<Either<RowData, String>> source(Decoding decoding) {
+        KafkaSourceBuilder<Either<RowData, String>> source = KafkaSource.<Either<RowData, String>>builder()
+                .setTopics(relation.topic())
+                .setDeserializer(decoding)
+                .setProperties(clients.consumerProperties(!bounded()))
+                .setProperty("partition.discovery.interval.ms", "10000")
+                .setProperty("register.consumer.metrics", "false")
+                .setProperty("commit.offsets.on.checkpoint", Boolean.toString(!group.isEmpty()))
+                .setStartingOffsets(
+                        start.isEmpty() ? OffsetsInitializer.earliest() : OffsetsInitializer.offsets(offsets(start)));
+        if (!group.isEmpty()) {
+            source.setGroupId(group);
+        }
+        if (bounded()) {
+            source.setBounded(OffsetsInitializer.offsets(offsets(end)));
+        }
+        return source.build();
+    }
+
+    Map<TopicPartition, Long> offsets(Map<String, String> option) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        option.forEach((partition, offset) ->
+                offsets.put(new TopicPartition(relation.topic(), Integer.parseInt(partition)), Long.valueOf(offset)));
+        return offsets;
+    }
+
+    /** A bounded read has no watermark before its end, so none of its records is late. */
+    private WatermarkStrategy<Either<RowData, String>> watermarks(Projection projection) {
+        int field = projection.indexOf(Pseudocolumn.ROWTIMESTAMP);
+        if (bounded() || relation.table() || field < 0) {
+            return WatermarkStrategy.noWatermarks();
+        }
+        WatermarkStrategy<Either<RowData, String>> watermarks =
+                WatermarkStrategy.<Either<RowData, String>>forBoundedOutOfOrderness(grace.orElse(Duration.ZERO))
+                        .withTimestampAssigner((record, unused) -> record.isLeft()
+                                ? record.left().getTimestamp(field, 3).getMillisecond()
+                                : 0);
+        return idleTimeout.isZero() ? watermarks : watermarks.withIdleness(idleTimeout);
+    }
+
+    private static final class Decoding implements KafkaRecordDeserializationSchema<Either<RowData, String>> {
+        private static final long serialVersionUID = 1L;
+
+        private final Projection projection;
+        private final int[] fields;
+        private final TypeInformation<RowData> type;
+        private transient @Nullable RecordDecoder decoder;
+
+        Decoding(Projection projection, TypeInformation<RowData> type) {
+            this.projection = projection;
+            fields = projection.fields();
+            this.type = type;
+        }
+
+        @Override
+        public void deserialize(ConsumerRecord<byte[], byte[]> record, Collector<Either<RowData, String>> out) {
+            if (decoder == null) {
+                decoder = new RecordDecoder(projection.relation(), projection.pseudocolumns());
+            }
+            GenericRowData row;
+            try {
+                row = decoder.decode(record);
+            } catch (BadRecord bad) {
+                out.collect(Either.Right(bad.getMessage()));
+                return;
+            }
+            if (row != null) {
+                GenericRowData projected = new GenericRowData(row.getRowKind(), fields.length);
+                for (int i = 0; i < fields.length; i++) {
+                    projected.setField(i, row.getField(fields[i]));
+                }
+                out.collect(Either.Left(projected));
+            }
+        }
+
+        @Override
+        public TypeInformation<Either<RowData, String>> getProducedType() {
+            return Types.EITHER(type, Types.STRING);
+        }
+    }
+
+    private static final class Counting extends ProcessFunction<Either<RowData, String>, RowData> {
+        private static final long serialVersionUID = 1L;
+
+        private final boolean countsLate;
+        private Progress progress = new Progress();
+
+        Counting(boolean countsLate) {
+            this.countsLate = countsLate;
+        }
+
+        @Override
+        public void open(OpenContext context) {
+            progress = Progress.of(getRuntimeContext());
+        }
+
+        @Override
+        public void processElement(Either<RowData, String> record, Context context, Collector<RowData> out) {
+            if (record.isLeft()) {
+                progress.countRead();
+                if (countsLate && context.timestamp() <= context.timerService().currentWatermark()) {
+                    progress.countLate();
+                }
+                out.collect(record.left());
+            } else {
+                progress.countSkipped(record.right());
+            }
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package io.lograft.sql.engine;
+
+import io.lograft.base.text.Values;
+import io.lograft.sql.catalog.TopicCatalog;
+import io.lograft.sql.syntax.SqlError;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.flink.util.TimeUtils;
+
+/**
+ * What earlier statements have set. The client keeps it and sends it with each request, so the server has no state per client.
+ *
+ * @param setup Flink statements that are repeated before each statement, such as CREATE TEMPORARY VIEW
+ */
+public record Session(Map<String, String> properties, List<String> setup) {
+    public static final Session NEW = new Session(Map.of(), List.of());
+
+    static final String PARALLELISM = "parallelism.default";
+    static final String RUNTIME_MODE = "execution.runtime-mode";
+
+    private static final String OFFSET_RESET = "auto.offset.reset";
+    private static final String DIALECT = "sql.dialect";
+    private static final int SETUP_MAX = 100;
+    /** The first value is the default. */
+    private static final Map<String, List<String>> CHOICES = Map.of(
+            OFFSET_RESET, List.of("latest", "earliest"),
+            DIALECT, List.of("ksql", "flink"),
+            RUNTIME_MODE, List.of("streaming", "batch"));
+
+    private static final Set<String> DURATIONS = Set.of(
+            "execution.checkpointing.interval",
+            "execution.checkpointing.timeout",
+            "table.exec.source.idle-timeout",
+            "table.exec.state.ttl");
+    /** Common in KSQL scripts, and asking for what Lograft does anyway. */
+    private static final Set<String> WITHOUT_EFFECT = Set.of(
+            "cache.max.bytes.buffering",
+            "commit.interval.ms",
+            "processing.guarantee",
+            "ksql.query.pull.table.scan.enabled");
+
+    /** The standard spelling of a property's name. */
+    public static String name(String typed) {
+        return typed.strip().toLowerCase(Locale.ROOT).replaceFirst("^ksql\\.streams\\.", "");
+    }
+
+    public static boolean hasNoEffect(String name) {
+        return WITHOUT_EFFECT.contains(name);
+    }
+
+    /** @throws SqlError if a query cannot be run with this property */
+    public Session with(String name, String typed) {
+        List<String> choices = CHOICES.get(name);
+        String value = choices == null ? typed : Values.keyword(typed);
+        if (choices != null && !choices.contains(value)) {
+            throw invalid(name, typed, String.join(" or ", choices));
+        }
+        if (name.equals(PARALLELISM) && !value.matches("[1-9][0-9]{0,2}")) {
+            throw invalid(name, typed, "a number within 1..999");
+        }
+        if (DURATIONS.contains(name) && !isDuration(value, name.startsWith("table."))) {
+            throw invalid(name, typed, "a duration such as '10 s'");
+        }
+        if (choices == null && !DURATIONS.contains(name) && !name.equals(PARALLELISM) && !name.startsWith("table.")) {
+            throw new SqlError("the property " + Values.shown(name)
+                    + " is not supported; see SHOW PROPERTIES, and Flink's table.* options");
+        }
+        Map<String, String> changed = new TreeMap<>(properties);
+        changed.put(name, value);
+        return new Session(changed, setup);
+    }
+
+    private static boolean isDuration(String text, boolean mayBeZero) {
+        try {
+            return TimeUtils.parseDuration(text).toMillis() >= (mayBeZero ? 0 : 10);
+        } catch (IllegalArgumentException | ArithmeticException malformed) {
+            return false;
+        }
+    }
+
+    private static SqlError invalid(String name, String value, String expected) {
+        return new SqlError(name + " must be " + expected + ", got " + Values.shown(value));
+    }
+
+    public Session without(String name) {
+        Map<String, String> changed = new TreeMap<>(properties);
+        changed.remove(name);
+        return new Session(changed, setup);
+    }
+
+    public Session withSetup(String statement) {
+        if (setup.size() >= SETUP_MAX) {
+            throw new SqlError("the session has " + SETUP_MAX + " statements for temporary objects; start a new one");
+        }
+        List<String> longer = new ArrayList<>(setup);
+        longer.add(statement);
+        return new Session(properties, longer);
+    }
+
+    /** Which records a push or persistent query reads. */
+    public TopicCatalog.Range pushRange() {
+        return choice(OFFSET_RESET).equals("earliest") ? TopicCatalog.Range.ALL : TopicCatalog.Range.NEW;
+    }
+
+    public boolean isFlinkDialect() {
+        return choice(DIALECT).equals("flink");
+    }
+
+    /** Whether an INSERT stops at the current end, instead of becoming a persistent query. */
+    public boolean isBatch() {
+        return choice(RUNTIME_MODE).equals("batch");
+    }
+
+    /** Including the defaults of the server's own properties. */
+    public Map<String, String> effective() {
+        Map<String, String> all = new TreeMap<>(properties);
+        CHOICES.keySet().forEach(name -> all.put(name, choice(name)));
+        return all;
+    }
+
+    Map<String, String> flinkOptions() {
+        Map<String, String> options = new TreeMap<>(properties);
+        options.keySet().removeAll(CHOICES.keySet());
+        return options;
+    }
+
+    private String choice(String name) {
+        return properties.getOrDefault(
+                name, CHOICES.getOrDefault(name, List.of("")).get(0));
+    }
+}

@@ -1,0 +1,134 @@
+package io.lograft.sql.engine;
+
+import io.lograft.sql.syntax.SqlError;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Admits the statements that use Flink or a consumer for as long as their request lasts. Thread-safe. */
+public final class TransientQueries {
+    private static final String ID_PREFIX = "TRANSIENT_";
+    /** Half of the server's other request threads. */
+    private static final int WAITING_MAX = 32;
+
+    private static final Duration WAIT_LIMIT = Duration.ofMinutes(2);
+
+    private final Settings settings;
+    private final Semaphore slots;
+    private final String idPrefix;
+    private final AtomicInteger waiting = new AtomicInteger();
+    private final AtomicLong ids = new AtomicLong();
+    private final AtomicLong skipped = new AtomicLong();
+    private final Map<String, Query> running = new ConcurrentSkipListMap<>();
+
+    /** Holds a slot until it is closed. */
+    public final class Query implements AutoCloseable {
+        private final String id = idPrefix + ids.incrementAndGet();
+        private final String statement;
+        private final boolean push;
+        private final Results out;
+        private volatile boolean terminated;
+
+        private Query(String statement, boolean push, Results out) {
+            this.out = out;
+            this.statement = statement;
+            this.push = push;
+        }
+
+        public String id() {
+            return id;
+        }
+
+        public String statement() {
+            return statement;
+        }
+
+        public boolean isPush() {
+            return push;
+        }
+
+        public void terminate() {
+            terminated = true;
+            out.abortIfStalled();
+        }
+
+        /** @throws SqlError after TERMINATE */
+        public void requireRunning() {
+            if (terminated) {
+                throw new SqlError("the query was terminated");
+            }
+        }
+
+        void countSkipped(long records) {
+            skipped.addAndGet(records);
+        }
+
+        @Override
+        public void close() {
+            running.remove(id);
+            slots.release();
+        }
+    }
+
+    /** @param generation differs from that of every earlier server */
+    public TransientQueries(Settings settings, long generation) {
+        idPrefix = ID_PREFIX + generation + "_";
+        this.settings = settings;
+        slots = new Semaphore(settings.transientQueriesMax(), true);
+    }
+
+    /** Waits for a slot, unless only push queries hold them, which do not end by themselves. */
+    public Query admit(String statement, boolean push, Results out) throws IOException {
+        long startedNs = System.nanoTime();
+        waiting.incrementAndGet();
+        try {
+            for (long waitMs = 0; !slots.tryAcquire(waitMs, TimeUnit.MILLISECONDS); waitMs = 500) {
+                if (all().stream().filter(Query::isPush).count() >= settings.transientQueriesMax()
+                        || (waitMs == 0 && waiting.get() > WAITING_MAX)
+                        || System.nanoTime() - startedNs > WAIT_LIMIT.toNanos()) {
+                    throw new SqlError("the server runs its limit of " + settings.transientQueriesMax()
+                            + " queries; see SHOW QUERIES and TERMINATE one, or raise transient.queries.max");
+                }
+                out.flush();
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the server is stopping");
+        } finally {
+            waiting.decrementAndGet();
+        }
+        Query query = new Query(statement, push, out);
+        running.put(query.id, query);
+        return query;
+    }
+
+    public List<Query> all() {
+        return List.copyOf(running.values());
+    }
+
+    /** Whether the query was running. */
+    public boolean terminate(String id) {
+        Query query = running.get(id.toUpperCase(Locale.ROOT));
+        if (query != null) {
+            query.terminate();
+        }
+        return query != null;
+    }
+
+    /** The records that all transient queries have skipped. */
+    public long skipped() {
+        return skipped.get();
+    }
+
+    boolean isRunning(String id) {
+        return running.containsKey(id);
+    }
+}

@@ -1,0 +1,192 @@
+package io.lograft.sql.format;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.lograft.base.text.Values;
+import io.lograft.sql.schema.Column;
+import io.lograft.sql.schema.Column.Role;
+import io.lograft.sql.schema.Encoding.Format;
+import io.lograft.sql.schema.Pseudocolumn;
+import io.lograft.sql.schema.Relation;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.flink.table.data.GenericArrayData;
+import org.apache.flink.table.data.GenericMapData;
+import org.apache.flink.table.data.GenericRowData;
+import org.apache.flink.table.data.RowData;
+import org.apache.flink.table.data.StringData;
+import org.apache.flink.table.data.TimestampData;
+import org.apache.flink.types.RowKind;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/** Turns records into a relation's columns, followed by the requested pseudocolumns. Not thread-safe. */
+public final class RecordDecoder {
+    private static final int MESSAGE_LENGTH_MAX = 300;
+
+    private final Relation relation;
+    private final List<Pseudocolumn> pseudocolumns;
+    private final boolean debezium;
+    private final int[] keyIndexes;
+    private final int[] valueIndexes;
+    private final int[] headerIndexes;
+    private final @Nullable Codec keyCodec;
+    private final @Nullable Codec valueCodec;
+    private final int timeIndex;
+    private final @Nullable DateTimeFormatter timePattern;
+
+    /** @throws io.lograft.sql.syntax.SqlError if the relation's formats cannot hold its columns */
+    public static void check(Relation relation) {
+        var unused = new RecordDecoder(relation, List.of());
+    }
+
+    public RecordDecoder(Relation relation, List<Pseudocolumn> pseudocolumns) {
+        this.relation = relation;
+        this.pseudocolumns = pseudocolumns;
+        debezium = relation.value().format() == Format.DEBEZIUM_JSON;
+        keyIndexes = relation.indexes(Role.KEY);
+        valueIndexes = debezium ? relation.indexes(Role.KEY, Role.VALUE) : relation.indexes(Role.VALUE);
+        headerIndexes = relation.indexes(Role.HEADER, Role.HEADERS);
+        keyCodec = debezium || keyIndexes.length == 0
+                ? null
+                : Codec.of(relation.key(), relation.rowType(keyIndexes), true);
+        valueCodec =
+                valueIndexes.length == 0 ? null : Codec.of(relation.value(), relation.rowType(valueIndexes), false);
+        Relation.EventTime time = relation.time();
+        timeIndex = time == null ? -1 : relation.indexOf(time.column());
+        timePattern = time == null || time.pattern() == null ? null : TimeParser.formatter(time.pattern());
+    }
+
+    /**
+     * A table's rows are of kind UPDATE_AFTER or DELETE. Null for a tombstone in a stream.
+     *
+     * @throws BadRecord naming the record's offset
+     */
+    public @Nullable GenericRowData decode(ConsumerRecord<byte[], byte[]> record) {
+        if (record.value() == null && (debezium || !relation.table())) {
+            return null;
+        }
+        try {
+            GenericRowData row = columns(record);
+            if (row.getRowKind() == RowKind.DELETE && !relation.table()) {
+                return null;
+            }
+            long timeMs = timeIndex < 0 || row.getRowKind() == RowKind.DELETE ? record.timestamp() : eventTimeMs(row);
+            for (int i = 0; i < pseudocolumns.size(); i++) {
+                row.setField(relation.columns().size() + i, pseudocolumn(pseudocolumns.get(i), record, timeMs));
+            }
+            return row;
+        } catch (BadRecord bad) {
+            String cause = String.valueOf(bad.getMessage());
+            throw new BadRecord("topic " + record.topic() + ", partition " + record.partition() + ", offset "
+                    + record.offset() + ": " + cause.substring(0, Math.min(cause.length(), MESSAGE_LENGTH_MAX)));
+        }
+    }
+
+    private GenericRowData columns(ConsumerRecord<byte[], byte[]> record) {
+        GenericRowData row = new GenericRowData(relation.columns().size() + pseudocolumns.size());
+        row.setRowKind(relation.table() ? RowKind.UPDATE_AFTER : RowKind.INSERT);
+        if (keyCodec != null && record.key() != null) {
+            read("key", keyCodec, record.key(), keyIndexes, row);
+        }
+        if (record.value() == null) {
+            row.setRowKind(RowKind.DELETE);
+        } else if (valueCodec != null) {
+            read("value", valueCodec, record.value(), valueIndexes, row);
+        }
+        if (relation.table() && IntStream.of(keyIndexes).anyMatch(row::isNullAt)) {
+            throw new BadRecord("it has no key, which a table needs for its PRIMARY KEY");
+        }
+        for (int index : headerIndexes) {
+            row.setField(index, headerColumn(relation.columns().get(index), record));
+        }
+        return row;
+    }
+
+    private static void read(String part, Codec codec, byte[] bytes, int[] indexes, GenericRowData row) {
+        RowData parsed;
+        try {
+            parsed = codec.read(bytes);
+        } catch (JsonProcessingException malformed) {
+            throw new BadRecord("the " + part + " is not JSON: " + Values.shown(new String(bytes, UTF_8)));
+        } catch (IOException | RuntimeException malformed) {
+            Throwable cause = malformed.getCause() == null ? malformed : malformed.getCause();
+            throw new BadRecord("cannot read the " + part + ": " + cause.getMessage());
+        }
+        if (parsed == null || parsed.getRowKind() == RowKind.DELETE) {
+            row.setRowKind(part.equals("value") ? RowKind.DELETE : row.getRowKind());
+        }
+        for (int i = 0; parsed != null && i < indexes.length; i++) {
+            row.setField(indexes[i], ((GenericRowData) parsed).getField(i));
+        }
+    }
+
+    private long eventTimeMs(GenericRowData row) {
+        Object value = row.getField(timeIndex);
+        long timeMs = -1;
+        try {
+            if (value instanceof Long number) {
+                timeMs = number;
+            } else if (value instanceof TimestampData timestamp) {
+                timeMs = timestamp.getMillisecond();
+            } else if (value != null) {
+                timeMs = timePattern == null
+                        ? TimeParser.iso(value.toString())
+                        : TimeParser.parse(timePattern, value.toString(), ZoneOffset.UTC);
+            }
+        } catch (DateTimeException | ArithmeticException malformed) {
+            throw badTime(value, "does not match timestamp_format");
+        }
+        if (timeMs < 0 || timeMs > TimeParser.MILLIS_MAX) {
+            throw badTime(value, "is not within the years 1970 to 9999 as milliseconds");
+        }
+        return timeMs;
+    }
+
+    private BadRecord badTime(@Nullable Object value, String problem) {
+        return new BadRecord(
+                "the timestamp column " + relation.columns().get(timeIndex).name() + " is "
+                        + Values.shown(String.valueOf(value)) + ", which " + problem);
+    }
+
+    private static @Nullable Object headerColumn(Column column, ConsumerRecord<byte[], byte[]> record) {
+        if (column.role() == Role.HEADER) {
+            Header header = record.headers().lastHeader(column.header());
+            return header == null ? null : header.value();
+        }
+        return new GenericArrayData(Stream.of(record.headers().toArray())
+                .map(header -> GenericRowData.of(StringData.fromString(header.key()), header.value()))
+                .toArray());
+    }
+
+    private static @Nullable Object pseudocolumn(
+            Pseudocolumn column, ConsumerRecord<byte[], byte[]> record, long timeMs) {
+        return switch (column) {
+            case ROWKEY -> text(record.key());
+            case ROWTIME, LOGRAFT_AS_OF -> timeMs;
+            case ROWTIMESTAMP -> TimestampData.fromEpochMillis(timeMs);
+            case ROWPARTITION -> record.partition();
+            case ROWOFFSET -> record.offset();
+            case LOGRAFT_KEY_BYTES -> record.key();
+            case ROWHEADERS -> {
+                Map<StringData, @Nullable StringData> headers = new LinkedHashMap<>();
+                record.headers()
+                        .forEach(header -> headers.put(StringData.fromString(header.key()), text(header.value())));
+                yield new GenericMapData(headers);
+            }
+        };
+    }
+
+    private static @Nullable StringData text(byte @Nullable [] bytes) {
+        return bytes == null ? null : StringData.fromBytes(bytes);
+    }
+}

@@ -1,0 +1,133 @@
+package io.lograft.sql.http;
+
+import io.lograft.sql.engine.Settings;
+import io.lograft.sql.schema.Json;
+import io.lograft.sql.statement.Executor;
+import io.lograft.sql.statement.Services;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.EofException;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.NetworkConnectionLimit;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.handler.QoSHandler;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+
+/** The server's port: its routes and limits. A request for statements has a thread until it ends. */
+public final class HttpApi {
+    /** Beyond the transient queries; leaves threads for /health and /metrics. */
+    private static final int OTHER_REQUESTS_MAX = 64;
+
+    private static final int SPARE_THREADS = 16;
+    private static final int CONNECTIONS_MAX = 2_000;
+    private static final Duration IDLE_LIMIT = Duration.ofMinutes(10);
+
+    private final Server jetty;
+    private final ServerConnector connector;
+
+    public HttpApi(Services services) {
+        Settings settings = services.settings();
+        int requestsMax = settings.transientQueriesMax() + OTHER_REQUESTS_MAX;
+        QueuedThreadPool threads = new QueuedThreadPool(requestsMax + SPARE_THREADS, 4);
+        threads.setName("http");
+        threads.setStopTimeout(1_000);
+        jetty = new Server(threads);
+        HttpConfiguration http = new HttpConfiguration();
+        http.setSendServerVersion(false);
+        connector = new ServerConnector(jetty, 1, 1, new HttpConnectionFactory(http));
+        connector.setHost(settings.bindAddress().getHostAddress());
+        connector.setPort(settings.port());
+        connector.setIdleTimeout(IDLE_LIMIT.toMillis());
+        connector.setAcceptQueueSize(CONNECTIONS_MAX);
+        jetty.addConnector(connector);
+        jetty.addBean(new NetworkConnectionLimit(CONNECTIONS_MAX, jetty));
+        // Further requests wait without a thread, and without their bodies being read.
+        QoSHandler queue = new QoSHandler(new Routes(services));
+        queue.setMaxRequestCount(requestsMax);
+        queue.setMaxSuspendedRequestCount(CONNECTIONS_MAX);
+        queue.setMaxSuspend(Duration.ofSeconds(30));
+        queue.includePath("/v1/*");
+        jetty.setHandler(queue);
+    }
+
+    /** Takes the port without serving it yet. */
+    public void bind() throws IOException {
+        connector.open();
+    }
+
+    public void start() throws Exception {
+        jetty.start();
+    }
+
+    public int port() {
+        return connector.getLocalPort();
+    }
+
+    public void stop() throws Exception {
+        jetty.stop();
+    }
+
+    private static final class Routes extends Handler.Abstract {
+        private final boolean loopback;
+        private final StatementsRoute statements;
+        private final Metrics metrics;
+
+        Routes(Services services) {
+            loopback = services.settings().bindAddress().isLoopbackAddress();
+            statements = new StatementsRoute(new Executor(services));
+            metrics = new Metrics(services.persistent(), services.transients());
+        }
+
+        @Override
+        public boolean handle(Request request, Response response, Callback callback) {
+            try {
+                requireNoBrowser(request);
+                switch (request.getMethod() + " " + Request.getPathInContext(request)) {
+                    case "POST /v1/statements" -> {
+                        statements.handle(request, response);
+                        callback.succeeded();
+                    }
+                    case "GET /health" -> send(response, "application/json", "{\"status\":\"ok\"}", callback);
+                    case "GET /metrics" ->
+                        send(response, "text/plain; version=0.0.4; charset=utf-8", metrics.scrape(), callback);
+                    default ->
+                        throw new Refusal(
+                                HttpStatus.NOT_FOUND_404, "use POST /v1/statements, GET /health or GET /metrics");
+                }
+            } catch (Refusal refusal) {
+                response.setStatus(refusal.status);
+                String error = Json.write(Map.of("error", Map.of("message", String.valueOf(refusal.getMessage()))));
+                send(response, "application/json", error + "\n", callback);
+            } catch (IOException disconnected) {
+                callback.failed(new EofException(disconnected));
+            }
+            return true;
+        }
+
+        /** There is no login, so a web page must not reach the port, either directly or by rebinding its own host name. */
+        private void requireNoBrowser(Request request) throws Refusal {
+            if (request.getHeaders().contains(HttpHeader.ORIGIN)) {
+                throw new Refusal(HttpStatus.FORBIDDEN_403, "requests from web pages are refused");
+            }
+            if (loopback && !Request.getServerName(request).matches("localhost|127(\\.[0-9]+){3}|\\[[0:]+1]")) {
+                throw new Refusal(
+                        HttpStatus.FORBIDDEN_403, "this server listens on loopback; call it localhost or 127.0.0.1");
+            }
+        }
+
+        private static void send(Response response, String type, String body, Callback callback) {
+            response.getHeaders().put(HttpHeader.CONTENT_TYPE, type);
+            Content.Sink.write(response, true, body, callback);
+        }
+    }
+}

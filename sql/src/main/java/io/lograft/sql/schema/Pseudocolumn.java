@@ -1,0 +1,34 @@
+package io.lograft.sql.schema;
+
+import org.apache.flink.table.api.DataTypes;
+import org.apache.flink.table.types.DataType;
+
+/** The columns that every relation has, and that {@code *} omits. Stored plans refer to their names. */
+public enum Pseudocolumn {
+    ROWKEY,
+    ROWTIME,
+    /** ROWTIME as Flink's time attribute. */
+    ROWTIMESTAMP,
+    ROWPARTITION,
+    ROWOFFSET,
+    ROWHEADERS,
+    /** For queries that keep their input's key. */
+    LOGRAFT_KEY_BYTES,
+    /** In a stream-table join, the time for which the table's row is wanted. */
+    LOGRAFT_AS_OF;
+
+    public DataType dataType() {
+        return switch (this) {
+            case ROWKEY -> DataTypes.STRING();
+            case ROWTIME, ROWOFFSET, LOGRAFT_AS_OF -> DataTypes.BIGINT();
+            case ROWTIMESTAMP -> DataTypes.TIMESTAMP(3);
+            case ROWPARTITION -> DataTypes.INT();
+            case ROWHEADERS -> DataTypes.MAP(DataTypes.STRING(), DataTypes.STRING());
+            case LOGRAFT_KEY_BYTES -> DataTypes.BYTES();
+        };
+    }
+
+    public boolean isInternal() {
+        return name().startsWith("LOGRAFT_");
+    }
+}

@@ -1,0 +1,140 @@
+package io.lograft.sql.statement;
+
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.sql.engine.FlinkErrors;
+import io.lograft.sql.engine.Results;
+import io.lograft.sql.engine.Session;
+import io.lograft.sql.grammar.DialectParser;
+import io.lograft.sql.grammar.DialectParser.StatementContext;
+import io.lograft.sql.schema.Column;
+import io.lograft.sql.schema.Encoding;
+import io.lograft.sql.schema.Relation;
+import io.lograft.sql.syntax.SqlError;
+import io.lograft.sql.syntax.Statement;
+import io.lograft.sql.syntax.Words;
+import java.io.IOException;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.TimeoutException;
+
+/** Executes a statement. One that the dialect's grammar does not accept is Flink's. Thread-safe. */
+public final class Executor {
+    private static final int COLUMNS_SHOWN_MAX = 30;
+
+    private final Services services;
+
+    public Executor(Services services) {
+        this.services = services;
+    }
+
+    /**
+     * Returns the session for the following statements.
+     *
+     * @throws SqlError if the statement fails
+     */
+    public Session execute(Statement statement, Session session, Results out) throws IOException {
+        statement.unsupportedKind().ifPresent(kind -> {
+            throw new SqlError(kind + " is not supported; docs/sql/reference.md lists the statements");
+        });
+        Call call = new Call(services, statement, session, services.planner().relations(session), out);
+        try {
+            return execute(call);
+        } catch (SqlError error) {
+            throw withHint(error, call);
+        } catch (CommandFailure connect) {
+            throw new SqlError(String.valueOf(connect.getMessage()));
+        } catch (TimeoutException timeout) {
+            throw new SqlError("the cluster at " + services.settings().client().get("bootstrap.servers")
+                    + " does not respond: " + timeout.getMessage() + "; see `lograft cluster health`");
+        } catch (KafkaException failure) {
+            throw new SqlError(FlinkErrors.cause(failure));
+        }
+    }
+
+    private static Session execute(Call call) throws IOException, CommandFailure {
+        Statement statement = call.statement();
+        if (statement.namesFlinkConnector() || (call.session().isFlinkDialect() && statement.isQuery())) {
+            return new FlinkStatement(call).execute();
+        }
+        StatementContext tree;
+        try {
+            tree = statement.parse();
+        } catch (SqlError.Syntax ours) {
+            try {
+                return new FlinkStatement(call).execute();
+            } catch (SqlError.Syntax flinks) {
+                // The parser that got further is the one for which the statement was written.
+                throw flinks.position() > ours.position() ? flinks : ours;
+            }
+        }
+        return dispatch(tree, call);
+    }
+
+    private static Session dispatch(StatementContext tree, Call call) throws IOException, CommandFailure {
+        if (tree instanceof DialectParser.SetContext set) {
+            return set(set, call);
+        } else if (tree instanceof DialectParser.UnsetContext unset) {
+            return call.session().without(Session.name(Words.unquote(unset.key.getText())));
+        } else if (tree instanceof DialectParser.SelectStatementContext select) {
+            new Select(call).execute(select.topQuery());
+        } else if (tree instanceof DialectParser.ExplainContext explain) {
+            new Explain(call).execute(explain);
+        } else if (tree instanceof DialectParser.CreateContext create) {
+            new Create(call, create).execute();
+        } else if (tree instanceof DialectParser.InsertValuesContext insert) {
+            new InsertValues(call, insert).execute();
+        } else if (tree instanceof DialectParser.InsertQueryContext insert) {
+            new InsertQuery(call).execute(insert);
+        } else if (tree instanceof DialectParser.DropContext drop) {
+            new Drop(call).drop(drop);
+        } else if (tree instanceof DialectParser.TerminateContext terminate) {
+            new Drop(call).terminate(terminate);
+        } else if (tree instanceof DialectParser.ShowContext show) {
+            new Show(call).show(show);
+        } else if (tree instanceof DialectParser.DescribeContext describe) {
+            new Show(call).describe(describe);
+        } else if (tree instanceof DialectParser.PrintContext print) {
+            new Print(call).execute(print);
+        } else {
+            new Connectors(call).execute(tree);
+        }
+        return call.session();
+    }
+
+    private static Session set(DialectParser.SetContext set, Call call) throws IOException {
+        String name = Session.name(Words.unquote(set.key.getText()));
+        if (Session.hasNoEffect(name)) {
+            call.out().warning(name + " has no effect");
+            return call.session();
+        }
+        return call.session().with(name, Words.text(set.literal()));
+    }
+
+    /** Flink does not say what the alternatives are. */
+    private static SqlError withHint(SqlError error, Call call) {
+        String message = String.valueOf(error.getMessage());
+        if (message.startsWith("Object '") && message.contains("not found")) {
+            return new SqlError(error.position(), message + "; see SHOW TOPICS, SHOW STREAMS and SHOW TABLES");
+        }
+        if (!message.startsWith("Column '") || !message.contains("not found")) {
+            return error;
+        }
+        return new SqlError(
+                error.position(),
+                message
+                        + call.relations().used().stream()
+                                .map(Executor::columnsOf)
+                                .collect(Collectors.joining()));
+    }
+
+    private static String columnsOf(Relation relation) {
+        boolean opaque =
+                relation.kind() == Relation.Kind.TOPIC && relation.value().format() != Encoding.Format.JSON;
+        return "; " + relation.name() + " has "
+                + relation.columns().stream()
+                        .limit(COLUMNS_SHOWN_MAX)
+                        .map(Column::name)
+                        .collect(Collectors.joining(", "))
+                + (opaque ? ", because it is empty or not JSON; declare its columns with CREATE STREAM" : "");
+    }
+}

@@ -1,0 +1,189 @@
+package io.lograft.sql.statement;
+
+import io.lograft.base.text.Values;
+import io.lograft.sql.catalog.StoredQuery;
+import io.lograft.sql.catalog.TopicCatalog;
+import io.lograft.sql.connector.RelationFactory;
+import io.lograft.sql.engine.FlinkErrors;
+import io.lograft.sql.format.AvroCodec;
+import io.lograft.sql.schema.Column;
+import io.lograft.sql.schema.Json;
+import io.lograft.sql.schema.Relation;
+import io.lograft.sql.schema.Types;
+import io.lograft.sql.syntax.Sql;
+import io.lograft.sql.syntax.SqlError;
+import io.lograft.sql.translate.Translation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.calcite.rel.RelHomogeneousShuttle;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.RelShuttle;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.flink.table.api.DataTypes;
+import org.apache.flink.table.api.Schema;
+import org.apache.flink.table.api.Table;
+import org.apache.flink.table.api.TableDescriptor;
+import org.apache.flink.table.api.internal.TableEnvironmentInternal;
+import org.apache.flink.table.catalog.ContextResolvedTable;
+import org.apache.flink.table.operations.QueryOperation;
+import org.apache.flink.table.operations.SinkModifyOperation;
+import org.apache.flink.table.planner.operations.PlannerQueryOperation;
+import org.apache.flink.table.planner.plan.schema.TableSourceTable;
+import org.jspecify.annotations.Nullable;
+
+/** Compiles a persistent query and starts it. Hold the metastore's lock from the translation to the start. */
+final class PersistentPlan {
+    private final Call call;
+    private final Translation translation;
+    private final Map<String, String> options;
+    private final TableEnvironmentInternal flink;
+    private final List<Relation> sources = new ArrayList<>();
+    private @Nullable Table result;
+
+    PersistentPlan(Call call, Translation translation) {
+        this.call = call;
+        this.translation = translation;
+        options = call.services().planner().options(call.session(), translation);
+        flink = call.services()
+                .planner()
+                .open(call.session().setup(), call.relations(), call.session().pushRange(), options);
+    }
+
+    /** The result's columns as a relation stores them. */
+    List<Column> columns() {
+        var all = result().getResolvedSchema().getColumns();
+        List<Column> columns = all.subList(0, all.size() - translation.trailing()).stream()
+                .map(column -> Column.of(
+                        column.getName(),
+                        Types.stored(column.getDataType().getLogicalType()),
+                        translation.keys().stream().anyMatch(column.getName()::equalsIgnoreCase)
+                                ? Column.Role.KEY
+                                : Column.Role.VALUE))
+                .toList();
+        for (String key : translation.keys()) {
+            if (columns.stream().noneMatch(column -> column.name().equalsIgnoreCase(key))) {
+                throw new SqlError(Values.shown(key) + " is part of the key; add it to the select list");
+            }
+        }
+        return columns;
+    }
+
+    /** The plan that writes the result to the relation. */
+    String into(Relation sink) {
+        Table rows = result();
+        prepareToWrite(sink);
+        Schema.Builder schema = TopicCatalog.columns(sink);
+        for (int i = 0; i < translation.trailing(); i++) {
+            schema.column("LOGRAFT_TRAILING_" + i, i == 0 ? DataTypes.BIGINT() : DataTypes.BYTES());
+        }
+        TableDescriptor descriptor = TableDescriptor.forConnector(RelationFactory.IDENTIFIER)
+                .schema(schema.build())
+                .option(RelationFactory.RELATION, Json.write(sink))
+                .build();
+        return FlinkErrors.translating(
+                translation.sql(),
+                () -> rows.insertInto(descriptor).compilePlan().asJsonString());
+    }
+
+    /** @throws SqlError unless it is an INSERT with one sink */
+    SinkModifyOperation parse(Sql insert) {
+        if (FlinkErrors.translating(
+                        insert, () -> flink.getParser().parse(insert.toString()).get(0))
+                instanceof SinkModifyOperation operation) {
+            noteSources(operation.getChild());
+            return operation;
+        }
+        throw new SqlError("this form of INSERT is not supported");
+    }
+
+    String compile(Sql insert, SinkModifyOperation operation) {
+        return FlinkErrors.translating(
+                insert, () -> flink.compilePlan(List.of(operation)).asJsonString());
+    }
+
+    void prepareToWrite(Relation sink) {
+        InsertValues.requireWritable(sink);
+        if (sink.value().avroSchema() != null
+                && !AvroCodec.acceptsNulls(sink.value().avroSchema())) {
+            throw new SqlError(
+                    "one NULL would stop this query; make every field of value_avro_schema a union with null, or omit it");
+        }
+        if (sink.table()) {
+            // As in KSQL, a row whose key is NULL is not stored.
+            options.put("table.exec.sink.not-null-enforcer", "DROP");
+            flink.getConfig().set("table.exec.sink.not-null-enforcer", "DROP");
+        }
+        if (sources.stream().anyMatch(source -> source.topic().equals(sink.topic()))) {
+            throw new SqlError(
+                    "the query would read its own results from the topic " + sink.topic() + "; write to another");
+        }
+    }
+
+    /** Returns the warnings for the client. */
+    List<String> start(String id, String sink, @Nullable Relation created, String plan) {
+        List<String> warnings = new ArrayList<>(translation.notices());
+        if (call.session().pushRange() == TopicCatalog.Range.NEW
+                && sources.stream()
+                        .anyMatch(source -> !source.table() && !call.relations().isEmpty(source.topic()))) {
+            warnings.add(
+                    "the query reads only new records; to include existing ones, first SET 'auto.offset.reset' = 'earliest'");
+        }
+        StoredQuery query = new StoredQuery(
+                id,
+                call.statement().text(),
+                sources.stream().map(Relation::name).toList(),
+                sink,
+                created,
+                plan,
+                options,
+                call.session().setup(),
+                StoredQuery.Phase.ACTIVE);
+        call.services()
+                .persistent()
+                .add(query)
+                .ifPresent(error -> warnings.add("the query cannot start yet: " + error));
+        return warnings;
+    }
+
+    /** The relations that Flink's tree scans, also through views. */
+    private void noteSources(QueryOperation query) {
+        ((PlannerQueryOperation) query).getCalciteTree().accept(new RelHomogeneousShuttle() {
+            @Override
+            public RelNode visit(RelNode node) {
+                if (node.getTable() instanceof TableSourceTable table) {
+                    relation(table.contextResolvedTable())
+                            .filter(source -> !sources.contains(source))
+                            .ifPresent(sources::add);
+                }
+                RelShuttle shuttle = this;
+                node.accept(new RexShuttle() {
+                    @Override
+                    public RexNode visitSubQuery(RexSubQuery subquery) {
+                        subquery.rel.accept(shuttle);
+                        return super.visitSubQuery(subquery);
+                    }
+                });
+                return super.visit(node);
+            }
+        });
+    }
+
+    /** Empty for one of Flink's own tables. */
+    static Optional<Relation> relation(ContextResolvedTable table) {
+        return Optional.ofNullable(table.getTable().getOptions().get(RelationFactory.RELATION.key()))
+                .map(json -> Json.read(json, Relation.class));
+    }
+
+    private Table result() {
+        if (result == null) {
+            result = FlinkErrors.translating(
+                    translation.sql(), () -> flink.sqlQuery(translation.sql().toString()));
+            noteSources(result.getQueryOperation());
+        }
+        return result;
+    }
+}

@@ -1,0 +1,88 @@
+package io.lograft.sql.statement;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.lograft.base.text.Values;
+import io.lograft.sql.engine.TransientQueries;
+import io.lograft.sql.grammar.DialectParser.PrintContext;
+import io.lograft.sql.syntax.SqlError;
+import io.lograft.sql.syntax.Words;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.apache.flink.table.types.logical.BigIntType;
+import org.apache.flink.table.types.logical.IntType;
+import org.apache.flink.table.types.logical.LogicalType;
+import org.apache.flink.table.types.logical.RowType;
+import org.apache.flink.table.types.logical.VarCharType;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/** PRINT: a topic's records as they are, through a consumer. */
+record Print(Call call) {
+    private static final Duration POLL = Duration.ofMillis(250);
+    private static final List<String> COLUMNS = List.of("rowtime", "partition", "offset", "key", "value");
+
+    void execute(PrintContext print) throws IOException {
+        String name = Words.text(print.objectName());
+        String topic = call.relations()
+                .topic(name)
+                .orElseThrow(() -> new SqlError(
+                        print.objectName(), "the topic " + Values.shown(name) + " does not exist; see SHOW TOPICS"));
+        long limit = print.limit() == null
+                ? Long.MAX_VALUE
+                : Words.count(print.limit().NUMBER().getSymbol());
+        long every = print.every == null ? 1 : Words.count(print.every);
+        if (every == 0) {
+            throw new SqlError(print.every, "the interval must be at least 1");
+        }
+        try (TransientQueries.Query query = call.admit(true);
+                KafkaConsumer<byte[], byte[]> consumer =
+                        call.services().topics().clients().consumer(true)) {
+            Map<TopicPartition, Long> ends = call.services().topics().ends(topic);
+            consumer.assign(ends.keySet());
+            if (print.BEGINNING() == null) {
+                ends.forEach(consumer::seek);
+            }
+            LogicalType text = VarCharType.STRING_TYPE;
+            LogicalType[] types = {text, new IntType(), new BigIntType(), text, text};
+            call.out().columns(query.id(), true, RowType.of(types, COLUMNS.toArray(String[]::new)));
+            long seen = 0;
+            for (long sent = 0; sent < limit; call.out().flush()) {
+                query.requireRunning();
+                for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
+                    if (seen++ % every == 0 && sent++ < limit) {
+                        send(record);
+                    }
+                }
+            }
+        }
+    }
+
+    private void send(ConsumerRecord<byte[], byte[]> record) throws IOException {
+        call.send(
+                COLUMNS,
+                Call.row(
+                        Instant.ofEpochMilli(record.timestamp()).toString(),
+                        record.partition(),
+                        record.offset(),
+                        text(record.key()),
+                        text(record.value())));
+    }
+
+    /** Hexadecimal unless the bytes are text. */
+    private static @Nullable String text(byte @Nullable [] bytes) {
+        if (bytes == null) {
+            return null;
+        }
+        String text = new String(bytes, UTF_8);
+        boolean binary =
+                text.chars().anyMatch(c -> c == 0xFFFD || (Character.isISOControl(c) && !Character.isWhitespace(c)));
+        return binary ? "0x" + HexFormat.of().formatHex(bytes) : text;
+    }
+}

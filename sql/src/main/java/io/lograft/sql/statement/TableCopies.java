@@ -1,0 +1,84 @@
+package io.lograft.sql.statement;
+
+import io.lograft.sql.catalog.Topics;
+import io.lograft.sql.connector.TableCopy;
+import io.lograft.sql.schema.Relation;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The local copies of the tables that were pulled from most recently. Thread-safe. */
+public final class TableCopies {
+    private static final int COPIES_MAX = 16;
+
+    private final Topics topics;
+    private final Map<Relation, Shared> copies = new LinkedHashMap<>(COPIES_MAX, 1, true);
+
+    /** Closed when neither the map nor a query refers to it. */
+    private static final class Shared {
+        final TableCopy copy;
+        int references = 1;
+
+        Shared(TableCopy copy) {
+            this.copy = copy;
+        }
+    }
+
+    interface Reader {
+        void read(TableCopy copy) throws IOException;
+    }
+
+    public TableCopies(Topics topics) {
+        this.topics = topics;
+    }
+
+    /** Passes a copy that holds everything that was committed before the call. */
+    void read(Relation table, Reader reader) throws IOException {
+        boolean current = false;
+        while (!current) {
+            Shared shared = acquire(table);
+            try {
+                current = shared.copy.awaitCurrent(topics.admin());
+                if (current) {
+                    reader.read(shared.copy);
+                }
+            } finally {
+                release(table, shared, current);
+            }
+        }
+    }
+
+    private synchronized Shared acquire(Relation table) throws IOException {
+        Shared shared = copies.get(table);
+        if (shared == null) {
+            if (copies.size() == COPIES_MAX) {
+                forget(copies.keySet().iterator().next());
+            }
+            shared = new Shared(new TableCopy(table, List.of(), false, topics.clients(), topics.admin()));
+            copies.put(table, shared);
+        }
+        shared.references++;
+        return shared;
+    }
+
+    private synchronized void release(Relation table, Shared shared, boolean usable) {
+        if (!usable && copies.remove(table, shared)) {
+            shared.references--;
+        }
+        release(shared);
+    }
+
+    private static void release(Shared shared) {
+        if (--shared.references == 0) {
+            shared.copy.close();
+        }
+    }
+
+    synchronized void forget(Relation table) {
+        Shared shared = copies.remove(table);
+        if (shared != null) {
+            release(shared);
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package io.lograft.sql.statement;
+
+import io.lograft.base.text.Values;
+import io.lograft.sql.format.TimeParser;
+import io.lograft.sql.grammar.DialectParser.PropertiesContext;
+import io.lograft.sql.grammar.DialectParser.PropertyContext;
+import io.lograft.sql.schema.Column;
+import io.lograft.sql.schema.Encoding;
+import io.lograft.sql.schema.Encoding.Format;
+import io.lograft.sql.schema.Relation;
+import io.lograft.sql.schema.Types;
+import io.lograft.sql.syntax.SqlError;
+import io.lograft.sql.syntax.Words;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.kafka.common.internals.Topic;
+import org.jspecify.annotations.Nullable;
+
+/** The properties of CREATE STREAM and CREATE TABLE. */
+final class WithClause {
+    private static final List<String> NAMES = List.of(
+            "kafka_topic",
+            "partitions",
+            "replicas",
+            "retention_ms",
+            "format",
+            "key_format",
+            "value_format",
+            "key_delimiter",
+            "value_delimiter",
+            "value_avro_schema",
+            "timestamp",
+            "timestamp_format");
+
+    private final Map<String, PropertyContext> properties = new HashMap<>();
+
+    WithClause(@Nullable PropertiesContext node) {
+        if (node != null) {
+            Words.properties(node).forEach((typed, property) -> {
+                String name = typed.toLowerCase(Locale.ROOT);
+                if (!NAMES.contains(name)) {
+                    throw new SqlError(
+                            property,
+                            "the property " + Values.shown(typed) + " is not supported; use "
+                                    + String.join(", ", NAMES));
+                }
+                properties.put(name, property);
+            });
+        }
+    }
+
+    String topic(String relation) {
+        return get("kafka_topic", WithClause::topicName).orElseGet(() -> {
+            if (!Topic.isValid(relation)) {
+                throw new SqlError(
+                        Values.shown(relation) + " cannot be a topic's name; add WITH (kafka_topic = '...')");
+            }
+            return relation;
+        });
+    }
+
+    private static String topicName(String name) {
+        if (!Topic.isValid(name)) {
+            throw new IllegalArgumentException("use up to 249 letters, digits, '.', '_' and '-'");
+        }
+        return name;
+    }
+
+    Optional<Integer> partitions() {
+        return number("partitions", 1, Integer.MAX_VALUE).map(Long::intValue);
+    }
+
+    Optional<Short> replicas() {
+        return number("replicas", 1, Short.MAX_VALUE).map(Long::shortValue);
+    }
+
+    Optional<String> retentionMs() {
+        return number("retention_ms", -1, Long.MAX_VALUE).map(String::valueOf);
+    }
+
+    Encoding key(Format absent) {
+        return encoding("key", Encoding.of(absent));
+    }
+
+    Encoding value(Encoding absent) {
+        return encoding("value", absent);
+    }
+
+    private Encoding encoding(String part, Encoding absent) {
+        Optional<Format> declared =
+                get(part + "_format", WithClause::format).or(() -> get("format", WithClause::format));
+        Optional<String> schema = get(part + "_avro_schema", Function.identity());
+        Format format = declared.orElse(schema.isPresent() ? Format.AVRO : absent.format());
+        requireFormat(part + "_delimiter", format, Format.DELIMITED);
+        requireFormat(part + "_avro_schema", format, Format.AVRO);
+        return new Encoding(
+                format,
+                get(part + "_delimiter", WithClause::delimiter).orElse(declared.isPresent() ? ',' : absent.delimiter()),
+                schema.orElse(null));
+    }
+
+    private void requireFormat(String name, Format actual, Format required) {
+        PropertyContext property = properties.get(name);
+        if (property != null && actual != required) {
+            throw new SqlError(property, name + " needs the format " + required + ", not " + actual);
+        }
+    }
+
+    Relation.@Nullable EventTime time(List<Column> columns) {
+        Optional<String> pattern = get("timestamp_format", text -> {
+            TimeParser.formatter(text);
+            if (!properties.containsKey("timestamp")) {
+                throw new IllegalArgumentException("name its column with timestamp = '...'");
+            }
+            return text;
+        });
+        return get("timestamp", name -> {
+                    Column column = columns.stream()
+                            .filter(candidate -> candidate.name().equalsIgnoreCase(name.replace("`", "")))
+                            .findFirst()
+                            .orElseThrow(() -> new IllegalArgumentException("name one of the columns"));
+                    String type = Types.shown(column.logicalType());
+                    if (!type.matches(pattern.isPresent() ? "STRING" : "STRING|BIGINT|TIMESTAMP")) {
+                        throw new IllegalArgumentException("the column is " + type
+                                + "; use BIGINT milliseconds, a TIMESTAMP, or a STRING with timestamp_format");
+                    }
+                    return new Relation.EventTime(column.name(), pattern.orElse(null));
+                })
+                .orElse(null);
+    }
+
+    private static Format format(String text) {
+        String name = text.strip().toUpperCase(Locale.ROOT).replace('-', '_');
+        return Arrays.stream(Format.values())
+                .filter(format -> format.name().equals(name) || (format == Format.KAFKA && name.equals("RAW")))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "this format is not supported; use one of " + Arrays.toString(Format.values())));
+    }
+
+    private static char delimiter(String text) {
+        String delimiter = Map.of("TAB", "\t", "SPACE", " ").getOrDefault(text.toUpperCase(Locale.ROOT), text);
+        if (delimiter.length() != 1 || "\"\r\n".contains(delimiter)) {
+            throw new IllegalArgumentException("use one character, TAB or SPACE");
+        }
+        return delimiter.charAt(0);
+    }
+
+    private Optional<Long> number(String name, long min, long max) {
+        return get(name, text -> {
+            if (!text.matches("-?[0-9]{1,18}") || Long.parseLong(text) < min || Long.parseLong(text) > max) {
+                throw new IllegalArgumentException("use a whole number of at least " + min);
+            }
+            return Long.valueOf(text);
+        });
+    }
+
+    private <T> Optional<T> get(String name, Function<String, T> parser) {
+        PropertyContext property = properties.get(name);
+        if (property == null) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(parser.apply(Words.value(property)));
+        } catch (IllegalArgumentException invalid) {
+            throw new SqlError(
+                    property, name + " is " + Values.shown(Words.value(property)) + ": " + invalid.getMessage());
+        }
+    }
+}

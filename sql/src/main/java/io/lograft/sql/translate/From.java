@@ -1,0 +1,181 @@
+package io.lograft.sql.translate;
+
+import io.lograft.sql.grammar.DialectParser;
+import io.lograft.sql.grammar.DialectParser.AndContext;
+import io.lograft.sql.grammar.DialectParser.ComparisonContext;
+import io.lograft.sql.grammar.DialectParser.JoinContext;
+import io.lograft.sql.grammar.DialectParser.SelectContext;
+import io.lograft.sql.grammar.DialectParser.WithinContext;
+import io.lograft.sql.schema.Column;
+import io.lograft.sql.schema.Pseudocolumn;
+import io.lograft.sql.schema.Relation;
+import io.lograft.sql.syntax.Sql;
+import io.lograft.sql.syntax.SqlError;
+import io.lograft.sql.syntax.Words;
+import io.lograft.sql.translate.Scope.Field;
+import io.lograft.sql.translate.Scope.Source;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.antlr.v4.runtime.tree.ParseTree;
+
+/** A FROM clause. WITHIN becomes an interval join, and a stream-table join a lookup. Other joins are Flink's regular ones. */
+final class From {
+    private static final String NOW = "LOGRAFT_NOW";
+
+    private final SelectContext select;
+    private final Scope scope;
+    private final Expressions expressions;
+    private final Timing timing;
+
+    From(SelectContext select, Scope scope, Expressions expressions, Timing timing) {
+        this.select = select;
+        this.scope = scope;
+        this.expressions = expressions;
+        this.timing = timing;
+    }
+
+    Sql translate() {
+        List<Sql> parts = new ArrayList<>();
+        boolean looksUp = IntStream.range(1, scope.sources.size()).anyMatch(this::isLookup);
+        parts.add(looksUp ? withProcessingTime(scope.sources.get(0)) : source(scope.sources.get(0), ""));
+        for (int i = 1; i < scope.sources.size(); i++) {
+            parts.add(join(i));
+        }
+        return Sql.join(parts);
+    }
+
+    private Sql source(Source source, String period) {
+        Relation relation = source.relation();
+        return relation == null
+                ? expressions.visit(source.node())
+                : Sql.of(source.node(), Sql.name(relation.name()) + period + " AS " + Sql.name(source.alias()));
+    }
+
+    /** Flink's lookup syntax needs a processing time column. */
+    private static Sql withProcessingTime(Source stream) {
+        Relation relation = Optional.ofNullable(stream.relation()).orElseThrow();
+        String columns = Stream.concat(
+                        relation.columns().stream().map(Column::name),
+                        relation.pseudocolumns().stream().map(Pseudocolumn::name))
+                .map(Sql::name)
+                .collect(Collectors.joining(", "));
+        return Sql.of(
+                stream.node(),
+                "(SELECT " + columns + ", PROCTIME() AS " + NOW + " FROM " + Sql.name(relation.name()) + ") AS "
+                        + Sql.name(stream.alias()));
+    }
+
+    private Sql join(int index) {
+        JoinContext join = select.join(index - 1);
+        Source right = scope.sources.get(index);
+        if (join.expression() == null) {
+            return Sql.of(join, join.CROSS() == null ? "," : "CROSS JOIN", source(right, ""));
+        }
+        String kind = join.side == null ? "JOIN" : join.side.getText() + " JOIN";
+        Sql condition = Sql.of(join.expression(), "ON (", expressions.visit(join.expression()), ")");
+        if (join.within() != null) {
+            return Sql.of(join, kind, source(right, ""), condition, within(join, index));
+        }
+        if (isLookup(index)) {
+            String period = " FOR SYSTEM_TIME AS OF " + scope.sources.get(0).field(NOW);
+            return Sql.of(join, kind, source(right, period), condition, lookupKeys(join, right));
+        }
+        if (timing.push && scope.sources.get(0).isStream() && right.isTable()) {
+            throw new SqlError(
+                    join,
+                    "a stream-table join must be INNER or LEFT, and compare the table's primary key with =: "
+                            + right.keys().stream().map(Field::name).collect(Collectors.joining(", ")));
+        }
+        if (timing.push && scope.sources.get(0).isStream() && right.isStream()) {
+            timing.notices.add("a join of streams without WITHIN or a range of ROWTIMESTAMP keeps all their records");
+        }
+        if (timing.push && scope.sources.get(0).relation() == null && right.isTable()) {
+            timing.notices.add(
+                    "a subquery's join with a table keeps all its rows, and updates them when the table changes");
+        }
+        return Sql.of(join, kind, source(right, ""), condition);
+    }
+
+    private boolean isLookup(int index) {
+        JoinContext join = select.join(index - 1);
+        Source right = scope.sources.get(index);
+        return scope.sources.get(0).isStream()
+                && right.isTable()
+                && join.within() == null
+                && (join.side == null || join.side.getType() == DialectParser.LEFT)
+                && joinsOnKey(scope, join, right);
+    }
+
+    /** Flink looks up only by values of exactly the key's type. */
+    private Sql lookupKeys(JoinContext join, Source table) {
+        List<Sql> conditions = new ArrayList<>();
+        for (Field key : table.keys()) {
+            ParseTree value = equalTo(scope, join.expression(), key).orElseThrow();
+            String type = key.column().orElseThrow().type();
+            conditions.add(Sql.of(join, "AND " + key + " = CAST(", expressions.visit(value), "AS " + type + ")"));
+        }
+        conditions.add(Sql.of(
+                join,
+                "AND " + table.field(Pseudocolumn.LOGRAFT_AS_OF) + " = "
+                        + scope.sources.get(0).field(Pseudocolumn.ROWTIME)));
+        return Sql.join(conditions);
+    }
+
+    private Sql within(JoinContext join, int index) {
+        WithinContext within = join.within();
+        Source right = scope.sources.get(index);
+        Source left = scope.fields(join.expression())
+                .map(Field::source)
+                .filter(source -> source.isStream() && scope.sources.indexOf(source) < index)
+                .findFirst()
+                .orElse(scope.sources.get(0));
+        if (!left.isStream() || !right.isStream()) {
+            throw new SqlError(within, "WITHIN joins two streams or topics; remove it to join a table");
+        }
+        // An outer join reports a missing partner only after the grace period.
+        timing.waitFor(within.grace(), join.side != null);
+        Duration before = Words.duration(within.duration(0));
+        Duration after = Words.duration(within.duration(within.duration().size() - 1));
+        Field time = left.field(Pseudocolumn.ROWTIMESTAMP);
+        return Sql.of(
+                within,
+                "AND " + right.field(Pseudocolumn.ROWTIMESTAMP) + " BETWEEN " + time + " - " + Window.interval(before)
+                        + " AND " + time + " + " + Window.interval(after));
+    }
+
+    /** Whether at most one row of the table can match. */
+    static boolean joinsOnKey(Scope scope, JoinContext join, Source table) {
+        return join.expression() != null
+                && table.keys().stream()
+                        .allMatch(key -> equalTo(scope, join.expression(), key).isPresent());
+    }
+
+    /** An expression over other sources that the condition requires to be equal to the field. */
+    static Optional<ParseTree> equalTo(Scope scope, ParseTree condition, Field field) {
+        return equalities(condition)
+                .flatMap(equality -> IntStream.of(0, 1)
+                        .filter(side -> scope.identity(equality.value(side)).equals(field.identity()))
+                        .<ParseTree>mapToObj(side -> equality.value(1 - side)))
+                .filter(other ->
+                        scope.fields(other).noneMatch(used -> used.source().equals(field.source())))
+                .findFirst();
+    }
+
+    static Stream<ComparisonContext> equalities(ParseTree condition) {
+        return conjuncts(condition)
+                .flatMap(node -> node instanceof ComparisonContext comparison
+                                && comparison.operator.getText().equals("=")
+                        ? Stream.of(comparison)
+                        : Stream.empty());
+    }
+
+    static Stream<ParseTree> conjuncts(ParseTree condition) {
+        ParseTree node = Scope.unwrap(condition);
+        return node instanceof AndContext and ? and.expression().stream().flatMap(From::conjuncts) : Stream.of(node);
+    }
+}

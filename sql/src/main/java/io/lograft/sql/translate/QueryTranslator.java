@@ -1,0 +1,250 @@
+package io.lograft.sql.translate;
+
+import io.lograft.sql.grammar.DialectParser;
+import io.lograft.sql.grammar.DialectParser.ExpressionContext;
+import io.lograft.sql.grammar.DialectParser.JoinContext;
+import io.lograft.sql.grammar.DialectParser.LimitContext;
+import io.lograft.sql.grammar.DialectParser.LiteralContext;
+import io.lograft.sql.grammar.DialectParser.NamedTableContext;
+import io.lograft.sql.grammar.DialectParser.OneColumnContext;
+import io.lograft.sql.grammar.DialectParser.OrderByContext;
+import io.lograft.sql.grammar.DialectParser.QueryContext;
+import io.lograft.sql.grammar.DialectParser.SelectContext;
+import io.lograft.sql.grammar.DialectParser.SourceContext;
+import io.lograft.sql.grammar.DialectParser.TopQueryContext;
+import io.lograft.sql.grammar.DialectParser.WindowContext;
+import io.lograft.sql.schema.Relation;
+import io.lograft.sql.syntax.Sql;
+import io.lograft.sql.syntax.SqlError;
+import io.lograft.sql.syntax.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.antlr.v4.runtime.tree.ParseTree;
+
+/** Translates one query, clause by clause. */
+public final class QueryTranslator {
+    /** Where a query's rows go. */
+    public enum Target {
+        CLIENT,
+        STREAM,
+        TABLE,
+        /** One of Flink's own tables. */
+        EXTERNAL
+    }
+
+    private final TopQueryContext top;
+    private final Target target;
+    private final Function<String, Optional<Relation>> relations;
+    private final Timing timing;
+    private final Set<String> namedQueries = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    private List<String> keys = List.of();
+    private int trailing;
+
+    private QueryTranslator(TopQueryContext top, Target target, Function<String, Optional<Relation>> relations) {
+        this.top = top;
+        this.target = target;
+        this.relations = relations;
+        timing = new Timing(top.emit != null || target != Target.CLIENT);
+    }
+
+    public static Translation translate(
+            TopQueryContext query, Target target, Function<String, Optional<Relation>> relations) {
+        return new QueryTranslator(query, target, relations).translate();
+    }
+
+    /** A name, a list of names, or an expression without columns. */
+    public static Sql standalone(ParseTree node) {
+        return new Expressions(new Scope(List.of()), query -> {
+                    throw new SqlError(query, "a subquery is not supported in VALUES; use INSERT INTO ... SELECT");
+                })
+                .visit(node);
+    }
+
+    private Translation translate() {
+        LimitContext limit =
+                top.limit() == null && isCounted(top.query()) ? top.query().limit() : top.limit();
+        if (limit != null && target != Target.CLIENT) {
+            throw new SqlError(limit, "a persistent query cannot have a LIMIT; remove it");
+        }
+        Sql sql = query(top.query());
+        if (isFinal() && !timing.windows) {
+            throw new SqlError(top.emit, "EMIT FINAL needs a WINDOW; use EMIT CHANGES");
+        }
+        if (target == Target.TABLE && keys.isEmpty()) {
+            throw new SqlError(
+                    top, "a table's key cannot be derived from a compound query; aggregate it in an outer SELECT");
+        }
+        if (target == Target.STREAM && trailing == 0) {
+            timing.notices.add(
+                    "the records get the time of writing as their ROWTIME, and a key only from PARTITION BY");
+        }
+        if (timing.push && timing.sessions && !isFinal()) {
+            timing.notices.add("a session window emits one row, when it closes");
+        }
+        return new Translation(
+                sql,
+                limit == null
+                        ? OptionalLong.empty()
+                        : OptionalLong.of(Words.count(limit.NUMBER().getSymbol())),
+                timing.push,
+                timing.grace(),
+                timing.push && timing.windows && !timing.sessions && !isFinal(),
+                timing.sessions,
+                keys,
+                trailing,
+                timing.notices);
+    }
+
+    private boolean isFinal() {
+        return top.emit != null && top.emit.getType() == DialectParser.FINAL;
+    }
+
+    /** Whether the query's LIMIT ends the result. With ORDER BY, that of a push query asks for a continuous top N. */
+    private boolean isCounted(QueryContext query) {
+        return query.getParent().equals(top)
+                && top.limit() == null
+                && query.offset() == null
+                && !(timing.push && query.orderBy() != null);
+    }
+
+    /** Whether only parentheses are between the query and the statement. */
+    private boolean isResult(QueryContext query) {
+        return query.getParent().equals(top)
+                || (query.getParent() instanceof DialectParser.TermContext term
+                        && term.getParent() instanceof QueryContext outer
+                        && outer.getChildCount() == 1
+                        && isResult(outer));
+    }
+
+    private Sql query(QueryContext query) {
+        query.namedQuery().forEach(named -> namedQueries.add(Words.text(named.identifier())));
+        SelectContext only = query.term().size() == 1 ? query.term(0).select() : null;
+        Scope scope = only == null ? new Scope(List.of()) : scope(only);
+        Expressions expressions = new Expressions(scope, this::query);
+        List<Sql> parts = new ArrayList<>();
+        for (ParseTree child : query.children) {
+            if (child instanceof DialectParser.TermContext term && term.select() != null) {
+                boolean result = only != null && isResult(query);
+                parts.add(select(term.select(), only == null ? scope(term.select()) : scope, result));
+            } else if (child instanceof OrderByContext order && only != null) {
+                parts.add(expressions.orderBy(order, only));
+            } else if (!(child instanceof LimitContext && isCounted(query))) {
+                parts.add(expressions.visit(child));
+            }
+        }
+        return Sql.join(parts);
+    }
+
+    private Scope scope(SelectContext select) {
+        return new Scope(Stream.concat(
+                        Stream.ofNullable(select.source()),
+                        select.join().stream().map(JoinContext::source))
+                .map(this::source)
+                .toList());
+    }
+
+    private Scope.Source source(SourceContext node) {
+        ParseTree aliased = node.identifier() == null ? node.bareAlias() : node.identifier();
+        String alias = aliased == null ? "" : Words.text(aliased);
+        if (!(node.table() instanceof NamedTableContext table)) {
+            return new Scope.Source(node, alias, null);
+        }
+        String name = Words.text(table.objectName());
+        if (node.bareAlias() != null
+                && Words.touch(table.objectName().getStop(), node.bareAlias().getStart())) {
+            throw new SqlError(node, "this name needs backticks");
+        }
+        // Hints, periods and column lists have Flink's meaning.
+        boolean plain = table.getChildCount() == 1 && node.columnList() == null && !namedQueries.contains(name);
+        Relation relation = plain ? relations.apply(name).orElse(null) : null;
+        String last = Words.text(table.objectName().getChild(table.objectName().getChildCount() - 1));
+        return new Scope.Source(node, alias.isEmpty() ? (relation == null ? last : name) : alias, relation);
+    }
+
+    private Sql select(SelectContext select, Scope scope, boolean result) {
+        Expressions expressions = new Expressions(scope, this::query);
+        Sql from = select.source() == null
+                ? Sql.EMPTY
+                : Sql.of(select.source(), "FROM", new From(select, scope, expressions, timing).translate());
+        Sql where = select.where == null ? Sql.EMPTY : Sql.of(select.where, "WHERE", expressions.visit(select.where));
+        window(select, scope);
+        SelectList list = new SelectList(select, scope, expressions);
+        select.item().forEach(item -> {
+            if (item instanceof OneColumnContext column) {
+                SelectList.alias(column).ifPresent(alias -> scope.aliases.put(alias, column.expression()));
+            }
+        });
+        List<ExpressionContext> groups = select.groups.stream()
+                .map(group -> group(select, group, expressions))
+                .toList();
+        Sql having =
+                select.having == null ? Sql.EMPTY : Sql.of(select.having, "HAVING", expressions.visit(select.having));
+        scope.aliases.clear();
+        if (result && (target == Target.STREAM || target == Target.TABLE)) {
+            SinkColumns sink = new SinkColumns(select, scope, list, groups);
+            keys = target == Target.STREAM ? sink.forStream() : sink.forTable();
+            trailing = sink.trailing();
+        } else if (!select.partitions.isEmpty() && (!result || target != Target.CLIENT)) {
+            throw new SqlError(select.partitions.get(0), "PARTITION BY applies only to the query that writes a stream");
+        }
+        List<Sql> grouping =
+                new ArrayList<>(groups.stream().map(expressions::visit).toList());
+        if (scope.window != null) {
+            grouping.add(Sql.of(select.window(0), scope.window.grouping()));
+        }
+        return Sql.of(
+                select,
+                "SELECT " + (select.HINT() == null ? "" : select.HINT().getText()),
+                select.DISTINCT() == null ? "" : "DISTINCT",
+                list.sql(),
+                from,
+                exploded(select, scope),
+                where,
+                grouping.isEmpty() ? "" : "GROUP BY",
+                grouping,
+                having);
+    }
+
+    private static Sql exploded(SelectContext select, Scope scope) {
+        return scope.exploded == null
+                ? Sql.EMPTY
+                : Sql.of(
+                        select,
+                        select.source() == null ? "FROM" : "CROSS JOIN",
+                        "LATERAL TABLE(KSQL_EXPLODE(",
+                        scope.exploded,
+                        ")) AS LOGRAFT_EXPLODED(" + Functions.EXPLODED + ")");
+    }
+
+    private void window(SelectContext select, Scope scope) {
+        if (select.window().size() > 1) {
+            throw new SqlError(select.window(1), "a query has one WINDOW; remove this one");
+        }
+        for (WindowContext node : select.window()) {
+            Window window = new Window(node, scope);
+            scope.window = window;
+            timing.windows = true;
+            timing.sessions |= window.isSession();
+            timing.waitFor(node.grace().isEmpty() ? null : node.grace(0), isFinal() || window.isSession());
+        }
+    }
+
+    /** Replaces an alias or a position by its expression. KSQL's {@code GROUP BY 1} beside aggregates stays a constant. */
+    private static ExpressionContext group(SelectContext select, ExpressionContext group, Expressions expressions) {
+        if (Scope.unwrap(group) instanceof LiteralContext literal
+                && literal.getText().matches("[1-9][0-9]{0,3}")) {
+            return select.item(Integer.parseInt(literal.getText()) - 1) instanceof OneColumnContext column
+                            && !Functions.hasAggregate(column)
+                            && !expressions.isWindowBound(column.expression())
+                    ? column.expression()
+                    : group;
+        }
+        return expressions.aliased(group).orElse(group);
+    }
+}

@@ -1,0 +1,111 @@
+package io.lograft.sql.format;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lograft.sql.Fixtures;
+import io.lograft.sql.schema.Encoding;
+import io.lograft.sql.schema.Encoding.Format;
+import io.lograft.sql.schema.Relation;
+import io.lograft.sql.schema.Relation.Kind;
+import java.util.List;
+import java.util.Random;
+import org.apache.flink.table.data.GenericRowData;
+import org.apache.flink.table.data.StringData;
+import org.apache.flink.types.RowKind;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+final class RecordDecoderTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+        BIGINT               | 2.0                        | 2
+        BIGINT               | "12"                       | 12
+        STRING               | {"a":[1]}                  | "{\\"a\\":[1]}"
+        DECIMAL(4, 2)        | 1.005                      | 1.01
+        TIMESTAMP(3)         | "2001-01-01T01:00+01:00"   | "2001-01-01T00:00:00"
+        TIMESTAMP(3)         | 1500                       | "1970-01-01T00:00:01.5"
+        ROW<a INT, A_2 INT>  | {"A":2,"a":1}              | {"a":1,"A_2":2}
+        ROW<a INT>           | {"a":1,"A":2}              | {"a":1}
+        """)
+    void jsonIsConvertedWhereNothingIsLost(String type, String json, String expected) {
+        Relation relation = Fixtures.json("s", Kind.STREAM, "X " + type);
+        GenericRowData row = decode(relation, null, ("{\"x\":" + json + "}").getBytes(UTF_8));
+        assertEquals("{\"X\":" + expected + "}", new String(new JsonWriter(relation.rowType()).write(row), UTF_8));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+        BIGINT        | {"x":1.5}            | X is '1.5', which is not BIGINT
+        BIGINT        | {"x":1e999999999}    | which is not BIGINT
+        INT           | {"x":3000000000}     | which is not INT
+        BOOLEAN       | {"x":"maybe"}        | which is not BOOLEAN
+        DECIMAL(2, 1) | {"x":100}            | which is not DECIMAL(2, 1)
+        ARRAY<INT>    | {"x":{}}             | which is not ARRAY<INT>
+        TIMESTAMP(3)  | {"x":1517363399650000} | too large for milliseconds
+        INT           | [1]                  | which is not a JSON object
+        INT           | {"x":1} {"x":2}      | text follows
+        INT           | {"x":                | is not JSON
+        """)
+    void jsonThatDoesNotFitIsReportedWithItsOffset(String type, String json, String reason) {
+        Relation relation = Fixtures.json("s", Kind.STREAM, "X " + type);
+        String message = assertThrows(BadRecord.class, () -> decode(relation, null, json.getBytes(UTF_8)))
+                .getMessage();
+        assertTrue(message.startsWith("topic s, partition 2, offset 7: ") && message.contains(reason), message);
+    }
+
+    @Test
+    void aTombstoneDeletesFromATableAndIsNotInAStream() {
+        Relation table = Fixtures.json("t", Kind.TABLE, "*k INT", "v INT");
+        assertEquals(GenericRowData.ofKind(RowKind.DELETE, 5, null), decode(table, "5".getBytes(UTF_8), null));
+        assertNull(decode(Fixtures.json("s", Kind.STREAM, "*k INT", "v INT"), "5".getBytes(UTF_8), null));
+        assertThrows(BadRecord.class, () -> decode(table, null, "{}".getBytes(UTF_8)));
+    }
+
+    @Test
+    void avroFollowsTheDeclaredSchema() {
+        String schema = """
+        {"type":"record","name":"r","fields":[{"name":"a","type":"long"},{"name":"b","type":"string"}]}""";
+        Relation relation =
+                Fixtures.relation("s", Kind.STREAM, new Encoding(Format.AVRO, ',', schema), "a BIGINT", "b STRING");
+        // The example of Avro's specification.
+        byte[] bytes = {0x36, 0x06, 'f', 'o', 'o'};
+        GenericRowData row = GenericRowData.of(27L, StringData.fromString("foo"));
+        assertEquals(row, decode(relation, null, bytes));
+        assertArrayEquals(
+                bytes, new RecordEncoder(relation).encode(row, null, null).value());
+        assertThrows(BadRecord.class, () -> decode(relation, null, new byte[] {0, 0, 0, 0, 1, 0x36, 0}));
+        assertThrows(BadRecord.class, () -> decode(relation, null, new byte[] {0, -2, -1, -1, -1, 0x07}));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Format.class)
+    void randomBytesGiveARowOrABadRecordAndNothingElse(Format format) {
+        String[] columns = format == Format.KAFKA ? new String[] {"a BIGINT"} : new String[] {"a BIGINT", "b STRING"};
+        RecordDecoder decoder =
+                new RecordDecoder(Fixtures.relation("s", Kind.STREAM, Encoding.of(format), columns), List.of());
+        Random random = new Random(format.name().hashCode());
+        int refused = 0;
+        for (int i = 0; i < 2_000; i++) {
+            byte[] bytes = new byte[random.nextInt(12)];
+            random.nextBytes(bytes);
+            try {
+                decoder.decode(new ConsumerRecord<>("s", 0, i, null, bytes));
+            } catch (BadRecord expected) {
+                refused++;
+            }
+        }
+        assertTrue(refused > 1_000, "refused " + refused);
+    }
+
+    private static GenericRowData decode(Relation relation, byte[] key, byte[] value) {
+        return new RecordDecoder(relation, List.of()).decode(new ConsumerRecord<>(relation.topic(), 2, 7, key, value));
+    }
+}

@@ -1,0 +1,129 @@
+package io.lograft.sql.translate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lograft.sql.Fixtures;
+import io.lograft.sql.grammar.DialectParser.SelectStatementContext;
+import io.lograft.sql.grammar.DialectParser.TopQueryContext;
+import io.lograft.sql.schema.Relation;
+import io.lograft.sql.schema.Relation.Kind;
+import io.lograft.sql.syntax.Script;
+import io.lograft.sql.syntax.SqlError;
+import io.lograft.sql.translate.QueryTranslator.Target;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What SqlIT's comparison of rows cannot see: keys, timing, refusals, and the choice of the pull path. */
+final class QueryTranslatorTest {
+    private static final List<Relation> RELATIONS = List.of(
+            Fixtures.json("s", Kind.STREAM, "*k STRING", "v INT"),
+            Fixtures.json("t", Kind.TABLE, "*id INT", "name STRING"),
+            Fixtures.json("u", Kind.TABLE, "*uid INT", "other INT"),
+            Fixtures.json("w", Kind.TABLE, "*WINDOWSTART BIGINT", "*a STRING", "*b INT", "n BIGINT"));
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+        STREAM | SELECT * FROM s                                                      | [k]
+        STREAM | SELECT v FROM s                                                      | []
+        STREAM | SELECT k, v + 1 AS next FROM s PARTITION BY V+1                      | [next]
+        STREAM | SELECT * FROM s PARTITION BY NULL                                    | []
+        STREAM | (SELECT * FROM s)                                                    | [k]
+        STREAM | SELECT b.v, a.k FROM s a JOIN s b WITHIN 1 HOUR ON a.v = b.v         | [v]
+        STREAM | SELECT b.v, a.k FROM s a LEFT JOIN s b WITHIN 1 HOUR ON a.v = b.v    | [k]
+        TABLE  | SELECT COUNT(*), S.K AS x FROM s GROUP BY k                          | [x]
+        TABLE  | SELECT COUNT(*) FROM s GROUP BY 1                                    | [ROWKEY]
+        TABLE  | SELECT k, COUNT(*) FROM s WINDOW TUMBLING (SIZE 1 HOUR) GROUP BY k   | [k, WINDOWSTART, WINDOWEND]
+        TABLE  | SELECT uid, name FROM t JOIN u ON t.id = u.uid                       | [uid]
+        TABLE  | SELECT uid, name FROM u LEFT JOIN t ON u.other = t.id                | [uid]
+        """)
+    void aPersistentResultHasAKey(Target target, String query, String keys) {
+        assertEquals(keys, translate(query, target).keys().toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+        TABLE  | SELECT COUNT(*) FROM s GROUP BY k                                    | add it to the select list
+        TABLE  | SELECT * FROM s                                                      | use CREATE STREAM
+        TABLE  | SELECT id FROM t JOIN u ON t.id = u.other                            | the right table's primary key
+        TABLE  | SELECT uid FROM t LEFT JOIN u ON t.id = u.uid                        | add t.id
+        TABLE  | SELECT id FROM t FULL JOIN u ON t.id = u.uid                         | add COALESCE(t.id, u.uid)
+        TABLE  | SELECT id FROM t FULL JOIN u ON t.id = u.uid AND other > 1           | only the two keys
+        TABLE  | SELECT id, EXPLODE(SPLIT(name, ',')) FROM t                          | several rows per key
+        CLIENT | SELECT * FROM s-2b                                                   | needs backticks
+        CLIENT | SELECT TIMESTAMPTOSTRING(v, 'YYYY-MM') FROM s                        | use y
+        CLIENT | SELECT * FROM s WHERE ROWTIME < '2001-02-30'                         | is not a time
+        CLIENT | SELECT v[-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1] | too complex
+        STREAM | SELECT k, v AS K FROM s                                              | two columns are named
+        STREAM | SELECT * FROM s EMIT CHANGES LIMIT 1                                 | cannot have a LIMIT
+        CLIENT | SELECT * FROM s EMIT FINAL                                           | needs a WINDOW
+        CLIENT | SELECT * FROM s JOIN t ON k = name EMIT CHANGES                      | primary key with =: id
+        CLIENT | SELECT * FROM s JOIN t WITHIN 1 HOUR ON v = id                       | joins two streams
+        CLIENT | SELECT COUNT(*) FROM t WINDOW TUMBLING (SIZE 1 HOUR)                 | needs a stream
+        CLIENT | SELECT COUNT(*) FROM s WINDOW TUMBLING (SIZE 1 WEEK)                 | unknown time unit WEEK
+        CLIENT | SELECT LATEST_BY_OFFSET(v, 3) FROM s                                 | number of values is not supported
+        CLIENT | SELECT TRANSFORM(v, x => x) FROM s                                   | lambda are not supported
+        CLIENT | SELECT TIMESTAMPTOSTRING(v, 'ffff') FROM s                           | Unknown pattern letter
+        """)
+    void whatCannotKeepItsMeaningIsRefused(Target target, String query, String reason) {
+        String message =
+                assertThrows(SqlError.class, () -> translate(query, target)).getMessage();
+        assertTrue(message.contains(reason), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        WINDOW TUMBLING (SIZE 1 HOUR) EMIT CHANGES                         | PT24H | true
+        WINDOW TUMBLING (SIZE 1 HOUR, GRACE PERIOD 5 SECONDS) EMIT FINAL   | PT5S  | false
+        WINDOW TUMBLING (SIZE 1 HOUR) EMIT FINAL                           | PT0S  | false
+        WINDOW SESSION (1 HOUR) EMIT CHANGES                               | PT0S  | false
+        JOIN s r WITHIN 1 HOUR ON s.k = r.k EMIT CHANGES                   | PT24H | false
+        LEFT JOIN s r WITHIN 1 HOUR ON s.k = r.k EMIT CHANGES              | PT0S  | false
+        """)
+    void theDefaultGraceNeverDelaysAResult(String clauses, Duration grace, boolean updates) {
+        Translation translation = translate("SELECT COUNT(*) FROM s " + clauses, Target.CLIENT);
+        assertEquals(grace, translation.grace().orElseThrow());
+        assertEquals(updates, translation.windowUpdates());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+        SELECT * FROM t WHERE 1 = ID LIMIT 1                              | [[1]]
+        SELECT x.name AS n FROM t x WHERE id IN (2, 3, 2)                 | [[2], [3]]
+        SELECT n FROM w WHERE b = 1 AND a = 'x' AND WINDOWSTART > 5       | [[x, 1]]
+        SELECT * FROM w WHERE a = 'x'                                     | job
+        SELECT * FROM t WHERE id = 1.5                                    | job
+        SELECT * FROM t WHERE id = 1 AND name = 'a'                       | job
+        SELECT * FROM t WHERE id = 1 AND id = 2                           | job
+        SELECT * FROM t WHERE id NOT IN (1)                               | job
+        SELECT DISTINCT name FROM t WHERE id IN (1, 2)                    | job
+        SELECT * FROM t WHERE id IN (1, 2) ORDER BY name                  | job
+        SELECT * FROM t WHERE id = 1 EMIT CHANGES                         | job
+        SELECT * FROM s WHERE k = 'a'                                     | job
+        """)
+    void onlyALookupByKeyAvoidsAJob(String query, String keys) {
+        assertEquals(
+                keys,
+                KeyLookup.of(parse(query), QueryTranslatorTest::find)
+                        .map(lookup -> lookup.keys().toString())
+                        .orElse("job"));
+    }
+
+    private static Translation translate(String query, Target target) {
+        return QueryTranslator.translate(parse(query), target, QueryTranslatorTest::find);
+    }
+
+    private static TopQueryContext parse(String query) {
+        return ((SelectStatementContext) new Script(query).next().parse()).topQuery();
+    }
+
+    private static Optional<Relation> find(String name) {
+        return RELATIONS.stream()
+                .filter(relation -> relation.name().equalsIgnoreCase(name))
+                .findFirst();
+    }
+}

@@ -16,6 +16,8 @@
     <Logger name="org.apache.flink" level="${sys:lograft.log.level:-ERROR}"/>
     <!-- A transaction that expired before it was committed: its records are lost. -->
     <Logger name="org.apache.flink.connector.kafka.sink.internal.KafkaCommitter" level="WARN"/>
+    <!-- Warns whenever a client leaves in the middle of a response. -->
+    <Logger name="org.eclipse.jetty.util.Blocker" level="ERROR"/>
     <Root level="${sys:lograft.log.level:-WARN}">
       <AppenderRef ref="console"/>
     </Root>

@@ -4,11 +4,14 @@ import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.sql.api.SqlClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
+import org.jline.reader.impl.history.DefaultHistory;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 
@@ -20,6 +23,17 @@ record SqlShell(SqlClient client, boolean json) {
           SELECT * FROM topic LIMIT 10;         SELECT * FROM topic EMIT CHANGES;
           CREATE TABLE counts AS SELECT ...;    SHOW QUERIES;
         See docs/sql/reference.md for all statements.""";
+
+    private static final class HistoryWithoutSecrets extends DefaultHistory {
+        private static final Pattern SECRET = Pattern.compile("(?i)password|secret|jaas");
+
+        @Override
+        public void add(Instant time, String input) {
+            if (!SECRET.matcher(input).find()) {
+                super.add(time, input);
+            }
+        }
+    }
 
     void run() throws IOException, CommandFailure {
         client.rows("");
@@ -33,8 +47,7 @@ record SqlShell(SqlClient client, boolean json) {
                     .variable(
                             LineReader.HISTORY_FILE,
                             Path.of(System.getProperty("user.home"), ".lograft", "sql-history"))
-                    // Statements that hold a credential stay out of the file.
-                    .variable(LineReader.HISTORY_IGNORE, "(?is)*password*:*secret*:*jaas*")
+                    .history(new HistoryWithoutSecrets())
                     .variable(LineReader.SECONDARY_PROMPT_PATTERN, "%P ")
                     .option(LineReader.Option.HISTORY_IGNORE_SPACE, true)
                     .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)

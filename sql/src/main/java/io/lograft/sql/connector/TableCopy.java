@@ -6,7 +6,6 @@ import io.lograft.sql.schema.Pseudocolumn;
 import io.lograft.sql.schema.Relation;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -127,7 +126,7 @@ public final class TableCopy implements AutoCloseable {
     public Cursor rows(List<?> keyValues) throws IOException {
         byte[] prefix = store.key(keyValues);
         return new Cursor() {
-            private ByteBuffer from = ByteBuffer.wrap(prefix);
+            private byte[] from = prefix;
 
             @Override
             public @Nullable RowData next() throws IOException {
@@ -135,8 +134,8 @@ public final class TableCopy implements AutoCloseable {
                 if (entry == null) {
                     return null;
                 }
-                from = entry.next();
-                return entry.row();
+                from = entry.next;
+                return entry.row;
             }
         };
     }

@@ -45,7 +45,15 @@ final class TableStore implements AutoCloseable {
     private boolean closed;
 
     /** A stored row, and the key from which to continue after it. */
-    record Entry(RowData row, ByteBuffer next) {}
+    static final class Entry {
+        final RowData row;
+        final byte[] next;
+
+        Entry(RowData row, byte[] next) {
+            this.row = row;
+            this.next = next;
+        }
+    }
 
     TableStore(RowType type, int[] keyFields) throws IOException {
         keyGetters = IntStream.of(keyFields)
@@ -125,14 +133,14 @@ final class TableStore implements AutoCloseable {
     }
 
     /** The first row at or after {@code from} whose key has the prefix. */
-    synchronized @Nullable Entry first(byte[] prefix, ByteBuffer from) throws IOException {
+    synchronized @Nullable Entry first(byte[] prefix, byte[] from) throws IOException {
         try (RocksIterator rows = iterator()) {
-            rows.seek(from.array());
+            rows.seek(from);
             if (!isAt(rows, prefix)) {
                 return null;
             }
             byte[] key = rows.key();
-            return new Entry(row(rows), ByteBuffer.wrap(Arrays.copyOf(key, key.length + 1)));
+            return new Entry(row(rows), Arrays.copyOf(key, key.length + 1));
         }
     }
 

@@ -52,8 +52,17 @@ record TopicRead(
             StreamExecutionEnvironment environment,
             Projection projection,
             TypeInformation<RowData> type) {
+        ReadPositions positions = new ReadPositions(relation.topic());
+        Decoding decoding = new Decoding(projection, type, positions);
+        // A bounded read has no watermark before its end, so none of its records is late.
+        int timeField = bounded() || relation.table() ? -1 : projection.indexOf(Pseudocolumn.ROWTIMESTAMP);
         var records = environment.fromSource(
-                source(new Decoding(projection, type)), watermarks(projection), relation.topic());
+                timeField < 0 || idleTimeout.isZero()
+                        ? source(decoding)
+                        : new IdleAwareSource<>(source(decoding), positions, clients, idleTimeout),
+                timeField < 0 ? WatermarkStrategy.noWatermarks() : watermarks(timeField, grace.orElse(Duration.ZERO)),
+                relation.topic(),
+                decoding.getProducedType());
         var rows =
                 records.process(new Counting(grace.isPresent())).returns(type).name("count");
         context.generateUid("kafka").ifPresent(records::uid);
@@ -87,18 +96,11 @@ record TopicRead(
         return offsets;
     }
 
-    /** A bounded read has no watermark before its end, so none of its records is late. */
-    private WatermarkStrategy<Either<RowData, String>> watermarks(Projection projection) {
-        int field = projection.indexOf(Pseudocolumn.ROWTIMESTAMP);
-        if (bounded() || relation.table() || field < 0) {
-            return WatermarkStrategy.noWatermarks();
-        }
-        WatermarkStrategy<Either<RowData, String>> watermarks =
-                WatermarkStrategy.<Either<RowData, String>>forBoundedOutOfOrderness(grace.orElse(Duration.ZERO))
-                        .withTimestampAssigner((record, unused) -> record.isLeft()
-                                ? record.left().getTimestamp(field, 3).getMillisecond()
-                                : 0);
-        return idleTimeout.isZero() ? watermarks : watermarks.withIdleness(idleTimeout);
+    private static WatermarkStrategy<Either<RowData, String>> watermarks(int timeField, Duration grace) {
+        return WatermarkStrategy.<Either<RowData, String>>forGenerator(context -> new DelayedWatermarks<>(grace))
+                .withTimestampAssigner((record, unused) -> record.isLeft()
+                        ? record.left().getTimestamp(timeField, 3).getMillisecond()
+                        : 0);
     }
 
     private static final class Decoding implements KafkaRecordDeserializationSchema<Either<RowData, String>> {
@@ -107,9 +109,11 @@ record TopicRead(
         private final Projection projection;
         private final int[] fields;
         private final TypeInformation<RowData> type;
+        private final ReadPositions positions;
         private transient @Nullable RecordDecoder decoder;
 
-        Decoding(Projection projection, TypeInformation<RowData> type) {
+        Decoding(Projection projection, TypeInformation<RowData> type, ReadPositions positions) {
+            this.positions = positions;
             this.projection = projection;
             fields = projection.fields();
             this.type = type;
@@ -120,6 +124,7 @@ record TopicRead(
             if (decoder == null) {
                 decoder = new RecordDecoder(projection.relation(), projection.pseudocolumns());
             }
+            positions.set(record.partition(), record.offset() + 1);
             GenericRowData row;
             try {
                 row = decoder.decode(record);

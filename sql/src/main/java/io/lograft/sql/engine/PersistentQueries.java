@@ -65,6 +65,8 @@ public final class PersistentQueries {
     }
 
     /**
+     * A query's state at one moment.
+     *
      * @param checkpointMs when the latest checkpoint completed, or 0
      * @param error the last failure, unless a checkpoint has completed since
      */

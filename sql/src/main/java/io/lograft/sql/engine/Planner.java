@@ -97,7 +97,7 @@ public final class Planner {
         return options;
     }
 
-    /** @param options in streaming mode unless they say otherwise; without checkpoints unless they name a directory */
+    /** An environment in streaming mode unless the options say otherwise, and without checkpoints unless they name a directory. */
     public TableEnvironmentInternal open(
             List<String> setup, Relations relations, TopicCatalog.Range range, Map<String, String> options) {
         Map<String, String> all = new TreeMap<>(FIXED);

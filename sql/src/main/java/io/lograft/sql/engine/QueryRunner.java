@@ -32,7 +32,7 @@ public final class QueryRunner {
     private final Planner planner;
     private final FlinkCluster cluster;
 
-    /** @param relations those with which the query was translated */
+    /** A query, and the relations with which it was translated. */
     public record Request(Translation translation, Session session, Relations relations, TransientQueries.Query query) {
         long limit() {
             return translation.limit().orElse(Long.MAX_VALUE);

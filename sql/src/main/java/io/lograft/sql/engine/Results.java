@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Where a statement's output goes. Writing blocks while the client does not read, and fails when it has gone. */
 public interface Results {
-    /** @param query its ID for TERMINATE, if it has one */
+    /** Starts a result; {@code query} is its ID for TERMINATE, if it has one. */
     void columns(@Nullable String query, boolean push, RowType type) throws IOException;
 
-    /** @param json an object with the columns' names */
+    /** A row, as a JSON object with the columns' names. */
     void row(byte[] json, boolean deleted) throws IOException;
 
     void message(String text) throws IOException;

@@ -52,7 +52,7 @@ public record Session(Map<String, String> properties, List<String> setup) {
         return WITHOUT_EFFECT.contains(name);
     }
 
-    /** @throws SqlError if a query cannot be run with this property */
+    /** Throws {@code SqlError} if a query cannot be run with this property. */
     public Session with(String name, String typed) {
         List<String> choices = CHOICES.get(name);
         String value = choices == null ? typed : Values.keyword(typed);

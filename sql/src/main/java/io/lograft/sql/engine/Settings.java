@@ -36,7 +36,7 @@ public record Settings(
     /** A query's Kafka clients and result buffers take at most about half of this. */
     private static final long HEAP_BYTES_PER_QUERY = 60L << 20;
 
-    /** @throws IllegalArgumentException naming every invalid setting */
+    /** Throws {@code IllegalArgumentException} naming every invalid setting. */
     public static Settings of(Map<String, String> given) {
         Reader in = new Reader(new TreeMap<>(given), new ArrayList<>());
         int queries = (int) Math.max(2, Math.min(64, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_QUERY));

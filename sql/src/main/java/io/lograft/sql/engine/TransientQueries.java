@@ -60,7 +60,7 @@ public final class TransientQueries {
             out.abortIfStalled();
         }
 
-        /** @throws SqlError after TERMINATE */
+        /** Throws {@code SqlError} after TERMINATE. */
         public void requireRunning() {
             if (terminated) {
                 throw new SqlError("the query was terminated");

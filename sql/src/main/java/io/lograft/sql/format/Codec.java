@@ -24,7 +24,7 @@ interface Codec {
 
     byte @Nullable [] write(RowData row) throws IOException;
 
-    /** @throws SqlError if the format cannot hold these columns */
+    /** Throws {@code SqlError} if the format cannot hold these columns. */
     static Codec of(Encoding encoding, RowType type, boolean key) {
         return switch (encoding.format()) {
             case JSON -> new JsonCodec(type, key && type.getFieldCount() == 1);

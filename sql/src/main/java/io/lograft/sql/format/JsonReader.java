@@ -60,7 +60,7 @@ public final class JsonReader {
         }
     }
 
-    /** @throws BadRecord if the JSON does not fit the type */
+    /** Throws {@code BadRecord} if the JSON does not fit the type. */
     public @Nullable Object read(byte[] json) throws IOException {
         try (JsonParser parser = Json.MAPPER.createParser(json)) {
             if (parser.nextToken() == null) {
@@ -74,7 +74,7 @@ public final class JsonReader {
         }
     }
 
-    /** @throws BadRecord if the JSON does not fit the type, or has a field that the type lacks */
+    /** Throws {@code BadRecord} if the JSON does not fit the type, or has a field that the type lacks. */
     public @Nullable Object read(JsonNode json) {
         requireKnownFields(json);
         try (JsonParser parser = json.traverse()) {

@@ -44,7 +44,7 @@ public final class RecordDecoder {
     private final int timeIndex;
     private final @Nullable DateTimeFormatter timePattern;
 
-    /** @throws io.lograft.sql.syntax.SqlError if the relation's formats cannot hold its columns */
+    /** Throws {@code SqlError} if the relation's formats cannot hold its columns. */
     public static void check(Relation relation) {
         var unused = new RecordDecoder(relation, List.of());
     }

@@ -24,7 +24,7 @@ public final class RecordEncoder {
     private final @Nullable Codec keyCodec;
     private final Codec valueCodec;
 
-    /** @throws io.lograft.sql.syntax.SqlError if the relation's formats cannot hold its columns */
+    /** Throws {@code SqlError} if the relation's formats cannot hold its columns. */
     public RecordEncoder(Relation relation) {
         topic = relation.topic();
         keyIndexes = relation.indexes(Role.KEY);

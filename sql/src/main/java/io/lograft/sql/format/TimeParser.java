@@ -27,7 +27,7 @@ public final class TimeParser {
 
     private TimeParser() {}
 
-    /** @throws IllegalArgumentException if the pattern is malformed */
+    /** Throws {@code IllegalArgumentException} if the pattern is malformed. */
     public static DateTimeFormatter formatter(String pattern) {
         String letters = pattern.replaceAll("'[^']*'", "");
         if (letters.contains("Y") && !letters.contains("w")) {

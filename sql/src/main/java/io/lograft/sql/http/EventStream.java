@@ -80,7 +80,7 @@ final class EventStream implements Results {
             line();
         }
         buffered = false;
-        write(out::flush);
+        write(out);
     }
 
     @Override

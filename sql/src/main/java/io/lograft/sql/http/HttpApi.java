@@ -58,6 +58,19 @@ public final class HttpApi {
         queue.setMaxSuspend(Duration.ofSeconds(30));
         queue.includePath("/v1/*");
         jetty.setHandler(queue);
+        jetty.setErrorHandler((request, response, callback) -> {
+            int status = response.getStatus();
+            boolean busy = status == HttpStatus.SERVICE_UNAVAILABLE_503;
+            Routes.refuse(
+                    new Refusal(
+                            status,
+                            busy
+                                    ? "the server is too busy, and ran nothing; try again"
+                                    : HttpStatus.getMessage(status)),
+                    response,
+                    callback);
+            return true;
+        });
     }
 
     /** Takes the port without serving it yet. */
@@ -105,9 +118,7 @@ public final class HttpApi {
                                 HttpStatus.NOT_FOUND_404, "use POST /v1/statements, GET /health or GET /metrics");
                 }
             } catch (Refusal refusal) {
-                response.setStatus(refusal.status);
-                String error = Json.write(Map.of("error", Map.of("message", String.valueOf(refusal.getMessage()))));
-                send(response, "application/json", error + "\n", callback);
+                refuse(refusal, response, callback);
             } catch (IOException disconnected) {
                 callback.failed(new EofException(disconnected));
             }
@@ -123,6 +134,12 @@ public final class HttpApi {
                 throw new Refusal(
                         HttpStatus.FORBIDDEN_403, "this server listens on loopback; call it localhost or 127.0.0.1");
             }
+        }
+
+        static void refuse(Refusal refusal, Response response, Callback callback) {
+            response.setStatus(refusal.status);
+            String error = Json.write(Map.of("error", Map.of("message", String.valueOf(refusal.getMessage()))));
+            send(response, "application/json", error + "\n", callback);
         }
 
         private static void send(Response response, String type, String body, Callback callback) {

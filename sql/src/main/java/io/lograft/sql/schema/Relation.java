@@ -39,7 +39,7 @@ public record Relation(
         TOPIC
     }
 
-    /** @param pattern of a string column */
+    /** The column that gives ROWTIME, and its pattern if it is a string. */
     public record EventTime(String column, @Nullable String pattern) implements Serializable {}
 
     public boolean table() {

@@ -89,7 +89,7 @@ final class PersistentPlan {
                 () -> rows.insertInto(descriptor).compilePlan().asJsonString());
     }
 
-    /** @throws SqlError unless it is an INSERT with one sink */
+    /** Throws {@code SqlError} unless it is an INSERT with one sink. */
     SinkModifyOperation parse(Sql insert) {
         if (FlinkErrors.translating(
                         insert, () -> flink.getParser().parse(insert.toString()).get(0))

@@ -51,7 +51,7 @@ public final class Script implements Iterator<Statement> {
         return new Statement(tokens);
     }
 
-    /** @param index of a code point */
+    /** The position of the code point with this index. */
     public Position position(int index) {
         int line = 1;
         int column = 1;

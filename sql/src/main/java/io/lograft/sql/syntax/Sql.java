@@ -32,7 +32,7 @@ public final class Sql {
         return verbatim(token.getStartIndex(), token.getText());
     }
 
-    /** @param parts each is {@code Sql}, a list of them to separate by commas, or text that is attributed to the node */
+    /** Each part is {@code Sql}, a list of them to separate by commas, or text that is attributed to the node. */
     public static Sql of(ParserRuleContext node, Object... parts) {
         List<Piece> pieces = new ArrayList<>();
         for (Object part : parts) {

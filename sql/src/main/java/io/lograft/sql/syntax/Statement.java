@@ -87,7 +87,7 @@ public record Statement(List<Token> tokens) {
         return UNSUPPORTED.stream().filter(kind -> start.startsWith(kind + " ")).findFirst();
     }
 
-    /** @throws SqlError if the statement is not in the grammar */
+    /** Throws {@code SqlError} if the statement is not in the grammar. */
     public StatementContext parse() {
         try {
             return parse(PredictionMode.SLL);

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.ParseTree;
@@ -248,14 +247,14 @@ public final class Functions {
     /** A bad pattern or zone would otherwise give NULL for every row. */
     private Sql timeText(String function, Sql value) {
         checkLiteral(1, TimeParser::formatter);
-        checkLiteral(2, zone -> ZoneId.of(zone).normalized());
+        checkLiteral(2, ZoneId::of);
         return sql(function + "(", List.of(value, arg(1), argOr(2, "'UTC'")), ")");
     }
 
-    private void checkLiteral(int index, Consumer<String> check) {
+    private void checkLiteral(int index, Function<String, ?> parser) {
         try {
             if (index < count() && Expressions.isStringLiteral(call.argument(index))) {
-                check.accept(Words.text(Scope.unwrap(call.argument(index))));
+                var unused = parser.apply(Words.text(Scope.unwrap(call.argument(index))));
             }
         } catch (IllegalArgumentException | DateTimeException malformed) {
             throw new SqlError(call.argument(index), String.valueOf(malformed.getMessage()));

@@ -157,7 +157,7 @@ public record KeyLookup(
             int side = index(comparison.value(0)) < 0 ? 1 : 0;
             int column = index(comparison.value(side));
             String operator = comparison.operator.getText();
-            return column >= 0 && isWindowBound(column)
+            return (column >= 0 && isWindowBound(column))
                     ? bound(column, operator, side == 0 ? 1 : -1, comparison.value(1 - side))
                     : operator.equals("=") && key(column, List.of(comparison.value(1 - side)));
         }

@@ -1,6 +1,6 @@
 package io.lograft.compat.connect;
 
-import static io.lograft.compat.connect.Workspace.eventually;
+import static io.lograft.compat.service.Workspace.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,18 +17,15 @@ import io.lograft.cli.local.NodePage;
 import io.lograft.cli.local.NodeProcess;
 import io.lograft.cli.local.Service;
 import io.lograft.compat.Programs;
+import io.lograft.compat.service.Postgres;
+import io.lograft.compat.service.Topics;
+import io.lograft.compat.service.Workspace;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -43,8 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ConnectIT {
-    private static final int PORTS = 30;
-    private static final String CDC = "change-data-capture.md";
+    private static final String CDC = "connect/change-data-capture.md";
     private static final String CHECKSUM =
             "SELECT count(*), md5(string_agg((id, item, quantity)::text, chr(10) ORDER BY id)) FROM orders";
 
@@ -57,18 +53,7 @@ final class ConnectIT {
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         workspace = new Workspace(directory);
-        int base = IntStream.iterate(23_000, port -> port < 25_000, port -> port + PORTS)
-                .filter(port -> IntStream.range(port, port + PORTS).allMatch(ConnectIT::isFree))
-                .findFirst()
-                .orElseThrow();
-        cluster = LocalCluster.planned(workspace.file(".lograft/local"), 3, base);
-        cluster.record();
-        for (var node : cluster.nodes()) {
-            Files.writeString(
-                    node.configFile(),
-                    "group.initial.rebalance.delay.ms=0\nsession.timeout.ms=5000\n",
-                    StandardOpenOption.APPEND);
-        }
+        cluster = workspace.planCluster(23_000);
         first = new LocalService(cluster, Service.CONNECT);
         Path config = Files.createDirectories(first.logFile().getParent()).resolve("connect.properties");
         Files.writeString(config, """
@@ -81,7 +66,7 @@ final class ConnectIT {
         offset.flush.interval.ms=1000
         """);
         workspace.run(Workspace.blocks(CDC).get(0));
-        secondAddress = new Address("127.0.0.1", base + 14);
+        secondAddress = new Address("127.0.0.1", cluster.basePort() + 14);
         second =
                 workspace.start("exec ./lograft connect worker --port " + secondAddress.port() + " --config " + config);
         eventually()
@@ -92,17 +77,13 @@ final class ConnectIT {
     @AfterAll
     void stop() {
         workspace.close();
-        Stream.concat(first.process().stream(), cluster.nodes().stream().flatMap(node -> NodeProcess.of(node).stream()))
-                .forEach(process -> {
-                    process.kill();
-                    process.awaitEnd(Duration.ofMinutes(1));
-                });
+        Workspace.kill(cluster);
     }
 
     @Test
     @Order(1)
     void aFileIsCopiedThroughATopic() throws Exception {
-        workspace.run(Workspace.blocks("README.md").get(0));
+        workspace.run(Workspace.blocks("connect/README.md").get(0));
         assertEquals(
                 -1, Files.mismatch(workspace.file("testdata/flights.jsonl"), workspace.file("flights-copy.jsonl")));
         eventually()
@@ -139,6 +120,33 @@ final class ConnectIT {
         assertEquals(
                 Set.of("tasks.max", "topic"), report.getAsJsonObject("errors").keySet());
         workspace.start("./lograft connect status invalid").expect(5);
+    }
+
+    @Test
+    @Order(2)
+    void sqlCreatesAndDropsConnectors() throws Exception {
+        Path lines = Files.writeString(workspace.file("lines.txt"), "one\n");
+        String create =
+                "./lograft sql -e \"CREATE %s CONNECTOR by-sql WITH ('connector.class'='FileStreamSource', file='"
+                        + lines
+                        + "', topic='by-sql', 'value.converter'='org.apache.kafka.connect.storage.StringConverter')\"";
+        workspace.run("./lograft topic create by-sql");
+        try {
+            assertContains(
+                    "is a source connector",
+                    workspace.start(create.formatted("SINK")).expect(1).output());
+            workspace.run(create.formatted("SOURCE"));
+            eventually()
+                    .untilAsserted(
+                            () -> assertEquals(List.of("one"), Topics.values(cluster.bootstrapServer(), "by-sql")));
+            assertContains(
+                    "by-sql  source  RUNNING",
+                    workspace.run("./lograft sql -e 'SHOW CONNECTORS'").output());
+            workspace.run("./lograft sql -e 'DESCRIBE CONNECTOR by-sql; DROP CONNECTOR BY-SQL'");
+            assertFalse(new ConnectClient(first.url()).names().contains("by-sql"));
+        } finally {
+            new LocalService(cluster, Service.SQL).stop();
+        }
     }
 
     @Test
@@ -316,13 +324,5 @@ final class ConnectIT {
 
     private static void assertContains(String expected, Object actual) {
         assertTrue(actual.toString().contains(expected), () -> expected + " is missing from " + actual);
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException taken) {
-            return false;
-        }
     }
 }

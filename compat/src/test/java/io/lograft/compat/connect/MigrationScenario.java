@@ -1,10 +1,12 @@
 package io.lograft.compat.connect;
 
-import static io.lograft.compat.connect.Workspace.eventually;
+import static io.lograft.compat.service.Workspace.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.compat.service.Topics;
+import io.lograft.compat.service.Workspace;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -60,8 +62,8 @@ final class MigrationScenario implements AutoCloseable {
 
     void run() throws Exception {
         fillKafka();
-        Workspace.Running migrate =
-                workspace.start(Workspace.blocks("migrate-from-kafka.md").get(0));
+        Workspace.Running migrate = workspace.start(
+                Workspace.blocks("connect/migrate-from-kafka.md").get(0));
         eventually().until(() -> {
             assertTrue(migrate.process().isAlive(), migrate.output());
             // A transaction is always open, so a slow machine cannot make Kafka look idle.

@@ -1,4 +1,4 @@
-package io.lograft.compat.connect;
+package io.lograft.compat.service;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /** A private server from Debian's PostgreSQL package. It sets the workspace's PG variables. */
-final class Postgres implements AutoCloseable {
-    static final String PASSWORD = "hunter2";
+public final class Postgres implements AutoCloseable {
+    public static final String PASSWORD = "hunter2";
 
     /** PostgreSQL refuses to run as root. */
     private static final String PRELUDE = """
@@ -21,7 +21,7 @@ final class Postgres implements AutoCloseable {
 
     private final Workspace workspace;
 
-    Postgres(Workspace workspace, Path data, int port) throws IOException, InterruptedException {
+    public Postgres(Workspace workspace, Path data, int port) throws IOException, InterruptedException {
         assertTrue(Files.isDirectory(Path.of("/usr/lib/postgresql")), "install Debian's package postgresql");
         this.workspace = workspace;
         workspace.export(Map.of(
@@ -41,7 +41,7 @@ final class Postgres implements AutoCloseable {
         """);
     }
 
-    String query(String database, String sql) throws IOException, InterruptedException {
+    public String query(String database, String sql) throws IOException, InterruptedException {
         return Files.readString(workspace
                         .run("psql -At -d " + database + " -c '" + sql + "'")
                         .out())

@@ -1,14 +1,20 @@
-package io.lograft.compat.connect;
+package io.lograft.compat.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.lograft.cli.local.LocalCluster;
+import io.lograft.cli.local.LocalService;
+import io.lograft.cli.local.NodeProcess;
 import io.lograft.compat.Programs;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -24,30 +31,31 @@ import org.commonmark.node.Node;
 import org.commonmark.parser.Parser;
 
 /** A home and working directory in which the documents' commands run against the built distribution. */
-final class Workspace implements AutoCloseable {
+public final class Workspace implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(4);
+    private static final int PORTS = 30;
 
     private final Path directory;
     private final Map<String, String> environment = new HashMap<>();
     private final List<Process> processes = new ArrayList<>();
 
-    record Running(String script, Process process, Path out, Path err) {
-        String output() throws IOException {
+    public record Running(String script, Process process, Path out, Path err) {
+        public String output() throws IOException {
             return Files.readString(out) + Files.readString(err);
         }
 
-        Running expect(int status) throws IOException, InterruptedException {
+        public Running expect(int status) throws IOException, InterruptedException {
             assertTrue(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS), script + "\ndid not end:\n" + output());
             assertEquals(status, process.exitValue(), script + "\n" + output());
             return this;
         }
 
-        JsonObject json() throws IOException {
+        public JsonObject json() throws IOException {
             return JsonParser.parseString(Files.readString(out)).getAsJsonObject();
         }
     }
 
-    Workspace(Path directory) throws IOException {
+    public Workspace(Path directory) throws IOException {
         this.directory = directory;
         Files.createSymbolicLink(
                 file("lograft"), Path.of(System.getProperty("lograft.distribution"), "bin", "lograft"));
@@ -62,11 +70,11 @@ final class Workspace implements AutoCloseable {
                 "-XX:TieredStopAtLevel=1 -XX:ThreadPriorityPolicy=0 -XX:+UseSerialGC"));
     }
 
-    /** The shell blocks of a page in docs/connect. */
-    static List<String> blocks(String page) throws IOException {
+    /** The shell blocks of a page in docs. */
+    public static List<String> blocks(String page) throws IOException {
         Node document = Parser.builder()
                 .build()
-                .parse(Files.readString(Programs.ROOT.resolve("docs/connect").resolve(page)));
+                .parse(Files.readString(Programs.ROOT.resolve("docs").resolve(page)));
         return Stream.iterate(document.getFirstChild(), Objects::nonNull, Node::getNext)
                 .flatMap(node ->
                         node instanceof FencedCodeBlock block && block.getInfo().equals("sh")
@@ -75,7 +83,43 @@ final class Workspace implements AutoCloseable {
                 .toList();
     }
 
-    static ConditionFactory eventually() {
+    /** Records a local cluster of three nodes, without starting it. Tests that may run at once need different ports. */
+    public LocalCluster planCluster(int firstPort) throws IOException {
+        int base = IntStream.iterate(firstPort, port -> port < firstPort + 20 * PORTS, port -> port + PORTS)
+                .filter(port -> IntStream.range(port, port + PORTS).allMatch(Workspace::isFree))
+                .findFirst()
+                .orElseThrow();
+        LocalCluster cluster = LocalCluster.planned(file(".lograft/local"), 3, base);
+        cluster.record();
+        for (var node : cluster.nodes()) {
+            Files.writeString(
+                    node.configFile(),
+                    "group.initial.rebalance.delay.ms=0\nsession.timeout.ms=5000\n",
+                    StandardOpenOption.APPEND);
+        }
+        return cluster;
+    }
+
+    /** Kills the cluster's nodes and services. */
+    public static void kill(LocalCluster cluster) {
+        Stream.concat(
+                        LocalService.enabled(cluster).stream().flatMap(service -> service.process().stream()),
+                        cluster.nodes().stream().flatMap(node -> NodeProcess.of(node).stream()))
+                .forEach(process -> {
+                    process.kill();
+                    process.awaitEnd(Duration.ofMinutes(1));
+                });
+    }
+
+    private static boolean isFree(int port) {
+        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return socket.isBound();
+        } catch (IOException taken) {
+            return false;
+        }
+    }
+
+    public static ConditionFactory eventually() {
         return Awaitility.await()
                 .atMost(LIMIT)
                 .pollDelay(Duration.ZERO)
@@ -83,23 +127,23 @@ final class Workspace implements AutoCloseable {
                 .pollInSameThread();
     }
 
-    Path file(String name) {
+    public Path file(String name) {
         return directory.resolve(name);
     }
 
-    void export(Map<String, String> variables) {
+    public void export(Map<String, String> variables) {
         environment.putAll(variables);
     }
 
-    Running run(String script) throws IOException, InterruptedException {
+    public Running run(String script) throws IOException, InterruptedException {
         return start(script).expect(0);
     }
 
-    JsonObject json(String arguments) throws IOException, InterruptedException {
+    public JsonObject json(String arguments) throws IOException, InterruptedException {
         return run("./lograft " + arguments + " --output json").json();
     }
 
-    Running start(String script) throws IOException {
+    public Running start(String script) throws IOException {
         Path out = file("out-" + processes.size());
         Path err = file("err-" + processes.size());
         ProcessBuilder builder = new ProcessBuilder("bash", "-euo", "pipefail", "-c", script)

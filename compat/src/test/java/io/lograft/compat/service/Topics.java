@@ -1,4 +1,4 @@
-package io.lograft.compat.connect;
+package io.lograft.compat.service;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,19 +11,19 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** Reads topics with Kafka's consumer. */
-final class Topics {
+public final class Topics {
     private Topics() {}
 
-    static List<ConsumerRecord<String, String>> read(String servers, String topic) {
+    public static List<ConsumerRecord<String, String>> read(String servers, String topic) {
         return read(servers, topic, "reader", "earliest");
     }
 
-    static List<String> values(String servers, String topic) {
+    public static List<String> values(String servers, String topic) {
         return read(servers, topic).stream().map(ConsumerRecord::value).toList();
     }
 
     /** The committed records from the group's offsets to the end, ordered by partition. Commits nothing. */
-    static List<ConsumerRecord<String, String>> read(String servers, String topic, String group, String reset) {
+    public static List<ConsumerRecord<String, String>> read(String servers, String topic, String group, String reset) {
         Map<String, Object> config = Map.of(
                 "bootstrap.servers",
                 servers,

@@ -1,0 +1,95 @@
+package io.lograft.compat.sql;
+
+import static io.lograft.compat.service.Workspace.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.gson.JsonObject;
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.local.LocalCluster;
+import io.lograft.cli.local.LocalService;
+import io.lograft.cli.local.NodePage;
+import io.lograft.cli.local.NodeProcess;
+import io.lograft.cli.local.Service;
+import io.lograft.cli.sql.api.SqlClient;
+import io.lograft.compat.service.Workspace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** A local cluster of three nodes and its SQL server. */
+final class SqlCluster implements AutoCloseable {
+    final Workspace workspace;
+    final LocalCluster local;
+    final LocalService server;
+
+    /** Starts nothing. */
+    SqlCluster(Path directory, int firstPort) throws IOException {
+        workspace = new Workspace(directory);
+        local = workspace.planCluster(firstPort);
+        server = new LocalService(local, Service.SQL);
+        Files.copy(
+                Path.of(System.getProperty("lograft.distribution"), "sample", "earthquakes.jsonl"),
+                workspace.file("earthquakes.jsonl"));
+    }
+
+    void configure(String settings) throws IOException {
+        Files.writeString(Files.createDirectories(server.directory()).resolve("sql.properties"), settings);
+    }
+
+    /** Fills a topic from a file. The lines go round the partitions in batches, and keep their order in each. */
+    void load(String topic, String file) throws IOException, InterruptedException {
+        workspace.run("./lograft topic create %s --partitions 3; ./lograft produce %1$s < %s".formatted(topic, file));
+    }
+
+    SqlClient client() throws CommandFailure {
+        return new SqlClient(server.url());
+    }
+
+    List<JsonObject> rows(String script) throws CommandFailure {
+        return client().rows(script);
+    }
+
+    /** The rows as sorted JSON, with ' for ". */
+    List<String> texts(String script) throws CommandFailure {
+        return rows(script).stream()
+                .map(row -> row.toString().replace('"', '\''))
+                .sorted()
+                .toList();
+    }
+
+    void awaitTexts(String script, String... expected) {
+        eventually().untilAsserted(() -> assertEquals(List.of(expected), texts(script)));
+    }
+
+    String error(String script) throws CommandFailure {
+        return client().run(script, (row, deleted) -> {}).map(Object::toString).orElse("no error");
+    }
+
+    JsonObject queryOf(String sink) throws CommandFailure {
+        return rows("SHOW QUERIES").stream()
+                .filter(query -> query.get("sink").toString().equals('"' + sink + '"'))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    void terminateQueryOf(String sink) throws CommandFailure {
+        rows("TERMINATE " + queryOf(sink).get("id").getAsString());
+    }
+
+    String metrics() throws IOException {
+        return NodePage.get(server.address(), "/metrics", 1 << 20, 60_000).text();
+    }
+
+    static void kill(NodeProcess process) {
+        process.kill();
+        process.awaitEnd(Duration.ofMinutes(1));
+    }
+
+    @Override
+    public void close() {
+        workspace.close();
+        Workspace.kill(local);
+    }
+}

@@ -1,0 +1,134 @@
+package io.lograft.compat.sql;
+
+import static io.lograft.compat.service.Workspace.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lograft.cli.local.NodeProcess;
+import io.lograft.compat.Programs;
+import io.lograft.compat.service.Workspace;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The SQL server with embedded Flink. To save time, all tests share three nodes and the server; those that kill come last. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+final class SqlIT {
+    private static final String TUTORIAL = "sql/tutorial.md";
+
+    private SqlCluster cluster;
+    private Oracle oracle;
+
+    @BeforeAll
+    void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory, @TempDir Path postgres) throws Exception {
+        cluster = new SqlCluster(directory, 24_000);
+        cluster.configure("transient.queries.max=3\n");
+        cluster.workspace.run(Workspace.blocks(TUTORIAL).get(0));
+        cluster.load("earthquakes", "earthquakes.jsonl");
+        oracle = new Oracle(cluster, postgres);
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        try {
+            if (oracle != null) {
+                oracle.close();
+            }
+        } finally {
+            cluster.close();
+        }
+    }
+
+    @TestFactory
+    @Order(1)
+    Stream<DynamicTest> boundedQueriesEqualPostgres() throws Exception {
+        return DynamicTest.stream(OracleQuery.all().stream(), OracleQuery::name, oracle::assertBounded);
+    }
+
+    @Test
+    @Order(2)
+    void persistentQueriesEqualPostgres() throws Exception {
+        oracle.assertPersistent(
+                OracleQuery.all().stream().filter(OracleQuery::isPersistent).toList(), "");
+    }
+
+    @TestFactory
+    @Order(3)
+    Stream<DynamicTest> statements() {
+        return new StatementScenarios(cluster).all();
+    }
+
+    @Test
+    @Order(4)
+    void theTutorialPrintsWhatItSays() throws Exception {
+        cluster.rows("DROP STREAM departures");
+        String page = Files.readString(Programs.ROOT.resolve("docs").resolve(TUTORIAL));
+        List<String> blocks = Workspace.blocks(TUTORIAL);
+        for (String block : blocks.subList(1, blocks.size())) {
+            String after = page.substring(page.indexOf(block) + block.length());
+            if (after.startsWith("```\n\n```text\n")) {
+                String shown = after.split("```(text\n)?", -1)[2];
+                eventually()
+                        .untilAsserted(() -> assertEquals(
+                                shown,
+                                Files.readString(cluster.workspace.run(block).out())));
+            } else {
+                cluster.workspace.run(block);
+            }
+        }
+    }
+
+    @Test
+    @Order(5)
+    void countsAreExactAfterTheServerAndANodeAreKilled() throws Exception {
+        try (CountingLoad load = new CountingLoad(cluster)) {
+            load.awaitProgress();
+            SqlCluster.kill(cluster.server.process().orElseThrow());
+            // Starts the server on demand.
+            assertTrue(cluster.workspace
+                    .run("./lograft sql -e 'SHOW QUERIES'")
+                    .output()
+                    .contains("CTAS_CLICK_COUNTS"));
+            load.awaitProgress();
+            SqlCluster.kill(NodeProcess.of(cluster.local.nodes().get(0)).orElseThrow());
+            load.awaitProgress();
+            load.assertExact();
+        }
+    }
+
+    @Test
+    @Order(6)
+    void aQueryWhoseCheckpointsAreLostFailsInsteadOfStartingOver() throws Exception {
+        cluster.server.stop();
+        Path state = cluster.server.directory().resolve("state");
+        Files.move(state.resolve("checkpoints"), state.resolve("elsewhere"));
+        String refusal = cluster.workspace
+                .start("./lograft sql -e 'SHOW QUERIES'")
+                .expect(1)
+                .output();
+        assertTrue(refusal.contains("lacks the checkpoints of CTAS_CLICK_COUNTS"), refusal);
+
+        cluster.configure("allow.lost.checkpoints=true\n");
+        cluster.workspace.run("./lograft sql -e 'SHOW QUERIES'");
+        eventually()
+                .until(() ->
+                        cluster.queryOf("click_counts").get("error").toString().contains("would duplicate results"));
+        assertTrue(cluster.metrics().matches("(?s).*lograft_sql_query_up\\{query=\"CTAS_CLICK_COUNTS_\\d+\"} 0.0.*"));
+
+        Files.move(state.resolve("elsewhere"), state.resolve("checkpoints"));
+        eventually().until(() -> cluster.queryOf("click_counts").get("error").isJsonNull());
+    }
+}

@@ -375,3 +375,20 @@ tests:
       - alertname: LograftConnectTaskFailed
         eval_time: 4m
         exp_alerts: []
+  # LograftSqlQueryStalled
+  - interval: 1m
+    input_series:
+      - series: 'lograft_sql_query_up{job="sql",query="CTAS_A_1"}'
+        values: '1x10'
+      - series: 'lograft_sql_query_up{job="sql",query="CTAS_B_2"}'
+        values: '1x2 0x8'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftSqlQueryStalled",alertstate="firing"}
+        eval_time: 9m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftSqlQueryStalled",alertstate="firing",severity="warning",query="CTAS_B_2",job="sql"}'
+            value: 1
+    alert_rule_test:
+      - alertname: LograftSqlQueryStalled
+        eval_time: 6m
+        exp_alerts: []

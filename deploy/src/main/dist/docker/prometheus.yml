@@ -12,3 +12,7 @@ scrape_configs:
   - job_name: connect
     dns_sd_configs:
       - {names: [connect], type: A, port: 8083}
+  # The server of compose-sql.yaml, if it exists.
+  - job_name: sql
+    dns_sd_configs:
+      - {names: [sql], type: A, port: 8088}

@@ -73,7 +73,7 @@ spec:
   ports:
     - {name: rest, port: 8083, targetPort: rest}
 ---
-# The API has no authentication, so only the workers and Prometheus in the namespace monitoring may reach it.
+# The API has no authentication, so only the workers, the SQL server and Prometheus in the namespace monitoring may reach it.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -87,6 +87,8 @@ spec:
     - from:
         - podSelector:
             matchLabels: {app.kubernetes.io/name: lograft-connect}
+        - podSelector:
+            matchLabels: {app.kubernetes.io/name: lograft-sql}
         - namespaceSelector:
             matchLabels: {kubernetes.io/metadata.name: monitoring}
           podSelector:

@@ -192,3 +192,15 @@ groups:
           summary: "Connector {{ $labels.connector }} or one of its tasks has failed"
           description: "It stays failed until it is restarted."
           runbook: docs/runbooks/LograftConnectTaskFailed.md
+
+  - name: lograft-sql
+    rules:
+      - alert: LograftSqlQueryStalled
+        expr: lograft_sql_query_up == 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The persistent query {{ $labels.query }} commits no results"
+          description: "It has failed, or has not completed a checkpoint for a long time."
+          runbook: docs/runbooks/LograftSqlQueryStalled.md

@@ -40,14 +40,14 @@ final class DocumentsTest {
 
     /** Pages about Kafka name Kafka's settings as well. */
     private static final Set<String> ABOUT_KAFKA =
-            Set.of("coming-from-kafka.md", "comparison.md", "connect", "kafka-compatibility.md");
+            Set.of("coming-from-kafka.md", "comparison.md", "connect", "kafka-compatibility.md", "sql");
 
     private static final Pattern SETTING = Pattern.compile("[a-z]+(\\.[a-z]+)+(=.*)?");
     private static final Pattern FILE = Pattern.compile(".*\\.(properties|bat|sh|reserve|md|json|yml|log|org)");
     private static final Pattern CODE = Pattern.compile("[A-Z]+(_[A-Z]+)+");
     private static final Pattern ENVIRONMENT = Pattern.compile("(LOGRAFT|JAVA)_.*");
     private static final Pattern TORTURE = Pattern.compile("torture/run [^-].*");
-    private static final Pattern TEST = Pattern.compile("[A-Z][A-Za-z]+(Test|IT)");
+    private static final Pattern TEST = Pattern.compile("[A-Z][a-z][A-Za-z]*(Test|IT)");
 
     private final List<MarkdownPage> pages = new ArrayList<>();
     private final Set<String> classes = new HashSet<>();
@@ -117,7 +117,7 @@ final class DocumentsTest {
                 Arrays.stream(ErrorCode.values()).map(ErrorCode::name).collect(Collectors.toSet());
         assertEquals(
                 Set.of(),
-                named(CODE, Set.of("reference", "errors.md")).stream()
+                named(CODE, Set.of("reference", "errors.md", "sql")).stream()
                         .filter(name -> !ENVIRONMENT.matcher(name).matches() && !known.contains(name))
                         .collect(Collectors.toCollection(TreeSet::new)));
     }

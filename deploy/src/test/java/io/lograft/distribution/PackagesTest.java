@@ -112,7 +112,8 @@ final class PackagesTest {
 
     private static List<Map<?, ?>> manifests() throws IOException {
         List<Map<?, ?>> manifests = new ArrayList<>();
-        for (Path file : List.of(MANIFESTS, MANIFESTS.resolveSibling("connect.yaml"))) {
+        for (Path file :
+                List.of(MANIFESTS, MANIFESTS.resolveSibling("connect.yaml"), MANIFESTS.resolveSibling("sql.yaml"))) {
             new Yaml().loadAll(Files.readString(file)).forEach(manifest -> manifests.add((Map<?, ?>) manifest));
         }
         return manifests;

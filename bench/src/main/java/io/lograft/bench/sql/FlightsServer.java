@@ -1,0 +1,150 @@
+package io.lograft.bench.sql;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.sql.api.SqlClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/** A SQL server with a 1 GB heap, and a topic of flights with three replicas. */
+final class FlightsServer implements AutoCloseable {
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final String AGGREGATION =
+            "SELECT origin, COUNT(*) AS n, SUM(distance) AS miles FROM %s GROUP BY origin";
+
+    final SqlClient client;
+
+    private final String servers;
+    private final Path log;
+    private final Process process;
+    private long records;
+    private int runs;
+
+    FlightsServer(Path directory, Path distribution, String servers) throws IOException, CommandFailure {
+        this.servers = servers;
+        log = Files.createDirectories(directory).resolve("log");
+        int port;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
+        client = new SqlClient("127.0.0.1:" + port);
+        ProcessBuilder builder = new ProcessBuilder(
+                distribution.resolve("bin/lograft").toString(),
+                "sql",
+                "server",
+                "--bootstrap-server=" + servers,
+                "--port=" + port,
+                "--set=state.dir=" + directory.toAbsolutePath());
+        builder.environment().put("LOGRAFT_HEAP_OPTS", "-Xmx1g");
+        process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+    }
+
+    void load(List<String> lines, int copies) throws Exception {
+        await(() -> Files.readString(log).contains("the SQL server listens on"));
+        client.rows("""
+        CREATE STREAM declared (date STRING, delay BIGINT, distance BIGINT, origin STRING, destination STRING)
+            WITH (kafka_topic='flights', partitions=6, replicas=3);
+        SET 'auto.offset.reset' = 'earliest'""");
+        try (var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", servers, "batch.size", 65_536),
+                new ByteArraySerializer(),
+                new ByteArraySerializer())) {
+            for (int copy = 0; copy < copies; copy++) {
+                var sent = lines.stream()
+                        .map(line -> producer.send(new ProducerRecord<>("flights", line.getBytes(UTF_8))))
+                        .toList();
+                for (var future : sent) {
+                    future.get();
+                }
+            }
+        }
+        records = (long) lines.size() * copies;
+    }
+
+    /**
+     * Aggregates the whole topic exactly once into a new table, and returns records per second from the job's submission until all are
+     * committed.
+     *
+     * @param plainFlink whether to read and write through Flink's own Kafka connector and JSON format
+     */
+    double aggregate(boolean plainFlink) throws Exception {
+        runs++;
+        String table = lastTable();
+        client.rows(
+                plainFlink
+                        ? plainFlink(table)
+                        : "CREATE TABLE " + table + " WITH (replicas=3) AS " + AGGREGATION.formatted("flights"));
+        long startedNs = System.nanoTime();
+        // Reading the job's counters or its growing output would take CPU time from it; its committed offsets are
+        // nearly free.
+        try (var admin = Admin.create(Map.of("bootstrap.servers", servers))) {
+            String query = client.rows("SHOW QUERIES").get(0).get("id").getAsString();
+            String group = plainFlink ? table : "_lograft-sql-default-" + query;
+            await(() -> admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get().values().stream()
+                            .mapToLong(offset -> offset == null ? 0 : offset.offset())
+                            .sum()
+                    == records);
+        }
+        double rate = records * 1e9 / (System.nanoTime() - startedNs);
+        await(() -> client.rows("SELECT SUM(n) AS n FROM " + table)
+                .get(0)
+                .get("n")
+                .toString()
+                .equals(Long.toString(records)));
+        client.rows("TERMINATE ALL");
+        return rate;
+    }
+
+    String lastTable() {
+        return "totals_" + runs;
+    }
+
+    private String plainFlink(String table) {
+        return """
+        CREATE TABLE %1$s (origin STRING PRIMARY KEY, n BIGINT, miles BIGINT) WITH (partitions=6, replicas=3);
+        CREATE TABLE in_%1$s (`date` STRING, delay BIGINT, distance BIGINT, origin STRING, destination STRING)
+            WITH ('connector'='kafka', 'topic'='flights', 'format'='json', 'scan.startup.mode'='earliest-offset',
+                'properties.bootstrap.servers'='%2$s', 'properties.group.id'='%1$s', 'properties.isolation.level'='read_committed',
+                'properties.max.poll.records'='2000');
+        CREATE TABLE out_%1$s (origin STRING PRIMARY KEY NOT ENFORCED, n BIGINT, miles BIGINT)
+            WITH ('connector'='upsert-kafka', 'topic'='%1$s', 'key.format'='raw', 'value.format'='json',
+                'sink.delivery-guarantee'='exactly-once', 'sink.transactional-id-prefix'='%1$s/', 'properties.bootstrap.servers'='%2$s',
+                'properties.batch.size'='65536', 'properties.compression.type'='lz4');
+        INSERT INTO out_%1$s %3$s""".formatted(table, servers, AGGREGATION.formatted("in_" + table));
+    }
+
+    long residentMiB() throws IOException {
+        return Files.readAllLines(Path.of("/proc", Long.toString(process.pid()), "status")).stream()
+                .filter(line -> line.startsWith("VmHWM:"))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024)
+                .sum();
+    }
+
+    private void await(Callable<Boolean> condition) throws Exception {
+        long startedNs = System.nanoTime();
+        while (!condition.call()) {
+            if (process.waitFor(100, TimeUnit.MILLISECONDS) || System.nanoTime() - startedNs > LIMIT.toNanos()) {
+                throw new IOException("the server exited or stalled:\n" + Files.readString(log));
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}

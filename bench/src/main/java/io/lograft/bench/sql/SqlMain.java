@@ -1,0 +1,144 @@
+package io.lograft.bench.sql;
+
+import com.google.errorprone.annotations.FormatMethod;
+import io.lograft.base.real.SystemClock;
+import io.lograft.bench.WorkingDirectory;
+import io.lograft.bench.compare.LograftCluster;
+import io.lograft.bench.kafka.KafkaCluster;
+import io.lograft.bench.kafka.KafkaJava;
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.sql.api.SqlClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.IntFunction;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code bench/sql}: an aggregation in alternating rounds, then the latencies of the warm server on Lograft. */
+@Command(
+        name = "bench/sql",
+        mixinStandardHelpOptions = true,
+        showDefaultValues = true,
+        description = "Compare a SQL aggregation on Lograft and on Kafka, and measure query latency.")
+public final class SqlMain implements Callable<Integer> {
+    private static final List<String> SIDES = List.of("on Lograft", "on Kafka", "plain Flink on Kafka");
+    private static final int PULLS = 5_000;
+    private static final int FIRST_ROWS = 15;
+
+    @Option(names = "--copies", description = "Copies of testdata/flights.jsonl in the topic.")
+    private int copies = 100;
+
+    @Option(names = "--rounds", description = "Measured rounds per side.")
+    private int rounds = 5;
+
+    @Option(names = "--warm-up", description = "Rounds per side before measuring.")
+    private int warmUp = 3;
+
+    @Option(names = "--dir", description = "A directory to create and delete.")
+    private Path directory = Path.of("bench/target/sql");
+
+    public static void main(String[] args) {
+        System.exit(new CommandLine(new SqlMain()).execute(args));
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        Path distribution = Path.of(System.getProperty("lograft.distribution"));
+        KafkaJava java = new KafkaJava(Path.of(System.getProperty("lograft.kafka")), KafkaJava.AS_SHIPPED);
+        List<String> lines = Files.readAllLines(Path.of("testdata/flights.jsonl"));
+        try (WorkingDirectory work = WorkingDirectory.make(directory);
+                LograftCluster lograft =
+                        new LograftCluster(work.path().resolve("lograft"), distribution, new SystemClock());
+                KafkaCluster kafka = new KafkaCluster(
+                        work.path().resolve("kafka"), 3, java, Map.of("transaction.max.timeout.ms", "3600000"))) {
+            kafka.start();
+            try (FlightsServer ours = new FlightsServer(
+                            work.path().resolve("on-lograft"), distribution, lograft.bootstrapServers());
+                    FlightsServer theirs = new FlightsServer(
+                            work.path().resolve("on-kafka"), distribution, kafka.bootstrapServers())) {
+                ours.load(lines, copies);
+                theirs.load(lines, copies);
+                compare(ours, theirs);
+                latencies(ours);
+            }
+        }
+        return 0;
+    }
+
+    private void compare(FlightsServer ours, FlightsServer theirs) throws Exception {
+        double[][] rates = new double[SIDES.size()][rounds];
+        for (int round = -warmUp; round < rounds; round++) {
+            for (int turn = 0; turn < SIDES.size(); turn++) {
+                int side = Math.floorMod(round + turn, SIDES.size());
+                FlightsServer server = side == 0 ? ours : theirs;
+                // One system must not pay for the other's dirty pages.
+                new ProcessBuilder("sync").start().waitFor();
+                double rate = server.aggregate(side == 2);
+                print(
+                        "%-7s %-21s %,9.0f records/s",
+                        round < 0 ? "warm-up" : "round " + (round + 1), SIDES.get(side), rate);
+                if (round >= 0) {
+                    rates[side][round] = rate;
+                }
+            }
+        }
+        for (int side = 0; side < SIDES.size(); side++) {
+            double median = percentile(rates[side], 0.5);
+            print(
+                    "median  %-21s %,9.0f records/s, Lograft's ratio %.2f",
+                    SIDES.get(side), median, percentile(rates[0], 0.5) / median);
+        }
+    }
+
+    private static void latencies(FlightsServer server) throws CommandFailure, IOException {
+        SqlClient client = server.client;
+        List<String> keys = client.rows("SELECT origin FROM " + server.lastTable()).stream()
+                .map(row -> row.get("origin").getAsString())
+                .toList();
+        IntFunction<String> pull =
+                i -> "SELECT * FROM " + server.lastTable() + " WHERE origin = '" + keys.get(i % keys.size()) + "'";
+        measure("pull query", client, PULLS, pull);
+        measure("first row, bounded", client, FIRST_ROWS, i -> "SELECT * FROM flights WHERE delay > " + i + " LIMIT 1");
+        measure(
+                "first row, push",
+                client,
+                FIRST_ROWS,
+                i -> "SELECT origin, COUNT(*) + " + i + " FROM flights GROUP BY origin EMIT CHANGES LIMIT 1");
+        print("peak RSS of the server on Lograft: %d MiB", server.residentMiB());
+    }
+
+    /** From the request to the first row, after as many requests for warming up. */
+    private static void measure(String label, SqlClient client, int count, IntFunction<String> query)
+            throws CommandFailure {
+        double[] millis = new double[count];
+        for (int i = 0; i < 2 * count; i++) {
+            List<Long> arrivalsNs = new ArrayList<>();
+            long startedNs = System.nanoTime();
+            var failure = client.run(query.apply(i), (row, deleted) -> arrivalsNs.add(System.nanoTime()));
+            if (failure.isPresent() || arrivalsNs.size() != 1) {
+                throw new IllegalStateException(query.apply(i) + " gave " + arrivalsNs.size() + " rows: " + failure);
+            }
+            millis[i % count] = (arrivalsNs.get(0) - startedNs) / 1e6;
+        }
+        print(
+                "%-19s p50 %7.2f ms, p99 %7.2f ms, worst %7.2f ms of %d",
+                label, percentile(millis, 0.5), percentile(millis, 0.99), percentile(millis, 1), count);
+    }
+
+    private static double percentile(double[] values, double fraction) {
+        return Arrays.stream(values).sorted().toArray()[(int) Math.ceil(fraction * values.length) - 1];
+    }
+
+    @FormatMethod
+    private static void print(String format, Object... values) {
+        System.out.println(String.format(Locale.ROOT, format, values));
+    }
+}

@@ -136,7 +136,7 @@ public final class FlinkSqlRuntime implements SqlRuntime {
                 if (metastore.isOwner()) {
                     services.persistent().reconcile(services.transients());
                 }
-            } catch (IOException | KafkaException | SqlError unreachable) {
+            } catch (KafkaException | SqlError unreachable) {
                 LOG.warn("cannot supervise the persistent queries: {}", FlinkErrors.cause(unreachable));
             }
             if (!metastore.isOwner()) {

@@ -95,6 +95,13 @@ final class SqlIT {
     @Order(5)
     void countsAreExactAfterTheServerAndANodeAreKilled() throws Exception {
         try (CountingLoad load = new CountingLoad(cluster)) {
+            cluster.rows("""
+            CREATE STREAM beats (t BIGINT) WITH (partitions=1, timestamp='t');
+            CREATE TABLE beat_counts AS SELECT COUNT(*) AS n FROM beats WINDOW TUMBLING (SIZE 1 SECOND) EMIT FINAL;
+            INSERT INTO beats VALUES (1), (2), (1500);
+            """);
+            String firstWindow = "SELECT n FROM beat_counts WHERE WINDOWSTART = 0";
+            cluster.awaitTexts(firstWindow, "{'n':2}");
             load.awaitProgress();
             SqlCluster.kill(cluster.server.process().orElseThrow());
             // Starts the server on demand.
@@ -102,6 +109,11 @@ final class SqlIT {
                     .run("./lograft sql -e 'SHOW QUERIES'")
                     .output()
                     .contains("CTAS_CLICK_COUNTS"));
+            // A window that closed before the restart stays closed.
+            cluster.rows("INSERT INTO beats VALUES (3), (2500)");
+            cluster.awaitTexts("SELECT n FROM beat_counts WHERE WINDOWSTART = 1000", "{'n':1}");
+            assertEquals(List.of("{'n':2}"), cluster.texts(firstWindow));
+            cluster.terminateQueryOf("beat_counts");
             load.awaitProgress();
             SqlCluster.kill(NodeProcess.of(cluster.local.nodes().get(0)).orElseThrow());
             load.awaitProgress();

@@ -96,7 +96,7 @@ public final class Metastore implements AutoCloseable {
             topics.create(new NewTopic(topic, Optional.of(1), Optional.empty())
                     .configs(Map.of("cleanup.policy", "compact", "max.message.bytes", "8388608")));
         }
-        identity = topic + "-" + topics.describe(topic).orElseThrow().topicId();
+        identity = topic + "-" + topics.existing(topic).topicId();
         consumer = topics.clients().consumer(false);
         consumer.assign(List.of(partition));
         refresh();

@@ -33,6 +33,7 @@ public final class Topics implements AutoCloseable {
     private static final int SAMPLE_BYTES_MAX = 4 << 20;
     private static final int SAMPLE_PARTITIONS_MAX = 20;
     private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration PROPAGATION_LIMIT = Duration.ofSeconds(5);
     private static final Duration WAIT_LIMIT = Duration.ofSeconds(30);
 
     private final Semaphore samplers = new Semaphore(4, true);
@@ -70,8 +71,19 @@ public final class Topics implements AutoCloseable {
         }
     }
 
+    /** Waits for a moment, because the broker that is asked may not have heard of a new topic yet. */
+    TopicDescription existing(String name) {
+        long startedNs = System.nanoTime();
+        Optional<TopicDescription> found = describe(name);
+        while (found.isEmpty() && System.nanoTime() - startedNs < PROPAGATION_LIMIT.toNanos()) {
+            LockSupport.parkNanos(POLL.toNanos());
+            found = describe(name);
+        }
+        return found.orElseGet(() -> Clients.describe(admin, name));
+    }
+
     public Map<TopicPartition, Long> ends(String topic) {
-        return Clients.ends(admin, Clients.partitions(Clients.describe(admin, topic)));
+        return Clients.ends(admin, Clients.partitions(existing(topic)));
     }
 
     public String retentionMs(String topic) {
@@ -87,10 +99,6 @@ public final class Topics implements AutoCloseable {
     /** Returns when the partitions' leaders serve it. */
     public void create(NewTopic topic) {
         await(admin.createTopics(List.of(topic)).all());
-        long startedNs = System.nanoTime();
-        while (describe(topic.name()).isEmpty() && System.nanoTime() - startedNs < WAIT_LIMIT.toNanos()) {
-            LockSupport.parkNanos(POLL.toNanos());
-        }
         ends(topic.name());
     }
 

@@ -59,12 +59,19 @@ public record Clients(Map<String, String> settings) implements Serializable {
         return properties;
     }
 
-    Properties producerProperties() {
+    private Properties producerProperties() {
         return properties(Map.of(
                 "batch.size", "65536",
                 "buffer.memory", "8388608",
                 "max.request.size", "8388608",
                 "compression.type", "lz4"));
+    }
+
+    /** A query's results become visible only with its checkpoint, which flushes them, so they can wait for full batches. */
+    Properties sinkProperties() {
+        Properties properties = producerProperties();
+        properties.putIfAbsent("linger.ms", "200");
+        return properties;
     }
 
     private Properties properties(Map<String, String> defaults) {

@@ -38,6 +38,7 @@ final class IdlePartitions {
     private final long startedNs = System.nanoTime();
     private CompletableFuture<Probe> probe = CompletableFuture.completedFuture(new Probe(Map.of(), false));
     private boolean spare;
+    private long idleAtChanges = -1;
 
     // Only on the probe's thread.
     private @Nullable KafkaConsumer<byte[], byte[]> consumer;
@@ -66,6 +67,11 @@ final class IdlePartitions {
     }
 
     void mark(ReaderOutput<?> output) {
+        // A split's own activity does not reach the following operators before its next watermark.
+        if (idleAtChanges >= 0 && positions.changes() != idleAtChanges) {
+            idleAtChanges = -1;
+            output.markActive();
+        }
         if (!probe.isDone()) {
             return;
         }
@@ -88,7 +94,8 @@ final class IdlePartitions {
             return last;
         });
         spare |= found.spare;
-        if (spare && quiet.isEmpty()) {
+        if (quiet.isEmpty() ? spare : quiet.values().stream().allMatch(Quiet::atEnd)) {
+            idleAtChanges = positions.changes();
             output.markIdle();
         }
         boolean unassigned = quiet.isEmpty() && !spare && nowNs - startedNs > timeout.toNanos();

@@ -9,6 +9,7 @@ final class ReadPositions implements Serializable {
 
     final String topic;
     private long[] offsets = new long[0];
+    private long changes;
 
     ReadPositions(String topic) {
         this.topic = topic;
@@ -20,6 +21,11 @@ final class ReadPositions implements Serializable {
             offsets = Arrays.copyOf(offsets, partition + 1);
         }
         offsets[partition] = offset;
+        changes++;
+    }
+
+    long changes() {
+        return changes;
     }
 
     long get(int partition) {

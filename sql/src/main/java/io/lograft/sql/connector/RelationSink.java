@@ -44,7 +44,7 @@ record RelationSink(Relation relation, Clients clients, String group, int fields
 
     private DataStreamSink<RowData> write(ProviderContext ids, DataStream<RowData> rows) {
         var sink = KafkaSink.<RowData>builder()
-                .setKafkaProducerConfig(clients.producerProperties())
+                .setKafkaProducerConfig(clients.sinkProperties())
                 .setRecordSerializer(new Encoding(relation, fields))
                 .setDeliveryGuarantee(DeliveryGuarantee.AT_LEAST_ONCE);
         if (!group.isEmpty()) {

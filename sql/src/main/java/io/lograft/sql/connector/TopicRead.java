@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
-import org.apache.flink.api.common.functions.OpenContext;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.connector.kafka.source.KafkaSource;
@@ -18,7 +17,6 @@ import org.apache.flink.connector.kafka.source.enumerator.initializer.OffsetsIni
 import org.apache.flink.connector.kafka.source.reader.deserializer.KafkaRecordDeserializationSchema;
 import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
-import org.apache.flink.streaming.api.functions.ProcessFunction;
 import org.apache.flink.table.connector.ProviderContext;
 import org.apache.flink.table.data.GenericRowData;
 import org.apache.flink.table.data.RowData;
@@ -63,8 +61,7 @@ record TopicRead(
                 timeField < 0 ? WatermarkStrategy.noWatermarks() : watermarks(timeField, grace.orElse(Duration.ZERO)),
                 relation.topic(),
                 decoding.getProducedType());
-        var rows =
-                records.process(new Counting(grace.isPresent())).returns(type).name("count");
+        var rows = records.transform("count", type, new AfterSource(grace.orElse(Duration.ZERO), grace.isPresent()));
         context.generateUid("kafka").ifPresent(records::uid);
         context.generateUid("count").ifPresent(rows::uid);
         return rows;
@@ -144,35 +141,6 @@ record TopicRead(
         @Override
         public TypeInformation<Either<RowData, String>> getProducedType() {
             return Types.EITHER(type, Types.STRING);
-        }
-    }
-
-    private static final class Counting extends ProcessFunction<Either<RowData, String>, RowData> {
-        private static final long serialVersionUID = 1L;
-
-        private final boolean countsLate;
-        private Progress progress = new Progress();
-
-        Counting(boolean countsLate) {
-            this.countsLate = countsLate;
-        }
-
-        @Override
-        public void open(OpenContext context) {
-            progress = Progress.of(getRuntimeContext());
-        }
-
-        @Override
-        public void processElement(Either<RowData, String> record, Context context, Collector<RowData> out) {
-            if (record.isLeft()) {
-                progress.countRead();
-                if (countsLate && context.timestamp() <= context.timerService().currentWatermark()) {
-                    progress.countLate();
-                }
-                out.collect(record.left());
-            } else {
-                progress.countSkipped(record.right());
-            }
         }
     }
 }

@@ -25,9 +25,11 @@ import org.apache.flink.api.common.JobID;
 import org.apache.flink.api.common.JobStatus;
 import org.apache.flink.runtime.client.JobStatusMessage;
 import org.apache.flink.table.api.PlanReference;
+import org.apache.flink.util.function.ThrowingRunnable;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.logging.log4j.LogManager;
@@ -172,7 +174,7 @@ public final class PersistentQueries {
     }
 
     /** Compares the stored queries with Flink's jobs, starts what is missing, and cancels what no query owns. */
-    public void reconcile(TransientQueries transients) throws IOException {
+    public void reconcile(TransientQueries transients) {
         synchronized (metastore) {
             Collection<JobStatusMessage> jobs;
             try {
@@ -183,15 +185,17 @@ public final class PersistentQueries {
             }
             for (JobStatusMessage job : jobs) {
                 if (!job.getJobState().isGloballyTerminalState() && isOrphan(job.getJobName(), transients)) {
-                    cluster.cancel(job.getJobId());
+                    attempt(job.getJobName(), () -> cluster.cancel(job.getJobId()));
                 }
             }
             for (StoredQuery query : metastore.queries.all()) {
                 if (query.active()) {
-                    storeSink(query);
-                    reconcile(query, run(query), jobs);
+                    attempt(query.id(), () -> {
+                        storeSink(query);
+                        reconcile(query, run(query), jobs);
+                    });
                 } else if (query.phase() == Phase.TERMINATING) {
-                    remove(query);
+                    attempt(query.id(), () -> remove(query));
                 }
             }
             cluster.forgetEnded(job -> isOrphan(job.getJobName(), transients)
@@ -199,6 +203,15 @@ public final class PersistentQueries {
                             && !transients.isRunning(queryId(job.getJobName()))
                             && runs.values().stream()
                                     .noneMatch(run -> job.getJobId().equals(run.job))));
+        }
+    }
+
+    /** One query's trouble must not keep the others from being supervised. */
+    private static void attempt(String query, ThrowingRunnable<IOException> step) {
+        try {
+            step.run();
+        } catch (IOException | KafkaException | SqlError failure) {
+            LOG.warn("cannot supervise {}: {}", query, FlinkErrors.cause(failure));
         }
     }
 

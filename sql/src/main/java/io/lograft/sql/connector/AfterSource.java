@@ -1,0 +1,105 @@
+package io.lograft.sql.connector;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.apache.flink.api.common.state.ListState;
+import org.apache.flink.api.common.state.ListStateDescriptor;
+import org.apache.flink.api.common.typeutils.base.array.LongPrimitiveArraySerializer;
+import org.apache.flink.runtime.state.StateInitializationContext;
+import org.apache.flink.runtime.state.StateSnapshotContext;
+import org.apache.flink.streaming.api.operators.AbstractStreamOperator;
+import org.apache.flink.streaming.api.operators.OneInputStreamOperator;
+import org.apache.flink.streaming.api.watermark.Watermark;
+import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
+import org.apache.flink.streaming.runtime.watermarkstatus.WatermarkStatus;
+import org.apache.flink.table.data.RowData;
+import org.apache.flink.types.Either;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts what a source emits, and keeps event time across restarts. Flink does not checkpoint a source's watermark, so a late record could
+ * reopen a closed window and overwrite its result, and a window that was due could stay open.
+ */
+final class AfterSource extends AbstractStreamOperator<RowData>
+        implements OneInputStreamOperator<Either<RowData, String>, RowData> {
+    private static final long serialVersionUID = 1L;
+    // A subtask's checkpointed values.
+    private static final int WATERMARK = 0;
+    private static final int DUE = 1;
+    private static final int IDLE = 2;
+
+    private final long graceMs;
+    private final boolean countsLate;
+    private Progress progress = new Progress();
+    private transient @Nullable ListState<long[]> state;
+    private long watermark = Long.MIN_VALUE;
+    /** The watermark once all partitions are idle. */
+    private long due = Long.MIN_VALUE;
+
+    private boolean idle;
+
+    AfterSource(Duration grace, boolean countsLate) {
+        graceMs = grace.toMillis();
+        this.countsLate = countsLate;
+    }
+
+    @Override
+    public void initializeState(StateInitializationContext context) throws Exception {
+        state = context.getOperatorStateStore()
+                .getUnionListState(new ListStateDescriptor<>("time", LongPrimitiveArraySerializer.INSTANCE));
+        long slowestActive = Long.MAX_VALUE;
+        for (long[] subtask : state.get()) {
+            watermark = Math.max(watermark, subtask[WATERMARK]);
+            due = Math.max(due, subtask[DUE]);
+            slowestActive = subtask[IDLE] == 0 ? Math.min(slowestActive, subtask[WATERMARK]) : slowestActive;
+        }
+        watermark = Math.min(watermark, slowestActive);
+    }
+
+    @Override
+    public void snapshotState(StateSnapshotContext context) throws Exception {
+        Objects.requireNonNull(state).update(List.of(new long[] {watermark, due, idle ? 1 : 0}));
+    }
+
+    @Override
+    public void open() {
+        progress = Progress.of(getRuntimeContext());
+        if (watermark > Long.MIN_VALUE) {
+            output.emitWatermark(new Watermark(watermark));
+        }
+    }
+
+    @Override
+    public void processElement(StreamRecord<Either<RowData, String>> record) {
+        if (record.getValue().isRight()) {
+            progress.countSkipped(record.getValue().right());
+            return;
+        }
+        progress.countRead();
+        if (record.hasTimestamp()) {
+            due = Math.max(due, record.getTimestamp() - graceMs - 1);
+            if (countsLate && record.getTimestamp() <= watermark) {
+                progress.countLate();
+            }
+        }
+        output.collect(record.replace(record.getValue().left()));
+    }
+
+    @Override
+    public void processWatermark(Watermark mark) throws Exception {
+        if (mark.getTimestamp() > watermark) {
+            watermark = mark.getTimestamp();
+            super.processWatermark(mark);
+        }
+    }
+
+    @Override
+    public void processWatermarkStatus(WatermarkStatus status) throws Exception {
+        idle = status.isIdle();
+        if (idle) {
+            processWatermark(new Watermark(due));
+        }
+        super.processWatermarkStatus(status);
+    }
+}

@@ -210,7 +210,14 @@ final class KafkaConnection implements LinkHandler<Frame> {
     private void onCompleted(Exchange exchange) {
         scheduleAdvance();
         if (!closed && exchange.api != KafkaApi.PRODUCE && exchange.api != KafkaApi.FETCH) {
-            respond(exchange);
+            try {
+                respond(exchange);
+            } catch (RuntimeException | Error failure) {
+                // The future that calls this would swallow it.
+                loop.execute(() -> {
+                    throw failure;
+                });
+            }
         }
     }
 

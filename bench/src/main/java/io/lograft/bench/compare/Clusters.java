@@ -36,6 +36,7 @@ final class Clusters implements AutoCloseable {
             case LOGRAFT_ASYNC -> new LograftContestant(name, lograft(), "async");
             case LOGRAFT_KAFKA_CLIENT -> new KafkaClientOnLograft(name, lograft());
             case LOGRAFT_BASELINE -> new LograftContestant(name, baseline(), "ack");
+            case LOGRAFT_BASELINE_KAFKA_CLIENT -> new KafkaClientOnLograft(name, baseline());
             case KAFKA -> new KafkaContestant(name, kafka(), Map.of());
             case KAFKA_FSYNC -> new KafkaContestant(name, kafka(), Map.of("flush.messages", "1"));
             case KAFKA_SERIAL -> new KafkaContestant(name, startKafka(name, KafkaJava.SERIAL), Map.of());

@@ -22,6 +22,7 @@ record CompareOptions(List<Cell> cells, List<Competitor> competitors, Comparison
                     .toList(),
             "lograft (fsync before acknowledgement), lograft-async (flush=async), kafka (defaults), "
                     + "lograft-kafka-client (Lograft with Kafka's client), lograft-baseline (the distribution in $LOGRAFT_BASELINE), "
+                    + "lograft-baseline-kafka-client, "
                     + "kafka-fsync (flush.messages=1), kafka-serial (defaults, with the serial collector). "
                     + "Each is compared with all that follow it");
     private static final OptionSpec ROUNDS = number("--rounds", 5, "Rounds per competitor");

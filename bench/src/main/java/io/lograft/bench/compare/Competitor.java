@@ -8,6 +8,7 @@ enum Competitor {
     LOGRAFT_ASYNC("lograft-async"),
     LOGRAFT_KAFKA_CLIENT("lograft-kafka-client"),
     LOGRAFT_BASELINE("lograft-baseline"),
+    LOGRAFT_BASELINE_KAFKA_CLIENT("lograft-baseline-kafka-client"),
     KAFKA("kafka"),
     KAFKA_FSYNC("kafka-fsync"),
     KAFKA_SERIAL("kafka-serial");

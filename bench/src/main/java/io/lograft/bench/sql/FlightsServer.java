@@ -123,7 +123,7 @@ final class FlightsServer implements AutoCloseable {
         CREATE TABLE out_%1$s (origin STRING PRIMARY KEY NOT ENFORCED, n BIGINT, miles BIGINT)
             WITH ('connector'='upsert-kafka', 'topic'='%1$s', 'key.format'='raw', 'value.format'='json',
                 'sink.delivery-guarantee'='exactly-once', 'sink.transactional-id-prefix'='%1$s/', 'properties.bootstrap.servers'='%2$s',
-                'properties.batch.size'='65536', 'properties.compression.type'='lz4');
+                'properties.batch.size'='65536', 'properties.linger.ms'='200', 'properties.compression.type'='lz4');
         INSERT INTO out_%1$s %3$s""".formatted(table, servers, AGGREGATION.formatted("in_" + table));
     }
 

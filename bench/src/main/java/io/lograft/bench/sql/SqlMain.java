@@ -30,17 +30,17 @@ import picocli.CommandLine.Option;
         description = "Compare a SQL aggregation on Lograft and on Kafka, and measure query latency.")
 public final class SqlMain implements Callable<Integer> {
     private static final List<String> SIDES = List.of("on Lograft", "on Kafka", "plain Flink on Kafka");
-    private static final int PULLS = 5_000;
-    private static final int FIRST_ROWS = 15;
+    private static final int PULLS = 4_000;
+    private static final int FIRST_ROWS = 10;
 
     @Option(names = "--copies", description = "Copies of testdata/flights.jsonl in the topic.")
-    private int copies = 100;
+    private int copies = 25;
 
     @Option(names = "--rounds", description = "Measured rounds per side.")
     private int rounds = 5;
 
     @Option(names = "--warm-up", description = "Rounds per side before measuring.")
-    private int warmUp = 3;
+    private int warmUp = 5;
 
     @Option(names = "--dir", description = "A directory to create and delete.")
     private Path directory = Path.of("bench/target/sql");

@@ -10,13 +10,19 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** A SQL server with a 1 GB heap, and a topic of flights with three replicas. */
@@ -28,6 +34,7 @@ final class FlightsServer implements AutoCloseable {
     final SqlClient client;
 
     private final String servers;
+    private final Admin admin;
     private final Path log;
     private final Process process;
     private long records;
@@ -35,6 +42,7 @@ final class FlightsServer implements AutoCloseable {
 
     FlightsServer(Path directory, Path distribution, String servers) throws IOException, CommandFailure {
         this.servers = servers;
+        admin = Admin.create(Map.of("bootstrap.servers", servers));
         log = Files.createDirectories(directory).resolve("log");
         int port;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -89,16 +97,19 @@ final class FlightsServer implements AutoCloseable {
                         ? plainFlink(table)
                         : "CREATE TABLE " + table + " WITH (replicas=3) AS " + AGGREGATION.formatted("flights"));
         long startedNs = System.nanoTime();
-        // Reading the job's counters or its growing output would take CPU time from it; its committed offsets are
-        // nearly free.
-        try (var admin = Admin.create(Map.of("bootstrap.servers", servers))) {
-            String query = client.rows("SHOW QUERIES").get(0).get("id").getAsString();
-            String group = plainFlink ? table : "_lograft-sql-default-" + query;
-            await(() -> admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get().values().stream()
-                            .mapToLong(offset -> offset == null ? 0 : offset.offset())
-                            .sum()
-                    == records);
-        }
+        // Each record gives one update. Reading them would take CPU time from the job; their offsets are nearly free.
+        Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
+        IntStream.range(0, 6).forEach(partition -> ends.put(new TopicPartition(table, partition), OffsetSpec.latest()));
+        await(() ->
+                admin
+                                .listOffsets(ends, new ListOffsetsOptions(IsolationLevel.READ_COMMITTED))
+                                .all()
+                                .get()
+                                .values()
+                                .stream()
+                                .mapToLong(end -> end.offset())
+                                .sum()
+                        >= records);
         double rate = records * 1e9 / (System.nanoTime() - startedNs);
         await(() -> client.rows("SELECT SUM(n) AS n FROM " + table)
                 .get(0)
@@ -145,6 +156,7 @@ final class FlightsServer implements AutoCloseable {
 
     @Override
     public void close() {
+        admin.close();
         process.destroyForcibly().onExit().join();
     }
 }

@@ -31,16 +31,16 @@ import picocli.CommandLine.Option;
 public final class SqlMain implements Callable<Integer> {
     private static final List<String> SIDES = List.of("on Lograft", "on Kafka", "plain Flink on Kafka");
     private static final int PULLS = 4_000;
-    private static final int FIRST_ROWS = 10;
+    private static final int FIRST_ROWS = 8;
 
     @Option(names = "--copies", description = "Copies of testdata/flights.jsonl in the topic.")
     private int copies = 25;
 
     @Option(names = "--rounds", description = "Measured rounds per side.")
-    private int rounds = 5;
+    private int rounds = 3;
 
     @Option(names = "--warm-up", description = "Rounds per side before measuring.")
-    private int warmUp = 5;
+    private int warmUp = 3;
 
     @Option(names = "--dir", description = "A directory to create and delete.")
     private Path directory = Path.of("bench/target/sql");

@@ -78,9 +78,9 @@ final class CountingLoad implements AutoCloseable {
         for (long key = 0; key < KEYS; key++) {
             var own =
                     LongStream.iterate(key, i -> i < sent.get(), i -> i + KEYS).summaryStatistics();
-            assertEquals(
-                    List.of("{'n':%d,'total':%d}".formatted(own.getCount(), own.getSum())),
-                    cluster.texts("SELECT n, total FROM click_counts WHERE k = 'k" + key + "'"));
+            cluster.awaitTexts(
+                    "SELECT n, total FROM click_counts WHERE k = 'k" + key + "'",
+                    "{'n':%d,'total':%d}".formatted(own.getCount(), own.getSum()));
         }
     }
 

@@ -81,6 +81,7 @@ final class InsertValues {
                 .send(insert.valueRow().stream()
                         .map(row -> record(relation, encoder, row(row, fields, targets), row))
                         .toList());
+        call.services().copies().noteWrite();
         int rows = insert.valueRow().size();
         call.out().message("inserted " + rows + (rows == 1 ? " row" : " rows"));
     }

@@ -47,6 +47,7 @@ final class FlinkClusterIT {
             cluster.load("flights", "testdata/flights.jsonl");
             cluster.load("earthquakes", "earthquakes.jsonl");
             compareWithPostgres(postgres);
+            assertEquals(2, get("/overview").get("taskmanagers").getAsInt(), "no job may crash a TaskManager");
             killUnderLoad();
         }
     }

@@ -8,6 +8,7 @@ import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import org.apache.flink.util.function.ThrowingRunnable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -111,6 +112,22 @@ public record Clients(Map<String, String> settings) implements Serializable {
                         .all())
                 .forEach((partition, result) -> ends.put(partition, result.offset()));
         return ends;
+    }
+
+    /** Waits although the thread is interrupted, as that of a cancelled task is. */
+    static void uninterruptibly(ThrowingRunnable<InterruptedException> wait) {
+        boolean interrupted = false;
+        while (true) {
+            try {
+                wait.run();
+                break;
+            } catch (InterruptedException again) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Throws the future's own exception. */

@@ -4,19 +4,21 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.flink.api.connector.source.ReaderOutput;
 import org.apache.flink.connector.kafka.source.split.KafkaPartitionSplit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,14 +35,14 @@ final class IdlePartitions {
     private final Duration timeout;
     private final int parallelism;
     private final Map<TopicPartition, Quiet> quiet = new HashMap<>();
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> new Thread(task, "idle-probe"));
-    private final Executor later = CompletableFuture.delayedExecutor(INTERVAL_MS, TimeUnit.MILLISECONDS, thread);
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "idle-probe"));
     private final long startedNs = System.nanoTime();
     private CompletableFuture<Probe> probe = CompletableFuture.completedFuture(new Probe(Map.of(), false));
     private boolean spare;
     private long idleAtChanges = -1;
 
-    // Only on the probe's thread.
+    // Only on the probe's thread, until that has ended.
     private @Nullable KafkaConsumer<byte[], byte[]> consumer;
     private @Nullable Admin admin;
 
@@ -99,7 +101,11 @@ final class IdlePartitions {
             output.markIdle();
         }
         boolean unassigned = quiet.isEmpty() && !spare && nowNs - startedNs > timeout.toNanos();
-        probe = CompletableFuture.supplyAsync(() -> probe(suspects, unassigned), later);
+        probe = CompletableFuture.supplyAsync(() -> probe(suspects, unassigned), this::later);
+    }
+
+    private void later(Runnable task) {
+        var unused = thread.schedule(task, INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
     private Probe probe(Map<TopicPartition, Long> suspects, boolean unassigned) {
@@ -157,18 +163,18 @@ final class IdlePartitions {
         return consumer;
     }
 
+    /** Waits for the probe, because the job's class loader is closed afterwards. */
     void close() {
-        // The timer would otherwise hand the next probe to an executor that has shut down.
-        var unused = probe.whenCompleteAsync(
-                (last, failure) -> {
-                    thread.shutdown();
-                    if (consumer != null) {
-                        consumer.close();
-                    }
-                    if (admin != null) {
-                        admin.close(Duration.ZERO);
-                    }
-                },
-                thread);
+        thread.shutdownNow();
+        Clients.uninterruptibly(() -> {
+            var unused = thread.awaitTermination(PROBE_LIMIT.toSeconds(), TimeUnit.SECONDS);
+        });
+        if (consumer != null && thread.isTerminated()) {
+            Utils.closeQuietly(
+                    () -> Objects.requireNonNull(consumer).close(CloseOptions.timeout(Duration.ZERO)), "probe");
+        }
+        if (admin != null) {
+            admin.close(PROBE_LIMIT);
+        }
     }
 }

@@ -19,10 +19,12 @@ import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.types.RowKind;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** A local copy of a table, which its own thread keeps up to date. Serves pull queries, bounded scans and stream-table joins. */
@@ -40,6 +42,7 @@ public final class TableCopy implements AutoCloseable {
     private final List<TopicPartition> partitions;
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final Progress progress = new Progress();
+    private final Thread thread;
     private volatile boolean loaded;
 
     // Guarded by this.
@@ -69,7 +72,7 @@ public final class TableCopy implements AutoCloseable {
         partitions = Clients.partitions(topic);
         store = new TableStore(rowType(relation, stored), relation.lookupOrder());
         consumer = clients.consumer(true);
-        Thread thread = new Thread(this::follow, "table-" + relation.topic());
+        thread = new Thread(this::follow, "table-" + relation.topic());
         thread.setDaemon(true);
         thread.start();
     }
@@ -152,7 +155,7 @@ public final class TableCopy implements AutoCloseable {
     }
 
     private void follow() {
-        try (consumer) {
+        try {
             consumer.assign(partitions);
             while (true) {
                 Map<TopicPartition, Long> reached = new HashMap<>();
@@ -164,6 +167,8 @@ public final class TableCopy implements AutoCloseable {
             }
         } catch (IOException | RuntimeException stopped) {
             fail(stopped);
+        } finally {
+            Utils.closeQuietly(() -> consumer.close(CloseOptions.timeout(Duration.ZERO)), relation.topic());
         }
     }
 
@@ -203,10 +208,11 @@ public final class TableCopy implements AutoCloseable {
         notifyAll();
     }
 
-    /** Does not wait for the consumer to close. */
+    /** Waits for the thread, because a job's class loader is closed afterwards. */
     @Override
     public void close() {
         consumer.wakeup();
         store.close();
+        Clients.uninterruptibly(() -> thread.join(STALL_LIMIT.toMillis()));
     }
 }

@@ -113,7 +113,7 @@ public final class TableLookup extends LookupFunction {
             copy.close();
         }
         if (admin != null) {
-            admin.close(Duration.ZERO);
+            admin.close(Duration.ofSeconds(5));
         }
     }
 }

@@ -65,8 +65,6 @@ final class MonitoringFilesTest {
     private static void assertAllKnown(Path file, Set<String> named, Set<String> known) {
         Set<String> unknown = new TreeSet<>(named);
         unknown.removeAll(known);
-        // SqlIT holds these to the SQL server's page.
-        unknown.removeIf(name -> name.startsWith("lograft_sql_"));
         assertEquals(Set.of(), unknown, file + " names metrics that no node has; docs/metrics.md has them all");
     }
 

@@ -71,6 +71,8 @@ final class WatchedMetrics {
         while (names.find()) {
             series.add(names.group());
         }
+        // Not a node's: SqlIT holds these to the SQL server's page.
+        series.removeIf(name -> name.startsWith("lograft_sql_"));
         return series;
     }
 

@@ -20,7 +20,9 @@ def consume(servers: str, topic: str, group: str, count: str) -> None:
         {"bootstrap.servers": servers, "group.id": group, "group.protocol": "consumer", "auto.offset.reset": "earliest"}
     )
     consumer.subscribe([topic])
-    for record in consumer.consume(int(count)):
+    # consume(count) can return fewer records when the partitions answer at different times.
+    for _ in range(int(count)):
+        record = consumer.poll()
         if record.error():
             raise KafkaException(record.error())
         value = "NULL" if record.value() is None else record.value().decode()

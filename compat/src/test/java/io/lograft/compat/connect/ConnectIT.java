@@ -125,12 +125,12 @@ final class ConnectIT {
     @Test
     @Order(2)
     void sqlCreatesAndDropsConnectors() throws Exception {
-        Path lines = Files.writeString(workspace.file("lines.txt"), "one\n");
+        Path lines = Files.writeString(workspace.file("sqldoc.txt"), "one\n");
         String create =
-                "./lograft sql -e \"CREATE %s CONNECTOR by-sql WITH ('connector.class'='FileStreamSource', file='"
+                "./lograft sql -e \"CREATE %s CONNECTOR sqldoc WITH ('connector.class'='FileStreamSource', file='"
                         + lines
-                        + "', topic='by-sql', 'value.converter'='org.apache.kafka.connect.storage.StringConverter')\"";
-        workspace.run("./lograft topic create by-sql");
+                        + "', topic='sqldoc', 'value.converter'='org.apache.kafka.connect.storage.StringConverter')\"";
+        workspace.run("./lograft topic create sqldoc");
         try {
             assertContains(
                     "is a source connector",
@@ -138,12 +138,12 @@ final class ConnectIT {
             workspace.run(create.formatted("SOURCE"));
             eventually()
                     .untilAsserted(
-                            () -> assertEquals(List.of("one"), Topics.values(cluster.bootstrapServer(), "by-sql")));
+                            () -> assertEquals(List.of("one"), Topics.values(cluster.bootstrapServer(), "sqldoc")));
             assertContains(
-                    "by-sql  source  RUNNING",
+                    "sqldoc  source  RUNNING",
                     workspace.run("./lograft sql -e 'SHOW CONNECTORS'").output());
-            workspace.run("./lograft sql -e 'DESCRIBE CONNECTOR by-sql; DROP CONNECTOR BY-SQL'");
-            assertFalse(new ConnectClient(first.url()).names().contains("by-sql"));
+            workspace.run("./lograft sql -e 'DESCRIBE CONNECTOR sqldoc; DROP CONNECTOR SQLDOC'");
+            assertFalse(new ConnectClient(first.url()).names().contains("sqldoc"));
         } finally {
             new LocalService(cluster, Service.SQL).stop();
         }

@@ -6,7 +6,6 @@ import io.lograft.client.NewTopic;
 import io.lograft.client.TopicDescription;
 import io.lograft.server.EmbeddedNode;
 import io.lograft.server.NodeFailure;
-import io.lograft.server.grpc.PortUnavailableException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,8 +65,7 @@ public final class LograftCluster implements AutoCloseable {
             try {
                 return tryStart(brokers, options);
             } catch (NodeFailure failed) {
-                boolean portWasTaken = failed.getCause() instanceof PortUnavailableException;
-                if (!portWasTaken || attempt == ATTEMPTS) {
+                if (!FreePorts.wasTaken(failed) || attempt == ATTEMPTS) {
                     throw new IllegalStateException("Lograft did not start: " + failed.getMessage(), failed);
                 }
             } catch (IOException failed) {

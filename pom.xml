@@ -18,6 +18,7 @@
   <modules>
     <module>base</module>
     <module>proto</module>
+    <module>security</module>
     <module>raft-metadata</module>
     <module>data-plane</module>
     <module>client</module>
@@ -50,6 +51,7 @@
 
     <archunit.version>1.5.0</archunit.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <commonmark.version>0.27.0</commonmark.version>
     <grpc.version>1.85.1</grpc.version>
     <!-- The newest generator on Central for every platform; generated stubs run on their own or any newer runtime. -->
@@ -68,6 +70,7 @@
     <lz4.version>1.13.0</lz4.version>
     <micrometer.version>1.17.2</micrometer.version>
     <netty.version>4.2.18.Final</netty.version>
+    <nimbus.version>10.11.1</nimbus.version>
     <pcollections.version>4.0.2</pcollections.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
@@ -203,6 +206,21 @@
         <artifactId>lograft-base</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.lograft</groupId>
+        <artifactId>lograft-security</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.lograft</groupId>

@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>io.lograft</groupId>
+      <artifactId>lograft-security</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.lograft</groupId>
       <artifactId>lograft-proto</artifactId>
     </dependency>
     <dependency>

@@ -14,6 +14,16 @@
 
   <dependencies>
     <dependency>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>nimbus-jose-jwt</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <!-- Reads private keys that are encrypted or not in PKCS#8; the distribution has it. -->
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>io.lograft</groupId>
       <artifactId>lograft-broker</artifactId>
     </dependency>

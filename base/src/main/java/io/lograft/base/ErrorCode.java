@@ -307,7 +307,25 @@ public enum ErrorCode {
             true,
             false,
             "an earlier transaction has not completed yet",
-            "retry; `lograft transaction list` shows the open transactions");
+            "retry; `lograft transaction list` shows the open transactions"),
+    UNAUTHENTICATED(
+            59,
+            false,
+            false,
+            "the login or the TLS handshake failed",
+            "correct the credentials or certificates; the message names the cause"),
+    UNKNOWN_USER(
+            60,
+            false,
+            false,
+            "the user, or its credential for a mechanism, does not exist",
+            "`lograft user list` shows the users"),
+    USER_EXISTS(
+            61,
+            false,
+            false,
+            "a user of this name exists",
+            "choose another name, or change its password with `lograft user password NAME`");
 
     private static final ErrorCode[] BY_NUMBER = values();
 

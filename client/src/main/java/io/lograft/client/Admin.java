@@ -85,6 +85,11 @@ public final class Admin {
         return new Admin(calls, offsets, deletion, groups, transactions, timeout.toMillis());
     }
 
+    /** Users, ACLs and quotas, with this admin's time limit. */
+    public SecurityAdmin security() {
+        return new SecurityAdmin(calls, timeoutMs);
+    }
+
     /** Creates a topic. {@link ErrorCode#TOPIC_EXISTS} if one of that name exists and is not this very call's work. */
     public CompletableFuture<TopicDescription> createTopic(NewTopic topic) {
         return create(topic, false);

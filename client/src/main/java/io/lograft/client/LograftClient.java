@@ -28,6 +28,7 @@ import io.lograft.client.core.WaitListener;
 import io.lograft.client.grpc.GrpcNet;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.client.grpc.NettyLoops;
+import io.lograft.security.ClientSecurity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -307,6 +308,7 @@ public final class LograftClient implements AutoCloseable {
         private String clientId = "lograft-client";
         private int threads = 1;
         private WaitListener waits = WaitListener.NONE;
+        private ClientSecurity security = ClientSecurity.PLAINTEXT;
 
         private Builder() {}
 
@@ -331,6 +333,12 @@ public final class LograftClient implements AutoCloseable {
             return this;
         }
 
+        /** TLS and the login, for example {@code ClientSecurity.tls(caFile).withPassword(user, password)}; default plaintext. */
+        public Builder security(ClientSecurity settings) {
+            this.security = settings;
+            return this;
+        }
+
         /** Told when a partition has had no usable leader for 2 s, or one that refuses all records, once per wait. */
         public Builder onWaiting(WaitListener listener) {
             this.waits = listener;
@@ -345,7 +353,7 @@ public final class LograftClient implements AutoCloseable {
             }
             FaultStop stop = new FaultStop();
             NettyLoops loops = new NettyLoops(clientId, threads, new SystemClock(), stop);
-            GrpcNet net = new GrpcNet(loops, MethodTable.ofPublicApi(), clientId);
+            GrpcNet net = new GrpcNet(loops, MethodTable.ofPublicApi(), clientId, security);
             ThreadWorkerPool workers = new ThreadWorkerPool(clientId + "-compress", compressingThreads(), stop);
             EventLoop loop = loops.all().get(0);
             Shell shell = new Shell(clientId, net::connections, () -> {

@@ -4,6 +4,7 @@ import io.lograft.client.Admin;
 import io.lograft.client.LograftClient;
 import io.lograft.client.NewTopic;
 import io.lograft.client.TopicDescription;
+import io.lograft.security.ClientSecurity;
 import io.lograft.server.EmbeddedNode;
 import io.lograft.server.NodeFailure;
 import java.io.IOException;
@@ -34,13 +35,18 @@ public final class LograftCluster implements AutoCloseable {
     private final Duration startup;
 
     private LograftCluster(
-            ScratchDirectory directory, List<Map<String, String>> options, List<EmbeddedNode> nodes, long beganNs) {
+            ScratchDirectory directory,
+            List<Map<String, String>> options,
+            List<EmbeddedNode> nodes,
+            ClientSecurity security,
+            long beganNs) {
         this.directory = directory;
         this.options = options;
         this.nodes = nodes;
         this.client = LograftClient.builder()
                 .bootstrapServers(bootstrapServers(nodes))
                 .clientId("lograft-test")
+                .security(security)
                 .connect(READY_LIMIT);
         this.startup = Duration.ofNanos(System.nanoTime() - beganNs);
     }
@@ -58,12 +64,17 @@ public final class LograftCluster implements AutoCloseable {
      * @throws IllegalStateException with the reason, if they cannot start
      */
     public static LograftCluster start(int brokers, Map<String, String> options) {
+        return start(brokers, options, ClientSecurity.PLAINTEXT);
+    }
+
+    /** As {@link #start(int, Map)}, for options that turn on TLS. {@link #client} connects with {@code security}. */
+    public static LograftCluster start(int brokers, Map<String, String> options, ClientSecurity security) {
         if (brokers < 1 || brokers > 9) {
             throw new IllegalArgumentException("brokers must be 1 to 9, was " + brokers);
         }
         for (int attempt = 1; ; attempt++) {
             try {
-                return tryStart(brokers, options);
+                return tryStart(brokers, options, security);
             } catch (NodeFailure failed) {
                 if (!FreePorts.wasTaken(failed) || attempt == ATTEMPTS) {
                     throw new IllegalStateException("Lograft did not start: " + failed.getMessage(), failed);
@@ -74,7 +85,8 @@ public final class LograftCluster implements AutoCloseable {
         }
     }
 
-    private static LograftCluster tryStart(int brokers, Map<String, String> options) throws NodeFailure, IOException {
+    private static LograftCluster tryStart(int brokers, Map<String, String> options, ClientSecurity security)
+            throws NodeFailure, IOException {
         long beganNs = System.nanoTime();
         ScratchDirectory directory = new ScratchDirectory();
         List<EmbeddedNode> nodes = new ArrayList<>();
@@ -84,7 +96,7 @@ public final class LograftCluster implements AutoCloseable {
                 nodes.add(EmbeddedNode.of(each));
             }
             startAll(nodes);
-            return new LograftCluster(directory, all, nodes, beganNs);
+            return new LograftCluster(directory, all, nodes, security, beganNs);
         } catch (NodeFailure | IOException | RuntimeException failed) {
             nodes.forEach(EmbeddedNode::close);
             directory.close();
@@ -156,6 +168,11 @@ public final class LograftCluster implements AutoCloseable {
     /** Where clients connect: {@code host:port}, separated by commas. */
     public String bootstrapServers() {
         return options.stream().map(own -> HOST + ":" + own.get("client.port")).collect(Collectors.joining(","));
+    }
+
+    /** The HTTP port of a broker, as {@code host:port}. */
+    public String httpAddress(int id) {
+        return HOST + ":" + options.get(id - 1).get("http.port");
     }
 
     /** A client of the cluster, which closes with it. */

@@ -34,10 +34,20 @@ import io.lograft.proto.v1.AlterPartitionReassignmentsRequest;
 import io.lograft.proto.v1.AlterPartitionReassignmentsResponse;
 import io.lograft.proto.v1.AlterQuorumRequest;
 import io.lograft.proto.v1.AlterQuorumResponse;
+import io.lograft.proto.v1.AlterQuotaRequest;
+import io.lograft.proto.v1.AlterQuotaResponse;
+import io.lograft.proto.v1.AlterUserRequest;
+import io.lograft.proto.v1.AlterUserResponse;
+import io.lograft.proto.v1.CheckAccessRequest;
+import io.lograft.proto.v1.CheckAccessResponse;
 import io.lograft.proto.v1.CommitOffsetsRequest;
 import io.lograft.proto.v1.CommitOffsetsResponse;
+import io.lograft.proto.v1.CreateAclsRequest;
+import io.lograft.proto.v1.CreateAclsResponse;
 import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.CreateTopicResponse;
+import io.lograft.proto.v1.DeleteAclsRequest;
+import io.lograft.proto.v1.DeleteAclsResponse;
 import io.lograft.proto.v1.DeleteGroupRequest;
 import io.lograft.proto.v1.DeleteGroupResponse;
 import io.lograft.proto.v1.DeleteOffsetsRequest;
@@ -82,14 +92,20 @@ import io.lograft.proto.v1.InitTransactionsRequest;
 import io.lograft.proto.v1.InitTransactionsResponse;
 import io.lograft.proto.v1.JoinRequest;
 import io.lograft.proto.v1.JoinResponse;
+import io.lograft.proto.v1.ListAclsRequest;
+import io.lograft.proto.v1.ListAclsResponse;
 import io.lograft.proto.v1.ListGroupsRequest;
 import io.lograft.proto.v1.ListGroupsResponse;
 import io.lograft.proto.v1.ListOffsetsRequest;
 import io.lograft.proto.v1.ListOffsetsResponse;
 import io.lograft.proto.v1.ListPartitionReassignmentsRequest;
 import io.lograft.proto.v1.ListPartitionReassignmentsResponse;
+import io.lograft.proto.v1.ListQuotasRequest;
+import io.lograft.proto.v1.ListQuotasResponse;
 import io.lograft.proto.v1.ListTransactionsRequest;
 import io.lograft.proto.v1.ListTransactionsResponse;
+import io.lograft.proto.v1.ListUsersRequest;
+import io.lograft.proto.v1.ListUsersResponse;
 import io.lograft.proto.v1.OpenProducerRequest;
 import io.lograft.proto.v1.OpenProducerResponse;
 import io.lograft.proto.v1.OpenTransactionalProducerRequest;
@@ -222,6 +238,23 @@ public final class Rpc {
             new CallType<>("lograft.v1.TransactionService/ListTransactions");
     public static final CallType<DescribeProducersRequest, DescribeProducersResponse> DESCRIBE_PRODUCERS =
             new CallType<>("lograft.v1.TransactionService/DescribeProducers");
+
+    public static final CallType<AlterUserRequest, AlterUserResponse> ALTER_USER =
+            new CallType<>("lograft.v1.SecurityService/AlterUser");
+    public static final CallType<ListUsersRequest, ListUsersResponse> LIST_USERS =
+            new CallType<>("lograft.v1.SecurityService/ListUsers");
+    public static final CallType<CreateAclsRequest, CreateAclsResponse> CREATE_ACLS =
+            new CallType<>("lograft.v1.SecurityService/CreateAcls");
+    public static final CallType<DeleteAclsRequest, DeleteAclsResponse> DELETE_ACLS =
+            new CallType<>("lograft.v1.SecurityService/DeleteAcls");
+    public static final CallType<ListAclsRequest, ListAclsResponse> LIST_ACLS =
+            new CallType<>("lograft.v1.SecurityService/ListAcls");
+    public static final CallType<CheckAccessRequest, CheckAccessResponse> CHECK_ACCESS =
+            new CallType<>("lograft.v1.SecurityService/CheckAccess");
+    public static final CallType<AlterQuotaRequest, AlterQuotaResponse> ALTER_QUOTA =
+            new CallType<>("lograft.v1.SecurityService/AlterQuota");
+    public static final CallType<ListQuotasRequest, ListQuotasResponse> LIST_QUOTAS =
+            new CallType<>("lograft.v1.SecurityService/ListQuotas");
 
     // lograft.internal.v1, on the node port.
     public static final StreamType<LivenessRequest, LivenessResponse> LIVENESS =

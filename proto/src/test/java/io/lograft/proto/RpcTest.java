@@ -16,6 +16,7 @@ import io.lograft.proto.v1.BatchLogServiceGrpc;
 import io.lograft.proto.v1.ClusterServiceGrpc;
 import io.lograft.proto.v1.GroupServiceGrpc;
 import io.lograft.proto.v1.MessagingServiceGrpc;
+import io.lograft.proto.v1.SecurityServiceGrpc;
 import io.lograft.proto.v1.TransactionServiceGrpc;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
@@ -35,6 +36,7 @@ class RpcTest {
             AdminServiceGrpc.getServiceDescriptor(),
             ClusterServiceGrpc.getServiceDescriptor(),
             GroupServiceGrpc.getServiceDescriptor(),
+            SecurityServiceGrpc.getServiceDescriptor(),
             TransactionServiceGrpc.getServiceDescriptor(),
             TransactionPeerServiceGrpc.getServiceDescriptor(),
             MessagingServiceGrpc.getServiceDescriptor(),

@@ -236,7 +236,9 @@ public final class AdminCalls {
 
         private void failed(Address node, Closed cause) {
             metadata.onUnusable(node, cause);
-            if (cause.code() == ErrorCode.UNSUPPORTED_VERSION || cause.code() == ErrorCode.NOT_ALLOWED) {
+            if (cause.code() == ErrorCode.UNSUPPORTED_VERSION
+                    || cause.code() == ErrorCode.NOT_ALLOWED
+                    || cause.code() == ErrorCode.UNAUTHENTICATED) {
                 result.completeExceptionally(Failures.of(cause));
                 return;
             }

@@ -36,10 +36,12 @@ final class Channels implements AutoCloseable {
     private final NettyLoops loops;
     private final String userAgent;
     private final int windowBytes;
+    private final ChannelSecurity security;
     private final ConcurrentMap<Key, ManagedChannel> open = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
-    Channels(NettyLoops loops, String userAgent, int windowBytes) {
+    Channels(NettyLoops loops, String userAgent, int windowBytes, ChannelSecurity security) {
+        this.security = security;
         this.windowBytes = windowBytes;
         this.loops = loops;
         this.userAgent = userAgent;
@@ -57,6 +59,10 @@ final class Channels implements AutoCloseable {
         return channel;
     }
 
+    ChannelSecurity security() {
+        return security;
+    }
+
     /** How many channels are open. */
     int size() {
         return open.size();
@@ -70,12 +76,11 @@ final class Channels implements AutoCloseable {
     }
 
     private ManagedChannel connect(Key key) {
-        ManagedChannel channel = builder(key.address())
+        ManagedChannel channel = security.secure(builder(key.address()))
                 .eventLoopGroup(key.loop().netty())
                 .channelType(loops.channelType())
                 .directExecutor()
                 .userAgent(userAgent)
-                .usePlaintext()
                 .disableRetry()
                 .disableServiceConfigLookUp()
                 .proxyDetector(target -> null)

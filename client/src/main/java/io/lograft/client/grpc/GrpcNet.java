@@ -16,7 +16,9 @@ import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.Net;
 import io.lograft.base.StreamType;
+import io.lograft.security.ClientSecurity;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -27,6 +29,11 @@ import java.util.concurrent.TimeUnit;
  * {@code UNREACHABLE} (a cancelled call).
  */
 public final class GrpcNet implements Net, AutoCloseable {
+    /** A control connection offers this by ALPN beside HTTP/2, so that a node can recognize it before the TLS handshake. */
+    public static final String CONTROL_PROTOCOL = "lograft-control";
+
+    private static final String HTTP2 = "h2";
+
     private final NettyLoops loops;
     private final MethodTable methods;
     private final Channels channels;
@@ -40,7 +47,20 @@ public final class GrpcNet implements Net, AutoCloseable {
      * @param userAgent how this process names itself to servers
      */
     public GrpcNet(NettyLoops loops, MethodTable methods, String userAgent) {
-        this(loops, methods, new Channels(loops, userAgent, GrpcLimits.FLOW_CONTROL_WINDOW_BYTES), new Metadata());
+        this(loops, methods, userAgent, ClientSecurity.PLAINTEXT);
+    }
+
+    /** With TLS and a login. */
+    public GrpcNet(NettyLoops loops, MethodTable methods, String userAgent, ClientSecurity security) {
+        this(
+                loops,
+                methods,
+                new Channels(
+                        loops,
+                        userAgent,
+                        GrpcLimits.FLOW_CONTROL_WINDOW_BYTES,
+                        new ChannelSecurity(security, true, List.of(HTTP2))),
+                new Metadata());
     }
 
     private GrpcNet(NettyLoops loops, MethodTable methods, Channels channels, Metadata headers) {
@@ -52,14 +72,43 @@ public final class GrpcNet implements Net, AutoCloseable {
 
     /** For a node's heartbeats; see {@link GrpcLimits#CONTROL_WINDOW_BYTES}. */
     public static GrpcNet forControl(NettyLoops loops, MethodTable methods) {
-        return new GrpcNet(
-                loops, methods, new Channels(loops, "lograft", GrpcLimits.CONTROL_WINDOW_BYTES), new Metadata());
+        return forControl(loops, methods, ClientSecurity.PLAINTEXT);
+    }
+
+    /** As {@link #forControl(NettyLoops, MethodTable)}, with the node's certificate. */
+    public static GrpcNet forControl(NettyLoops loops, MethodTable methods, ClientSecurity security) {
+        return ofNode(
+                loops,
+                methods,
+                GrpcLimits.CONTROL_WINDOW_BYTES,
+                new ChannelSecurity(security, false, List.of(HTTP2, CONTROL_PROTOCOL)));
+    }
+
+    /** For a node's other connections to nodes. */
+    public static GrpcNet forNode(NettyLoops loops, MethodTable methods, ClientSecurity security) {
+        return ofNode(
+                loops,
+                methods,
+                GrpcLimits.FLOW_CONTROL_WINDOW_BYTES,
+                new ChannelSecurity(security, false, List.of(HTTP2)));
+    }
+
+    private static GrpcNet ofNode(NettyLoops loops, MethodTable methods, int windowBytes, ChannelSecurity security) {
+        return new GrpcNet(loops, methods, new Channels(loops, "lograft", windowBytes, security), new Metadata());
     }
 
     /** This network, over the same connections, telling other nodes on whose behalf they are called. */
     public Net onBehalfOf(String principal) {
+        return onBehalfOf(principal, "");
+    }
+
+    /** As {@link #onBehalfOf(String)}, with the caller's IP address for ACLs that name hosts; empty for this node's. */
+    public Net onBehalfOf(String principal, String host) {
         Metadata named = new Metadata();
         named.put(Peers.PRINCIPAL, principal.getBytes(StandardCharsets.UTF_8));
+        if (!host.isEmpty()) {
+            named.put(Peers.HOST, host);
+        }
         return new GrpcNet(loops, methods, channels, named);
     }
 
@@ -94,7 +143,8 @@ public final class GrpcNet implements Net, AutoCloseable {
 
     /** A call made while another one is being served must not end with it, as gRPC's contexts would have it. */
     private <Q, P> ClientCall<Q, P> newCall(
-            Address peer, EventLoop loop, MethodDescriptor<Q, P> method, CallOptions options) {
+            Address peer, EventLoop loop, MethodDescriptor<Q, P> method, CallOptions given) {
+        CallOptions options = channels.security().login(given);
         NettyLoop carrier = loop instanceof NettyLoop netty ? netty : loops.carrier(peer);
         Context previous = Context.ROOT.attach();
         try {

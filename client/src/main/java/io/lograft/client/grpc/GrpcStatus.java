@@ -4,10 +4,14 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
+import io.lograft.security.tls.TlsErrors;
 import io.netty.channel.ConnectTimeoutException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.channels.UnresolvedAddressException;
+import java.util.Arrays;
+import java.util.Optional;
+import javax.net.ssl.SSLHandshakeException;
 
 /**
  * How the end of a conversation crosses the wire. The number of the {@link ErrorCode} travels in the trailer {@code
@@ -66,6 +70,10 @@ public final class GrpcStatus {
         if (told != ErrorCode.NONE) {
             return new Closed(told, false, status.getDescription() == null ? told.text() : status.getDescription());
         }
+        Optional<String> tls = TlsErrors.explain(status.getCause());
+        if (tls.isPresent()) {
+            return new Closed(ErrorCode.UNAUTHENTICATED, false, tls.get());
+        }
         return new Closed(codeOf(status), refused, describe(status));
     }
 
@@ -93,7 +101,8 @@ public final class GrpcStatus {
             case UNAVAILABLE, CANCELLED, ABORTED -> ErrorCode.UNREACHABLE;
             case DEADLINE_EXCEEDED -> ErrorCode.TIMED_OUT;
             case UNIMPLEMENTED -> ErrorCode.UNSUPPORTED_VERSION;
-            case PERMISSION_DENIED, UNAUTHENTICATED -> ErrorCode.NOT_ALLOWED;
+            case PERMISSION_DENIED -> ErrorCode.NOT_ALLOWED;
+            case UNAUTHENTICATED -> ErrorCode.UNAUTHENTICATED;
             case RESOURCE_EXHAUSTED -> ErrorCode.THROTTLED;
             case INVALID_ARGUMENT, OUT_OF_RANGE, FAILED_PRECONDITION, NOT_FOUND, ALREADY_EXISTS ->
                 ErrorCode.INVALID_REQUEST;
@@ -113,8 +122,9 @@ public final class GrpcStatus {
                     INVALID_BATCH,
                     BATCH_TOO_LARGE,
                     REQUEST_TOO_LARGE -> Status.Code.INVALID_ARGUMENT;
-            case UNKNOWN_TOPIC, UNKNOWN_PARTITION, UNKNOWN_BROKER, UNKNOWN_GROUP -> Status.Code.NOT_FOUND;
-            case TOPIC_EXISTS -> Status.Code.ALREADY_EXISTS;
+            case UNKNOWN_TOPIC, UNKNOWN_PARTITION, UNKNOWN_BROKER, UNKNOWN_GROUP, UNKNOWN_USER -> Status.Code.NOT_FOUND;
+            case UNAUTHENTICATED -> Status.Code.UNAUTHENTICATED;
+            case TOPIC_EXISTS, USER_EXISTS -> Status.Code.ALREADY_EXISTS;
             case NOT_ALLOWED -> Status.Code.PERMISSION_DENIED;
             case THROTTLED, DISK_FULL -> Status.Code.RESOURCE_EXHAUSTED;
             case TIMED_OUT, UNKNOWN_OUTCOME -> Status.Code.DEADLINE_EXCEEDED;
@@ -149,9 +159,18 @@ public final class GrpcStatus {
         return false;
     }
 
+    /** Netty notes it on the exception. */
+    private static boolean closedInHandshake(Status status) {
+        return status.getCause() != null
+                && Arrays.stream(status.getCause().getSuppressed()).anyMatch(SSLHandshakeException.class::isInstance);
+    }
+
     private static String describe(Status status) {
         if (status.getCause() instanceof UnresolvedAddressException) {
             return "the host name cannot be resolved";
+        }
+        if (closedInHandshake(status)) {
+            return "the connection closed during the TLS handshake; the port may be plaintext, or the node may be stopping";
         }
         Throwable root = status.getCause();
         while (root != null && root.getCause() != null) {

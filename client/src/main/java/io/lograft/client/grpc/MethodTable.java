@@ -10,6 +10,7 @@ import io.lograft.proto.v1.BatchLogServiceGrpc;
 import io.lograft.proto.v1.ClusterServiceGrpc;
 import io.lograft.proto.v1.GroupServiceGrpc;
 import io.lograft.proto.v1.MessagingServiceGrpc;
+import io.lograft.proto.v1.SecurityServiceGrpc;
 import io.lograft.proto.v1.TransactionServiceGrpc;
 import java.util.Collection;
 import java.util.HashMap;
@@ -44,6 +45,7 @@ public final class MethodTable {
                 ClusterServiceGrpc.getServiceDescriptor(),
                 GroupServiceGrpc.getServiceDescriptor(),
                 MessagingServiceGrpc.getServiceDescriptor(),
+                SecurityServiceGrpc.getServiceDescriptor(),
                 TransactionServiceGrpc.getServiceDescriptor());
     }
 

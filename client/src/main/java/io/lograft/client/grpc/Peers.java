@@ -1,5 +1,6 @@
 package io.lograft.client.grpc;
 
+import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -8,12 +9,22 @@ import java.nio.charset.StandardCharsets;
 
 /** How a port learns who calls it. */
 public enum Peers {
-    /** From the connection's credential, of which plaintext has none. */
+    /** From the login, which the port has put into the call's attributes. */
     AS_CONNECTED,
     /** Other nodes, which say on whose behalf they call; what they say is believed. */
     NODES;
 
-    static final String ANONYMOUS = "anonymous";
+    /** The attribute of a call whose caller has logged in. */
+    public static final Attributes.Key<String> USER = Attributes.Key.create("lograft-user");
+
+    public static final Metadata.Key<String> AUTHORIZATION =
+            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** The IP address of the caller on whose behalf a node calls another one. */
+    static final Metadata.Key<String> HOST = Metadata.Key.of("lograft-host", Metadata.ASCII_STRING_MARSHALLER);
+
+    private static final Metadata.Key<String> USER_AGENT =
+            Metadata.Key.of("user-agent", Metadata.ASCII_STRING_MARSHALLER);
 
     /** The principal on whose behalf a node calls another one. */
     static final Metadata.Key<byte[]> PRINCIPAL =
@@ -21,7 +32,23 @@ public enum Peers {
 
     Peer of(ServerCall<?, ?> call, Metadata headers) {
         String address = String.valueOf(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
-        byte[] told = this == NODES ? headers.get(PRINCIPAL) : null;
-        return new Peer(address, told == null ? ANONYMOUS : new String(told, StandardCharsets.UTF_8));
+        if (this == AS_CONNECTED) {
+            String user = call.getAttributes().get(USER);
+            return new Peer(address, user == null ? Peer.ANONYMOUS : user, clientId(headers.get(USER_AGENT)));
+        }
+        byte[] told = headers.get(PRINCIPAL);
+        String host = headers.get(HOST);
+        return new Peer(
+                host == null ? address : "/[" + host + "]",
+                told == null ? Peer.ANONYMOUS : new String(told, StandardCharsets.UTF_8));
+    }
+
+    /** Every gRPC library puts its own name after the application's. */
+    private static String clientId(String userAgent) {
+        if (userAgent == null || userAgent.startsWith("grpc-")) {
+            return "";
+        }
+        int library = userAgent.indexOf(" grpc-");
+        return library < 0 ? userAgent : userAgent.substring(0, library);
     }
 }

@@ -43,7 +43,7 @@ public final class BrokerDisks implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             Admin admin = connection.admin();
             Map<Integer, BrokerStorage> found = new TreeMap<>();
             if (ids.isEmpty()) {

@@ -28,7 +28,7 @@ public final class BrokerList implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             Brokers brokers = new Brokers(connection.admin());
             watch.print(out -> BrokerReport.print(out, brokers.all(), output.json()));
         }

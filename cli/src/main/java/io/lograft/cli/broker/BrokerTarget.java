@@ -42,7 +42,7 @@ final class BrokerTarget {
     }
 
     Connection connect(Terminal terminal) throws IOException {
-        return Connection.open(target.addresses(), terminal);
+        return Connection.open(target.resolved(), terminal);
     }
 
     /** Asks this of the broker; in a dry run the controller only checks it. */

@@ -33,7 +33,7 @@ public final class BrokerUnregister implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Terminal terminal = Terminal.standard();
-        try (Connection connection = Connection.open(target.addresses(), terminal)) {
+        try (Connection connection = Connection.open(target.resolved(), terminal)) {
             Admin admin = connection.admin();
             (dryRun.isSet() ? admin.validateUnregistration(id) : admin.unregisterBroker(id)).join();
             terminal.say(dryRun.told("broker " + id + " is forgotten", "forget broker " + id));

@@ -54,7 +54,7 @@ public final class ClusterBalance implements Callable<Integer> {
     public Integer call() throws Exception {
         long limitMs = wait.limitMs();
         Terminal terminal = Terminal.standard();
-        try (Connection connection = Connection.open(target.addresses(), terminal)) {
+        try (Connection connection = Connection.open(target.resolved(), terminal)) {
             Admin admin = connection.admin();
             BalancePlan plan = admin.planBalance(List.of()).join();
             BalanceReport.print(System.out, plan, output.json());

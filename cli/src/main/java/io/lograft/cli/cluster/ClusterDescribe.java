@@ -33,7 +33,7 @@ public final class ClusterDescribe implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         ClusterDescription cluster;
-        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             cluster = connection.admin().describeCluster().join();
         }
         if (output.json()) {

@@ -50,7 +50,7 @@ public final class ClusterHealth implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             Admin admin = connection.admin();
             watch.print(out -> {
                 ClusterDescription cluster = admin.describeCluster().join();

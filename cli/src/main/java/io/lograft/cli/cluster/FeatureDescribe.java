@@ -34,7 +34,7 @@ public final class FeatureDescribe implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         FeatureDescription features;
-        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             features = connection.admin().describeFeatures().join();
         }
         if (output.json()) {

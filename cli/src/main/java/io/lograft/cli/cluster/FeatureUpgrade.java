@@ -42,7 +42,7 @@ public final class FeatureUpgrade implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Terminal terminal = Terminal.standard();
-        try (Connection connection = Connection.open(target.addresses(), terminal)) {
+        try (Connection connection = Connection.open(target.resolved(), terminal)) {
             Admin admin = connection.admin();
             FeatureDescription before = admin.describeFeatures().join();
             int level = (dryRun.isSet() ? admin.validateFeatureUpgrade(gone) : admin.upgradeFeatures(gone)).join();

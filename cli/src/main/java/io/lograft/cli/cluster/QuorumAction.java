@@ -42,7 +42,7 @@ final class QuorumAction {
      */
     int carryOut(QuorumChange change, String done, String would) throws Exception {
         Terminal terminal = Terminal.standard();
-        try (Connection connection = Connection.open(target.addresses(), terminal)) {
+        try (Connection connection = Connection.open(target.resolved(), terminal)) {
             if (dryRun.isSet()) {
                 connection.admin().validateQuorum(change).join();
                 terminal.say(dryRun.told(done, would));

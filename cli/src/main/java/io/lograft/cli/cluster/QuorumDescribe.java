@@ -42,7 +42,7 @@ public final class QuorumDescribe implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         ClusterDescription cluster;
-        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             cluster = connection.admin().describeCluster().join();
         }
         QuorumDescription quorum = cluster.quorum()

@@ -21,7 +21,8 @@ import picocli.CommandLine.Spec;
             "",
             "You can also edit the file directly:",
             "  [prod]",
-            "  bootstrap-server = a.example.org:9092,b.example.org:9092"
+            "  bootstrap-server = a.example.org:9092,b.example.org:9092",
+            "  command-config = /etc/lograft/admin.properties"
         })
 final class ProfileCommand implements Runnable {
     @Spec

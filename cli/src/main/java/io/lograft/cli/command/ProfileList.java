@@ -39,8 +39,8 @@ final class ProfileList implements Callable<Integer> {
                     .say("no profiles in " + profiles.file()
                             + "; create one: lograft profile set NAME --bootstrap-server HOST:PORT,...");
         } else {
-            Table table = new Table("PROFILE", "BOOTSTRAP-SERVER");
-            profiles.all().forEach(profile -> table.row(profile.name(), profile.bootstrapServer()));
+            Table table = new Table("PROFILE", "BOOTSTRAP-SERVER", "COMMAND-CONFIG");
+            profiles.all().forEach(profile -> table.row(profile.name(), profile.bootstrapServer(), profile.commandConfig() == null ? "-" : profile.commandConfig()));
             table.print(System.out);
         }
         return ExitCode.DONE;
@@ -54,6 +54,9 @@ final class ProfileList implements Callable<Integer> {
             json.writeStartObject();
             json.writeStringField("name", profile.name());
             json.writeStringField("bootstrapServer", profile.bootstrapServer());
+            if (profile.commandConfig() != null) {
+                json.writeStringField("commandConfig", profile.commandConfig());
+            }
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -1,5 +1,6 @@
 package io.lograft.cli.command;
 
+import io.lograft.cli.common.CommandConfig;
 import io.lograft.cli.common.ConnectionOptions;
 import io.lograft.cli.common.DryRunOption;
 import io.lograft.cli.common.ExitCode;
@@ -8,6 +9,8 @@ import io.lograft.cli.output.Terminal;
 import io.lograft.cli.profile.Profile;
 import io.lograft.cli.profile.Profiles;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,8 +24,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "set",
         description = "Create or update a profile.",
-        footerHeading = "%nExample:%n",
-        footer = "  lograft profile set prod --bootstrap-server a.example.org:9092,b.example.org:9092")
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  lograft profile set prod --bootstrap-server a.example.org:9092,b.example.org:9092",
+            "  lograft profile set prod --command-config admin.properties"
+        })
 final class ProfileSet implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -39,15 +45,35 @@ final class ProfileSet implements Callable<Integer> {
     @Option(
             names = {"-b", "--bootstrap-server"},
             paramLabel = "HOST:PORT,...",
-            required = true,
-            description = "Bootstrap servers.")
+            description = "Bootstrap servers. Default: the profile's, or bootstrap.servers of --command-config.")
     private String servers;
+
+    @Option(
+            names = "--command-config",
+            paramLabel = "FILE",
+            description = "Kafka client properties with the TLS and login settings. The profile stores the path only.")
+    private Path commandConfig;
 
     @Override
     public Integer call() throws IOException {
         String problem = Profiles.problem(name);
         if (problem != null) {
             throw new ParameterException(spec.commandLine(), problem);
+        }
+        Profiles profiles = Profiles.load();
+        Profile before = profiles.find(name);
+        String file = before == null ? null : before.commandConfig();
+        if (servers == null && before != null) {
+            servers = before.bootstrapServer();
+        }
+        if (commandConfig != null) {
+            CommandConfig config = checkedConfig();
+            servers = servers == null ? config.servers() : servers;
+            file = commandConfig.toAbsolutePath().normalize().toString();
+        }
+        if (servers == null) {
+            throw new ParameterException(
+                    spec.commandLine(), "Missing required option: '--bootstrap-server=HOST:PORT,...'");
         }
         try {
             ConnectionOptions.addresses(servers);
@@ -56,8 +82,7 @@ final class ProfileSet implements Callable<Integer> {
                     spec.commandLine(),
                     "--bootstrap-server: " + malformed.getMessage() + "; give host:port, several separated by commas");
         }
-        Profiles profiles = Profiles.load();
-        Profiles changed = profiles.with(new Profile(name, servers));
+        Profiles changed = profiles.with(new Profile(name, servers, file));
         if (!dryRun.isSet()) {
             changed.save();
         }
@@ -67,5 +92,16 @@ final class ProfileSet implements Callable<Integer> {
                         (profiles.find(name) == null ? "made " : "changed ") + what + "; use it: --profile " + name,
                         (profiles.find(name) == null ? "make " : "change ") + what));
         return ExitCode.DONE;
+    }
+
+    private CommandConfig checkedConfig() throws IOException {
+        CommandConfig config = CommandConfig.read(commandConfig);
+        if (!Files.isRegularFile(commandConfig)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--command-config: " + commandConfig + " is not a regular file; a profile reads it at every use");
+        }
+        var unused = config.security();
+        return config;
     }
 }

@@ -1,6 +1,5 @@
 package io.lograft.cli.common;
 
-import io.lograft.base.Address;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.real.SystemClock;
@@ -30,14 +29,15 @@ public final class Connection implements AutoCloseable {
         this.client = client;
     }
 
-    /** Connects to the cluster of these nodes; a partition that stays without a leader, or takes no records, is reported on the terminal. */
-    public static Connection open(List<Address> nodes, Terminal terminal) {
-        return open(nodes, CLIENT_ID, terminal);
+    /** Connects to the cluster; a partition that stays without a leader, or takes no records, is reported on the terminal. */
+    public static Connection open(Target target, Terminal terminal) {
+        return open(target, CLIENT_ID, terminal);
     }
 
-    public static Connection open(List<Address> nodes, String clientId, Terminal terminal) {
+    public static Connection open(Target target, String clientId, Terminal terminal) {
         return new Connection(LograftClient.builder()
-                .bootstrapServers(nodes)
+                .bootstrapServers(target.addresses())
+                .security(target.config().security())
                 .clientId(clientId)
                 .onWaiting(new WaitNotices(terminal::say, new SystemClock()::monotonicMs)::onWaiting)
                 .connect(LIMIT));

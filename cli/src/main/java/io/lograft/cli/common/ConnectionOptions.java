@@ -2,10 +2,9 @@ package io.lograft.cli.common;
 
 import io.lograft.base.Address;
 import io.lograft.cli.completion.ProfileNames;
-import io.lograft.cli.local.LocalCluster;
-import io.lograft.cli.profile.Profile;
-import io.lograft.cli.profile.Profiles;
+import io.lograft.security.ClientSecurity;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,21 +14,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * Which cluster a command talks to. The first of these that is given: {@code --bootstrap-server}, {@code --profile}, the
- * variables {@code LOGRAFT_BOOTSTRAP_SERVER} and {@code LOGRAFT_PROFILE}, the local cluster that was brought up last, and
- * {@code localhost:9092}.
- */
+/** Which cluster a command talks to, and how it logs in; {@link Target#resolve} supplies the defaults. */
 public final class ConnectionOptions {
-    private static final String SERVERS_VARIABLE = "LOGRAFT_BOOTSTRAP_SERVER";
-    private static final String PROFILE_VARIABLE = "LOGRAFT_PROFILE";
-    private static final String DEFAULT = "localhost:9092";
-
     @Option(
             names = {"-b", "--bootstrap-server"},
             paramLabel = "HOST:PORT,...",
-            description = "Bootstrap servers. Default, in order: --profile, $LOGRAFT_BOOTSTRAP_SERVER, the profile "
-                    + "$LOGRAFT_PROFILE, the cluster started by `lograft up`, localhost:9092.")
+            description = "Bootstrap servers. Default, in order: --profile, --command-config, $LOGRAFT_BOOTSTRAP_SERVER, "
+                    + "the profile $LOGRAFT_PROFILE, the cluster started by `lograft up`, localhost:9092.")
     private String servers;
 
     @Option(
@@ -39,25 +30,41 @@ public final class ConnectionOptions {
             description = "Connection profile to use; see `lograft profile --help`.")
     private String profile;
 
+    @Option(
+            names = "--command-config",
+            paramLabel = "FILE",
+            description = "Kafka client properties with the TLS and login settings. Default, in order: the profile's, "
+                    + "$LOGRAFT_COMMAND_CONFIG, those of `lograft up --secure` if no server is named.")
+    private Path commandConfig;
+
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
+    private Target target;
+
+    /** Resolved once, since the file may be a pipe. */
+    public Target resolved() throws IOException {
+        if (target == null) {
+            try {
+                target = Target.resolve(servers, profile, commandConfig == null ? null : CommandConfig.read(commandConfig));
+            } catch (IllegalArgumentException invalid) {
+                throw new ParameterException(command.commandLine(), invalid.getMessage());
+            }
+        }
+        return target;
+    }
+
     public List<Address> addresses() throws IOException {
-        if (servers != null) {
-            return parse("--bootstrap-server", servers);
-        }
-        if (profile != null) {
-            return ofProfile("--profile", profile);
-        }
-        String list = System.getenv(SERVERS_VARIABLE);
-        if (list != null && !list.isBlank()) {
-            return parse("$" + SERVERS_VARIABLE, list);
-        }
-        String name = System.getenv(PROFILE_VARIABLE);
-        if (name != null && !name.isBlank()) {
-            return ofProfile("$" + PROFILE_VARIABLE, name.strip());
-        }
-        return parse("the local cluster", local());
+        return resolved().addresses();
+    }
+
+    /** Kafka's security properties for {@link #addresses}, and for no other servers; empty for plaintext. */
+    public Map<String, String> securityProperties() throws IOException {
+        return resolved().config().securityProperties();
+    }
+
+    public ClientSecurity security() throws IOException {
+        return resolved().config().security();
     }
 
     /** Sets a service's {@code bootstrap.servers}, unless it has one and no flag overrides it. */
@@ -66,54 +73,6 @@ public final class ConnectionOptions {
             settings.put(
                     "bootstrap.servers",
                     addresses().stream().map(Address::toString).collect(Collectors.joining(",")));
-        }
-    }
-
-    /** The nodes that are asked where a command is told none: as {@link #addresses}. */
-    public static String standard() throws IOException {
-        String list = System.getenv(SERVERS_VARIABLE);
-        if (list != null && !list.isBlank()) {
-            return list;
-        }
-        String name = System.getenv(PROFILE_VARIABLE);
-        if (name == null || name.isBlank()) {
-            return local();
-        }
-        Profiles profiles = Profiles.load();
-        Profile found = profiles.find(name.strip());
-        if (found == null) {
-            throw new IOException("$" + PROFILE_VARIABLE + ": " + profiles.file() + " has no profile '" + name
-                    + "'; see `lograft profile list`");
-        }
-        return found.bootstrapServer();
-    }
-
-    private static String local() throws IOException {
-        return LocalCluster.current().map(LocalCluster::bootstrapServer).orElse(DEFAULT);
-    }
-
-    private List<Address> ofProfile(String origin, String name) throws IOException {
-        Profiles profiles = Profiles.load();
-        Profile found = profiles.find(name);
-        if (found == null) {
-            List<String> alike = Alike.to(name, profiles.names());
-            throw new ParameterException(
-                    command.commandLine(),
-                    origin + ": " + profiles.file() + " has no profile '" + name + "'"
-                            + (alike.isEmpty()
-                                    ? "; make it: lograft profile set " + name + " --bootstrap-server HOST:PORT,..."
-                                    : "; did you mean " + Alike.listed(alike) + "?"));
-        }
-        return parse(profiles.file() + ", profile " + name, found.bootstrapServer());
-    }
-
-    private List<Address> parse(String origin, String list) {
-        try {
-            return addresses(list);
-        } catch (IllegalArgumentException malformed) {
-            throw new ParameterException(
-                    command.commandLine(),
-                    origin + ": " + malformed.getMessage() + "; give host:port, several separated by commas");
         }
     }
 

@@ -16,8 +16,8 @@ public final class ExitCode {
     public static int of(ErrorCode code) {
         return switch (code) {
             case UNREACHABLE -> CANNOT_CONNECT;
-            case NOT_ALLOWED -> NOT_ALLOWED;
-            case UNKNOWN_TOPIC, UNKNOWN_PARTITION, UNKNOWN_BROKER, UNKNOWN_GROUP, UNKNOWN_TRANSACTIONAL_ID -> NOT_FOUND;
+            case NOT_ALLOWED, UNAUTHENTICATED -> NOT_ALLOWED;
+            case UNKNOWN_TOPIC, UNKNOWN_PARTITION, UNKNOWN_BROKER, UNKNOWN_GROUP, UNKNOWN_TRANSACTIONAL_ID, UNKNOWN_USER -> NOT_FOUND;
             default -> FAILED;
         };
     }

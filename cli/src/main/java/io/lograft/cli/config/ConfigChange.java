@@ -46,7 +46,7 @@ final class ConfigChange {
     /** Makes the change, or only checks it, and says so. */
     void run(ConnectionOptions target, DryRunOption dryRun) throws Exception {
         Terminal terminal = Terminal.standard();
-        try (Connection connection = Connection.open(target.addresses(), terminal)) {
+        try (Connection connection = Connection.open(target.resolved(), terminal)) {
             Admin admin = connection.admin();
             connection.about(
                     owner.name(),

@@ -40,7 +40,7 @@ public final class ConfigGet implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         ConfigOwner asked = owner.owner();
-        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             List<ConfigSetting> settings = connection.about(
                     asked.name(),
                     () -> asked.settings().describe(connection.admin()).join());

@@ -37,7 +37,7 @@ public final class TopicConfigGet implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         ConfigOwner asked = ConfigOwner.topic(topic);
-        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             List<ConfigSetting> settings = connection.about(
                     asked.name(),
                     () -> asked.settings().describe(connection.admin()).join());

@@ -138,7 +138,7 @@ public final class Consume implements Callable<Integer> {
             out.end();
             terminal.leave();
         });
-        try (Connection connection = Connection.open(target.addresses(), terminal)) {
+        try (Connection connection = Connection.open(target.resolved(), terminal)) {
             if (group == null) {
                 read(connection, writing, start);
             } else {

@@ -124,7 +124,7 @@ public final class DebugBundle implements Callable<Integer> {
         local.forEach(node -> pages.put(node.id(), node::httpAddress));
         List<Address> addresses = target.addresses();
         bundle.add("cluster/description.txt", () -> {
-            try (Connection connection = Connection.open(addresses, Terminal.standard())) {
+            try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
                 Admin admin = connection.admin().within(PATIENCE);
                 for (BrokerDescription broker : admin.describeCluster().join().brokers()) {
                     pages.putIfAbsent(broker.id(), () -> http.of(broker));

@@ -84,7 +84,7 @@ public final class Doctor implements Callable<Integer> {
         List<Address> addresses = target.addresses();
         ClusterChecks checks = new ClusterChecks(clock);
         List<Finding> findings = new ArrayList<>(checks.bootstrap(addresses));
-        try (Connection connection = Connection.open(addresses, Terminal.standard())) {
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             findings.addAll(
                     checks.brokers(connection.admin().describeCluster().join().brokers(), addresses, http::of));
         } catch (LograftException | CompletionException refused) {

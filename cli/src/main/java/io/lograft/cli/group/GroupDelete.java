@@ -43,7 +43,7 @@ public final class GroupDelete implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Terminal terminal = Terminal.standard();
-        try (Connection connection = Connection.open(target.addresses(), terminal)) {
+        try (Connection connection = Connection.open(target.resolved(), terminal)) {
             Admin admin = connection.admin();
             List<GroupDescription> groups = new ArrayList<>();
             for (String name : new LinkedHashSet<>(names)) {

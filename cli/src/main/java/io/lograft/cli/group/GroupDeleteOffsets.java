@@ -55,7 +55,7 @@ public final class GroupDeleteOffsets implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Terminal terminal = Terminal.standard();
-        try (Connection connection = Connection.open(target.addresses(), terminal)) {
+        try (Connection connection = Connection.open(target.resolved(), terminal)) {
             GroupDescription group = connection.aboutGroup(
                     name, () -> connection.admin().describeGroup(name).join());
             for (GroupMemberDescription member : group.members()) {

@@ -47,7 +47,7 @@ public final class GroupDescribe implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             Admin admin = connection.admin();
             watch.print(out -> {
                 GroupDescription group = connection.aboutGroup(

@@ -50,7 +50,7 @@ public final class GroupLag implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        try (Connection connection = Connection.open(target.addresses(), Terminal.standard());
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard());
                 FirstUnread firstUnread = new FirstUnread(connection.client(), clock)) {
             Admin admin = connection.admin();
             watch.print(out -> {

@@ -35,7 +35,7 @@ public final class GroupList implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         List<GroupSummary> groups;
-        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             groups = connection.admin().listGroups().join();
         }
         if (names) {

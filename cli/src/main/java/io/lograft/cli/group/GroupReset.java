@@ -109,7 +109,7 @@ public final class GroupReset implements Callable<Integer> {
     public Integer call() throws Exception {
         Position to = position();
         Terminal terminal = Terminal.standard();
-        try (Connection connection = Connection.open(target.addresses(), terminal)) {
+        try (Connection connection = Connection.open(target.resolved(), terminal)) {
             Map<TopicPartition, OffsetAndMetadata> committed = committed(connection, terminal);
             Collection<TopicPartition> partitions = partitions(connection, committed);
             MovePlan plan = new MovePlan(connection.admin(), committed);

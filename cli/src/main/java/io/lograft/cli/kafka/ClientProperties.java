@@ -4,6 +4,7 @@ import io.lograft.base.LograftException;
 import io.lograft.base.real.TextFiles;
 import io.lograft.base.text.Property;
 import io.lograft.base.text.Values;
+import io.lograft.cli.common.CommandConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,12 +19,9 @@ import java.util.regex.Pattern;
 
 /** Properties of a client as Kafka's tools take them: a file, and {@code name=value} words that go before it. */
 public final class ClientProperties {
-    private static final String SECURITY = "security.protocol";
-    private static final String PLAINTEXT = "PLAINTEXT";
-
     /** What the doors see to themselves, or what says nothing where a record is bytes. */
     private static final Set<String> TAKEN_CARE_OF = Set.of(
-            SECURITY,
+            "security.protocol",
             "bootstrap.servers",
             "client.id",
             "key.serializer",
@@ -42,7 +40,7 @@ public final class ClientProperties {
 
     /**
      * @param file null for none
-     * @throws IllegalArgumentException for a word without {@code =}, and for a protection that Lograft cannot give
+     * @throws IllegalArgumentException for a word without {@code =}
      */
     public static ClientProperties read(String file, List<String> words) throws IOException {
         ClientProperties properties = new ClientProperties();
@@ -58,10 +56,6 @@ public final class ClientProperties {
     }
 
     private static void checkCommon(String name, String value) {
-        if (name.replaceAll("[_-]", ".").endsWith(SECURITY) && !value.equalsIgnoreCase(PLAINTEXT)) {
-            throw new IllegalArgumentException(SECURITY + "=" + value
-                    + ": Lograft has neither TLS nor SASL yet; omit the setting if the network is trusted");
-        }
         if (SWITCH.matcher(name).matches() && !value.matches("(?i)true|false")) {
             throw new IllegalArgumentException(name + "=" + value + " is neither true nor false");
         }
@@ -99,6 +93,11 @@ public final class ClientProperties {
         return pairs;
     }
 
+    /** The bootstrap servers and security settings among them. */
+    CommandConfig commandConfig(String origin) {
+        return new CommandConfig(origin, values.values());
+    }
+
     /** The value, or null. */
     public String get(String name) {
         Property property = values.get(name);
@@ -112,6 +111,7 @@ public final class ClientProperties {
     public Map<String, String> known(Predicate<String> isKnown, Consumer<String> notice) {
         Map<String, String> known = new LinkedHashMap<>();
         List<String> others = new ArrayList<>();
+        boolean isSecure = !commandConfig("").securityProperties().isEmpty();
         values.forEach((name, property) -> {
             if (isKnown.test(name)) {
                 known.put(name, get(name));
@@ -120,7 +120,7 @@ public final class ClientProperties {
                     notice.accept("WARN: " + property.where() + ": " + name + " is " + Values.shown(property.literal())
                             + "; as in Kafka, quotes and comments are part of this value");
                 }
-            } else if (!TAKEN_CARE_OF.contains(name)) {
+            } else if (!TAKEN_CARE_OF.contains(name) && !(isSecure && CommandConfig.isSecuritySetting(name))) {
                 others.add(name);
             }
         });

@@ -1,10 +1,13 @@
 package io.lograft.cli.kafka;
 
+import io.lograft.base.Address;
 import io.lograft.base.ErrorCode;
+import io.lograft.cli.common.CommandConfig;
 import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.common.Connection;
 import io.lograft.cli.common.ConnectionOptions;
 import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.Target;
 import io.lograft.cli.output.Terminal;
 import io.lograft.cli.topic.TopicReport;
 import io.lograft.client.Admin;
@@ -15,6 +18,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
 
 /** Which cluster one of Kafka's tools is about, and which of its topics. */
 final class KafkaTarget {
@@ -30,7 +34,7 @@ final class KafkaTarget {
                 .value(SERVERS, "HOST:PORT,...", "Bootstrap servers. Default: as for other lograft commands.")
                 .also("broker-list", SERVERS)
                 .value(ZOOKEEPER, "HOST:PORT", "Ignored: Lograft has no ZooKeeper.")
-                .value("command-config", "FILE", "Client properties file.");
+                .value("command-config", "FILE", "Client properties file, with the TLS and login settings.");
     }
 
     /** Read once, since the file may be a pipe. */
@@ -53,8 +57,11 @@ final class KafkaTarget {
     static Connection connect(Flags flags, ClientProperties properties, Terminal terminal) throws IOException {
         String configured = properties.get(SERVERS_PROPERTY);
         String servers = flags.has(SERVERS) ? flags.get(SERVERS) : configured;
+        CommandConfig config =
+                properties.commandConfig(Objects.requireNonNullElse(flags.get("command-config"), "client properties"));
+        Target target = Target.resolve(servers, null, config.hasSecuritySettings() ? config : null);
         if (servers == null) {
-            servers = ConnectionOptions.standard();
+            servers = target.addresses().stream().map(Address::toString).collect(Collectors.joining(","));
         } else if (configured != null && !configured.equals(servers)) {
             terminal.say("WARN: --" + SERVERS + " " + servers + " overrides " + SERVERS_PROPERTY + "=" + configured);
         }
@@ -64,8 +71,7 @@ final class KafkaTarget {
         }
         String clientId =
                 Objects.requireNonNullElse(properties.get("client.id"), "").strip();
-        return Connection.open(
-                ConnectionOptions.addresses(servers), clientId.isEmpty() ? Connection.CLIENT_ID : clientId, terminal);
+        return Connection.open(target, clientId.isEmpty() ? Connection.CLIENT_ID : clientId, terminal);
     }
 
     /** The topics that {@code --topic} means, all without it; a failure if it means none. */

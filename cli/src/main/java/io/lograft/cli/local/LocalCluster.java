@@ -29,14 +29,20 @@ public final class LocalCluster {
 
     private static final String FILE = "cluster.properties";
     private static final String FORMAT = "1";
+
+    /** A release without security refuses this format, and so cannot restart the nodes in plaintext. */
+    private static final String SECURE_FORMAT = "2";
+
     private static final String CURRENT = "current";
 
     private final Path directory;
     private final int basePort;
     private final List<LocalNode> nodes;
+    private final boolean isSecure;
 
-    private LocalCluster(Path directory, int nodeCount, int basePort) {
+    private LocalCluster(Path directory, int nodeCount, int basePort, boolean isSecure) {
         this.directory = directory;
+        this.isSecure = isSecure;
         this.basePort = basePort;
         this.nodes = IntStream.rangeClosed(1, nodeCount)
                 .mapToObj(id -> LocalNode.of(directory, id, basePort))
@@ -83,15 +89,16 @@ public final class LocalCluster {
             properties.load(reader);
         }
         String format = properties.getProperty("format");
-        if (!FORMAT.equals(format)) {
-            throw new IOException(file + " has format " + format + ", this version reads " + FORMAT
+        if (!FORMAT.equals(format) && !SECURE_FORMAT.equals(format)) {
+            throw new IOException(file + " has format " + format + ", this version reads " + FORMAT + " and " + SECURE_FORMAT
                     + "; use the version that made it, or another --data directory");
         }
         try {
             return Optional.of(new LocalCluster(
                     directory.toAbsolutePath().normalize(),
                     Integer.parseInt(properties.getProperty("nodes", "")),
-                    Integer.parseInt(properties.getProperty("base.port", ""))));
+                    Integer.parseInt(properties.getProperty("base.port", "")),
+                    SECURE_FORMAT.equals(format)));
         } catch (NumberFormatException damaged) {
             throw new IOException(
                     file + " is damaged: " + damaged.getMessage() + "; restore it, or remove the directory", damaged);
@@ -100,7 +107,21 @@ public final class LocalCluster {
 
     /** A cluster that is not recorded yet. */
     public static LocalCluster planned(Path directory, int nodeCount, int basePort) {
-        return new LocalCluster(directory.toAbsolutePath().normalize(), nodeCount, basePort);
+        return new LocalCluster(directory.toAbsolutePath().normalize(), nodeCount, basePort, false);
+    }
+
+    /** The same planned cluster with TLS, logins and ACLs. */
+    public LocalCluster secured() {
+        return new LocalCluster(directory, nodes.size(), basePort, true);
+    }
+
+    public boolean isSecure() {
+        return isSecure;
+    }
+
+    /** Its files exist only if the cluster {@linkplain #isSecure is secure}. */
+    public LocalSecurity security() {
+        return new LocalSecurity(this);
     }
 
     /** Records the cluster in its directory and writes its nodes' configuration files. */
@@ -111,7 +132,7 @@ public final class LocalCluster {
             Files.writeString(node.configFile(), configuration(node));
         }
         Properties properties = new Properties();
-        properties.setProperty("format", FORMAT);
+        properties.setProperty("format", isSecure ? SECURE_FORMAT : FORMAT);
         properties.setProperty("nodes", Integer.toString(nodes.size()));
         properties.setProperty("base.port", Integer.toString(basePort));
         Path temporary = directory.resolve(FILE + ".tmp");

@@ -2,6 +2,7 @@ package io.lograft.cli.node;
 
 import io.lograft.base.Clock;
 import io.lograft.cli.common.Connection;
+import io.lograft.cli.common.Target;
 import io.lograft.cli.local.LocalCluster;
 import io.lograft.cli.local.LocalNode;
 import io.lograft.cli.local.NodeStarter;
@@ -41,7 +42,7 @@ final class ClusterStart {
         int count = starter.bringUp(cluster.nodes(), NODES_LIMIT_MS, terminal::progress);
         cluster.makeCurrent();
         terminal.progress("nodes are ready; waiting for the partitions' leaders and replicas");
-        try (Connection connection = Connection.open(cluster.clientAddresses(), terminal)) {
+        try (Connection connection = Connection.open(Target.of(cluster), terminal)) {
             new PartitionWait(connection.admin(), clock, terminal::progress).awaitMinIsr(PARTITIONS_LIMIT_MS);
         }
         terminal.say(describe(cluster, count, clock.monotonicMs() - started));

@@ -8,6 +8,7 @@ import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.common.Connection;
 import io.lograft.cli.common.ExitCode;
 import io.lograft.cli.common.Launcher;
+import io.lograft.cli.common.Target;
 import io.lograft.cli.demo.Demonstration;
 import io.lograft.cli.demo.Stage;
 import io.lograft.cli.local.ClusterLock;
@@ -93,7 +94,7 @@ public final class Demo implements Callable<Integer> {
     private static boolean run(LocalCluster cluster, NodeStarter starter, Clock clock, Terminal terminal)
             throws IOException, CommandFailure {
         Stage stage = new TerminalStage(terminal);
-        try (Connection connection = Connection.open(cluster.clientAddresses(), terminal)) {
+        try (Connection connection = Connection.open(Target.of(cluster), terminal)) {
             TopicDescription topic = topic(connection.admin());
             new PartitionWait(connection.admin(), clock, terminal::progress).awaitFullIsr(TOPIC, IN_SYNC_LIMIT_MS);
             stage.tell("topic " + TOPIC + ": " + TopicReport.size(topic));

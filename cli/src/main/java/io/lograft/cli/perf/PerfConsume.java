@@ -60,7 +60,7 @@ public final class PerfConsume implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--num-records must be 1 or more, got " + records);
         }
         Terminal terminal = Terminal.standard();
-        try (Connection connection = Connection.open(target.addresses(), terminal);
+        try (Connection connection = Connection.open(target.resolved(), terminal);
                 Consumer consumer = connection.client().consumer()) {
             LograftLoadConsumer reader =
                     connection.about(topic, () -> LograftLoadConsumer.fromBeginning(consumer, topic));

@@ -46,7 +46,7 @@ public final class PerfEndToEnd implements Callable<Integer> {
     public Integer call() throws Exception {
         options.check(PER_SECOND, RECORDS, EndToEnd.RECORD_BYTES_MIN);
         Terminal terminal = Terminal.standard();
-        try (Connection connection = Connection.open(target.addresses(), terminal);
+        try (Connection connection = Connection.open(target.resolved(), terminal);
                 LograftLoadProducer producer =
                         new LograftLoadProducer(connection.client().producer(options.producer()), topic);
                 Consumer consumer = connection.client().consumer()) {

@@ -45,7 +45,7 @@ public final class PerfProduce implements Callable<Integer> {
     public Integer call() throws Exception {
         options.check(-1, RECORDS, 0);
         Terminal terminal = Terminal.standard();
-        try (Connection connection = Connection.open(target.addresses(), terminal);
+        try (Connection connection = Connection.open(target.resolved(), terminal);
                 LograftLoadProducer producer =
                         new LograftLoadProducer(connection.client().producer(options.producer()), topic)) {
             connection.about(

@@ -80,7 +80,7 @@ public final class Produce implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         options.check();
-        try (Connection connection = Connection.open(target.addresses(), terminal);
+        try (Connection connection = Connection.open(target.resolved(), terminal);
                 InputStream in = file == null ? System.in : Files.newInputStream(file)) {
             int recordBytes = connection.about(topic, () -> largestRecord(connection.admin(), topic));
             Producer producer = connection.client().producer(config(recordBytes));

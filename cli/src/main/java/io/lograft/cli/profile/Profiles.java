@@ -21,6 +21,7 @@ import java.util.Map;
  * # production
  * [prod]
  * bootstrap-server = a.example.org:9092,b.example.org:9092
+ * command-config = /etc/lograft/admin.properties
  * </pre>
  *
  * Lines that are empty or begin with {@code #} are comments, and stay where they are when a profile is changed. Immutable.
@@ -31,6 +32,7 @@ public final class Profiles {
 
     private static final int NAME_MAX = 64;
     private static final String SERVER_KEY = "bootstrap-server";
+    private static final String CONFIG_KEY = "command-config";
 
     private final Path file;
     private final List<String> lines;
@@ -87,26 +89,29 @@ public final class Profiles {
     /** These profiles with this one in the place of one of its name, or at the end. */
     public Profiles with(Profile profile) throws IOException {
         List<String> changed = new ArrayList<>(lines);
-        String setting = SERVER_KEY + " = " + profile.bootstrapServer();
+        List<String> settings = new ArrayList<>(List.of(SERVER_KEY + " = " + profile.bootstrapServer()));
+        if (profile.commandConfig() != null) {
+            settings.add(CONFIG_KEY + " = \"" + profile.commandConfig() + "\"");
+        }
         int heading = heading(profile.name());
         if (heading < 0) {
             if (!changed.isEmpty() && !changed.get(changed.size() - 1).isBlank()) {
                 changed.add("");
             }
             changed.add("[" + profile.name() + "]");
-            changed.add(setting);
+            changed.addAll(settings);
         } else {
             int at = heading + 1;
-            while (line(at).isBlankOrComment()) {
-                at++;
-            }
-            changed.set(at, setting);
-            // A repeated setting would override the new one.
-            for (int next = at + 1; next < lines.size() && !isHeading(Values.clean(lines.get(next))); next++) {
-                if (!line(next).isBlankOrComment()) {
-                    changed.set(next, "# " + lines.get(next));
+            for (; at < lines.size() && !isHeading(Values.clean(lines.get(at))); at++) {
+                if (!line(at).isBlankOrComment()) {
+                    // A repeated setting would override the new one.
+                    changed.set(at, settings.isEmpty() ? "# " + lines.get(at) : settings.remove(0));
                 }
             }
+            while (line(at - 1).isBlankOrComment()) {
+                at--;
+            }
+            changed.addAll(at, settings);
         }
         return new Profiles(file, changed);
     }
@@ -189,13 +194,24 @@ public final class Profiles {
     private void setting(String profile, String line, int lineNumber) throws IOException {
         Property property = Property.parse(line(lineNumber - 1)).orElse(null);
         if (profile == null) {
-            throw refusal(lineNumber, "'" + line + "' belongs to no profile; a profile begins with [NAME]");
+            throw refusal(lineNumber, "'" + withoutSecret(line, property) + "' belongs to no profile; a profile begins with [NAME]");
         }
-        if (property == null || !property.key().equals(SERVER_KEY)) {
-            throw refusal(
-                    lineNumber, "'" + line + "' is not understood; a profile has " + SERVER_KEY + " = HOST:PORT,...");
-        }
-        byName.put(profile, new Profile(profile, property.value()));
+        Profile before = byName.get(profile);
+        byName.put(profile, switch (property == null ? "" : property.key()) {
+            case SERVER_KEY -> new Profile(profile, property.value(), before.commandConfig());
+            case CONFIG_KEY -> new Profile(profile, before.bootstrapServer(), configPath(property.value()));
+            default -> throw refusal(
+                    lineNumber, "'" + withoutSecret(line, property) + "' is not understood; a profile has " + SERVER_KEY + " = HOST:PORT,... and " + CONFIG_KEY + " = FILE");
+        });
+    }
+
+    /** Relative to the profiles file, so that a profile works in any working directory. */
+    private String configPath(String path) {
+        return path.isEmpty() ? null : file.resolveSibling(path).toString();
+    }
+
+    private static String withoutSecret(String line, Property property) {
+        return property != null && property.key().matches(".*(password|secret|token|sasl|ssl).*") ? property.name() : line;
     }
 
     private void refuseIncomplete(String name) throws IOException {

@@ -123,7 +123,7 @@ public final class TopicReassign implements Callable<Integer> {
         Optional<PartitionName> name = what == null ? Optional.empty() : Optional.of(parsed(what));
         check(name);
         Terminal terminal = Terminal.standard();
-        try (Connection connection = Connection.open(target.addresses(), terminal)) {
+        try (Connection connection = Connection.open(target.resolved(), terminal)) {
             Admin admin = connection.admin();
             CopyThrottle copies = new CopyThrottle(admin, terminal);
             if (verify) {

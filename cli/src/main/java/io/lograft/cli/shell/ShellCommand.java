@@ -68,7 +68,7 @@ public final class ShellCommand implements Callable<Integer> {
             Terminal.standard().say(source.description());
             return talk(source);
         }
-        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             return talk(new ClusterSource(connection.client()));
         }
     }

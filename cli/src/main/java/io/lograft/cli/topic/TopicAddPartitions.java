@@ -40,7 +40,7 @@ public final class TopicAddPartitions implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Terminal terminal = Terminal.standard();
-        try (Connection connection = Connection.open(target.addresses(), terminal)) {
+        try (Connection connection = Connection.open(target.resolved(), terminal)) {
             Admin admin = connection.admin();
             TopicDescription topic = connection.about(
                     name,

@@ -62,7 +62,7 @@ public final class TopicCreate implements Callable<Integer> {
                 atLeastOne("--replication-factor", replicationFactor),
                 configs);
         Terminal terminal = Terminal.standard();
-        try (Connection connection = Connection.open(target.addresses(), terminal)) {
+        try (Connection connection = Connection.open(target.resolved(), terminal)) {
             Admin admin = connection.admin();
             TopicDescription topic = (dryRun.isSet() ? admin.validateTopic(wanted) : admin.createTopic(wanted)).join();
             String what = "topic " + topic.name() + ": " + TopicReport.size(topic);

@@ -32,7 +32,7 @@ public final class TopicDelete implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Terminal terminal = Terminal.standard();
-        try (Connection connection = Connection.open(target.addresses(), terminal)) {
+        try (Connection connection = Connection.open(target.resolved(), terminal)) {
             connection.about(name, () -> delete(connection.admin(), terminal));
         }
         return ExitCode.DONE;

@@ -32,7 +32,7 @@ public final class TopicDescribe implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         TopicDescription topic;
-        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             topic = connection.about(
                     name, () -> connection.admin().describeTopic(name).join());
         }

@@ -42,7 +42,7 @@ public final class TopicElectLeaders implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         String topic = name == null ? "" : name;
-        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             Admin admin = connection.admin();
             int changed = connection.about(
                     topic,

@@ -38,7 +38,7 @@ public final class TopicList implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         List<TopicSummary> topics;
-        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             topics = connection.admin().listTopics().join().stream()
                     .filter(topic -> internal || !topic.isInternal())
                     .toList();

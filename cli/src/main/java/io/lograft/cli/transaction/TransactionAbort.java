@@ -82,7 +82,7 @@ public final class TransactionAbort implements Callable<Integer> {
 
     private void abort(String transactionalId) throws IOException, CommandFailure {
         String name = "transaction " + Table.printable(transactionalId);
-        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             TransactionDescription transaction =
                     connection.admin().describeTransaction(transactionalId).join();
             if (transaction.state() != TransactionState.ONGOING) {
@@ -99,7 +99,7 @@ public final class TransactionAbort implements Callable<Integer> {
     }
 
     private void abortHanging(TopicPartition where, long producer) throws IOException, CommandFailure {
-        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             ProducerDescription hanging = new HangingCheck(connection.admin(), where, producer).verify();
             if (!dryRun.isSet()) {
                 connection.admin().abortHangingTransaction(hanging).join();

@@ -37,7 +37,7 @@ public final class TransactionDescribe implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         TransactionDescription transaction;
-        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             transaction = connection.admin().describeTransaction(id).join();
         }
         if (output.json()) {

@@ -34,7 +34,7 @@ public final class TransactionList implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         List<TransactionDescription> transactions;
-        try (Connection connection = Connection.open(target.addresses(), Terminal.standard())) {
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             transactions = connection.admin().listTransactions().join().stream()
                     .filter(each -> !open || each.state().isOpen())
                     .toList();

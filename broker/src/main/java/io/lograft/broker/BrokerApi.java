@@ -1,5 +1,12 @@
 package io.lograft.broker;
 
+import io.lograft.base.Timer;
+import io.lograft.broker.access.AccessChanges;
+import io.lograft.broker.admin.SecurityCalls;
+import io.lograft.broker.request.Quotas;
+import io.lograft.broker.request.Refusal;
+import io.lograft.proto.v1.AclOperation;
+import org.jspecify.annotations.Nullable;
 import com.google.protobuf.Message;
 import io.lograft.base.CallReply;
 import io.lograft.base.CallType;
@@ -41,6 +48,7 @@ public final class BrokerApi {
     private final TransactionApi transactions;
     private final Barrier barrier;
     private final TopicCreation topicCreation;
+ private final AccessChanges accessChanges;
     private final Map<CallType<?, ?>, Call<?, ?>> calls = new LinkedHashMap<>();
 
     /**
@@ -57,7 +65,9 @@ public final class BrokerApi {
         this.groups = new GroupApi(chain, dataPlane.groups(), view);
         this.topicCreation = new TopicCreation(cluster.topicDefaults(), view);
         this.barrier = new Barrier(cluster.controller(), view);
-        InitProducerService producerIds = new InitProducerService(cluster.controller(), intake);
+        this.accessChanges = new AccessChanges(intake);
+ view.watch(accessChanges, from -> {});
+ InitProducerService producerIds = new InitProducerService(cluster.controller(), intake);
         InternalTopicCreation internalTopics =
                 new InternalTopicCreation(cluster.controller(), barrier, cluster.expectedBrokers());
         this.transactions = new TransactionApi(dataPlane, view, cluster.net(), internalTopics, producerIds);
@@ -71,7 +81,7 @@ public final class BrokerApi {
                 new PlanCalls(barrier, view, cluster.disks(), planner),
                 cluster.voters());
         Stream.of(
-                        admin.calls(),
+                        admin.calls(), new SecurityCalls(cluster.controller(), view, barrier, chain.authorizer(), planner).calls(),
                         partitions.calls(producerIds),
                         groups.calls(internalTopics),
                         transactions.calls(planner))
@@ -113,13 +123,35 @@ public final class BrokerApi {
 
     /** Admits a request for the brokers and these topics. The brokers alone need no permission. */
     public Request admitMetadata(Caller caller, Collection<String> topics, EventLoop loop) {
-        return chain.admit(
-                caller, RequestKind.WATCH_METADATA, topics.isEmpty() ? List.of() : Resource.topics(topics), 0, loop);
+        return chain.admit(caller, RequestKind.WATCH_METADATA, Resource.topics(topics), 0, loop);
     }
 
-    /** Admits a request for the unfiltered metadata of all topics. */
-    public Request admitAllMetadata(Caller caller, EventLoop loop) {
-        return chain.admit(caller, RequestKind.WATCH_METADATA, Resource.cluster(), 0, loop);
+    /** Counts a request to the gateway against the caller's quota; null if it may run. Leaders authorize what the gateway forwards. */
+    public @Nullable Refusal admitToGateway(Caller caller, RequestKind kind, long publishedBytes, EventLoop loop) {
+        return chain.admit(caller, kind, List.of(), publishedBytes, loop).refusal();
+    }
+
+    public Quotas quotas() {
+        return chain.quotas();
+    }
+
+    /** Authorizes a resource that a request names, and audits a denial; null if the caller is allowed. */
+    public @Nullable Refusal authorize(Caller caller, RequestKind kind, Resource resource) {
+        return chain.authorize(caller, kind, resource);
+    }
+
+    public boolean enforcesAcls() {
+        return chain.authorizer().enforcesAcls();
+    }
+
+    /** For reporting permissions. */
+    public boolean allows(Caller caller, AclOperation operation, Resource resource) {
+        return chain.authorizer().allows(caller, operation, resource);
+    }
+
+    /** Runs the task on the loop shortly after each change of users or ACLs, until the result is cancelled there. */
+    public Timer onAccessChange(EventLoop loop, Runnable task) {
+        return accessChanges.watch(loop, task);
     }
 
     /** Whether the chain would authorize the request; for filtering lists and reporting permissions. */

@@ -88,7 +88,7 @@ public final class SecurityAdmin {
     }
 
     private static SaltedPassword salted(ScramMechanism mechanism, ScramHash hash, String password) {
-        byte[] salt = Secrets.bytes(ScramHash.SALT_BYTES);
+        byte[] salt = ScramHash.salt(Secrets.bytes(ScramHash.SALT_SEED_BYTES));
         return SaltedPassword.newBuilder()
                 .setMechanism(mechanism)
                 .setIterations(ScramHash.ITERATIONS)

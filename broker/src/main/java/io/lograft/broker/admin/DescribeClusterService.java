@@ -1,5 +1,6 @@
 package io.lograft.broker.admin;
 
+import io.lograft.broker.request.Resource;
 import io.lograft.base.CallReply;
 import io.lograft.base.EventLoop;
 import io.lograft.broker.metadata.Barrier;
@@ -34,7 +35,7 @@ public final class DescribeClusterService implements Handler<DescribeClusterRequ
         barrier.describe(
                 loop,
                 told -> reply.reply(
-                        describe(view.image(), told, context.caller().listener())));
+                        describe(view.image(), context.allows(new Resource.Cluster()) ? told : BarrierResponse.getDefaultInstance(), context.caller().listener())));
     }
 
     private DescribeClusterResponse describe(ClusterImage image, BarrierResponse told, Listener listener) {

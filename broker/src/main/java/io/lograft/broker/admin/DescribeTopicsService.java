@@ -1,5 +1,6 @@
 package io.lograft.broker.admin;
 
+import io.lograft.broker.request.Resource;
 import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
@@ -37,13 +38,13 @@ public final class DescribeTopicsService implements Handler<DescribeTopicsReques
                     "the request names " + request.getNamesCount() + " topics; allowed: " + NAMES_MAX);
             return;
         }
-        barrier.pass(loop, () -> reply.reply(describe(view.image(), request)));
+        barrier.pass(loop, () -> reply.reply(describe(view.image(), request, context)));
     }
 
-    private static DescribeTopicsResponse describe(ClusterImage image, DescribeTopicsRequest request) {
+    private static DescribeTopicsResponse describe(ClusterImage image, DescribeTopicsRequest request, Request context) {
         DescribeTopicsResponse.Builder response = DescribeTopicsResponse.newBuilder();
         if (request.getNamesCount() == 0) {
-            image.topics().forEach(topic -> add(response, topic, request.getSummary()));
+            image.topics().stream().filter(topic -> context.allows(new Resource.Topic(topic.name()))).forEach(topic -> add(response, topic, request.getSummary()));
             return response.build();
         }
         for (String name : new TreeSet<>(request.getNamesList())) {

@@ -4,9 +4,14 @@ package io.lograft.broker.request;
 public interface Quotas {
     Quotas UNLIMITED = (caller, kind, bytes) -> true;
 
-    /** Counts a request with this many bytes of records. Returns false if the caller is over its quota. */
+    /** Counts a request with this many bytes of records, and pauses a caller that is over its quota. Returns false if it is far over. */
     boolean admit(Caller caller, RequestKind kind, long bytes);
 
     /** Counts fetched bytes, which are known only after the request was admitted. */
     default void onFetched(Caller caller, long bytes) {}
+
+    /** How many bytes one response to this caller should hold at most, so that its pauses stay short. */
+    default int fetchBytesMax(Caller caller) {
+        return Integer.MAX_VALUE;
+    }
 }

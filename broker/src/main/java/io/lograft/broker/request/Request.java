@@ -47,6 +47,16 @@ public final class Request {
         return denied != null ? denied : refusal;
     }
 
+    /** Whether the caller may see a resource, for filtering a list. A denial is not audited. */
+    public boolean allows(Resource resource) {
+        return chain.authorizer().allows(caller, kind, resource);
+    }
+
+    /** Authorizes a resource that the request names; null if the caller is allowed. */
+    public @Nullable Refusal denial(Resource resource) {
+        return chain.authorize(caller, kind, resource);
+    }
+
     /** Counts bytes of record batches that were received or sent. */
     public void transferred(long bytes) {
         chain.listener().onBytes(kind, bytes);

@@ -41,16 +41,16 @@ public record RequestChain(
                                 + "; retry later");
     }
 
-    @Nullable
-    Refusal authorize(Caller caller, RequestKind kind, Resource resource) {
+    /** The first step alone. Returns null if the caller is allowed. */
+ public @Nullable Refusal authorize(Caller caller, RequestKind kind, Resource resource) {
         if (authorizer.allows(caller, kind, resource)) {
             return null;
         }
-        audit.onDenied(caller, kind, resource);
-        return new Refusal(
-                ErrorCode.NOT_ALLOWED,
-                "principal '" + caller.peer().principal() + "' may not run " + kind + " on " + resource
-                        + "; use a principal with the required permission");
+        Refusal refusal = authorizer.refusal(caller, kind, resource);
+        if (refusal.code() == ErrorCode.NOT_ALLOWED) {
+            audit.onDenied(caller, kind, resource);
+        }
+        return refusal;
     }
 
     /** Runs all steps for a call with one response. On {@code loop}; the reply comes on any thread. */

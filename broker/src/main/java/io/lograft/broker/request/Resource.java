@@ -14,11 +14,8 @@ public sealed interface Resource {
         return List.of(new Topic(name));
     }
 
-    /** The named topics, or the cluster if a request names none and means all. */
     static List<Resource> topics(Collection<String> names) {
-        return names.isEmpty()
-                ? cluster()
-                : names.stream().<Resource>map(Topic::new).toList();
+        return names.stream().<Resource>map(Topic::new).toList();
     }
 
     static List<Resource> group(String name) {

@@ -19,6 +19,7 @@ import io.lograft.broker.request.Hints;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.Request;
+import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.DataPlane;
@@ -170,7 +171,7 @@ public final class TransactionApi implements TransactionPeers {
                         (message, request, reply) -> send(
                                 step().setDescribe(message.getTransactionalId()).build(),
                                 request.loop(),
-                                found -> reply.accept(queries.withTopicNames(found)))),
+                                found -> reply.accept(queries.withTopicNames(found, request)))),
                 call(
                         Rpc.FIND_TRANSACTION_COORDINATOR,
                         FindTransactionCoordinatorResponse.parser(),
@@ -179,10 +180,9 @@ public final class TransactionApi implements TransactionPeers {
                         this::find),
                 new Call<>(
                         Rpc.LIST_TRANSACTIONS,
-                        RequestKind.LIST_TRANSACTIONS,
-                        message -> Resource.cluster(),
+                        RequestKind.LIST_TRANSACTIONS, message -> List.of(),
                         ListTransactionsResponse::getError,
-                        (message, request, reply) -> queries.list(message, reply)),
+                        queries::list),
                 new Call<>(
                         Rpc.DESCRIBE_PRODUCERS,
                         RequestKind.DESCRIBE_PRODUCERS,
@@ -253,7 +253,13 @@ public final class TransactionApi implements TransactionPeers {
 
     private void addOffsets(
             AddOffsetsToTransactionRequest message, Request request, Consumer<TransactionResponse> reply) {
-        GroupMessages.offsets(message.getOffsetsList()); // A malformed request must not begin a transaction.
+        // A malformed or denied request must not begin a transaction.
+        for (GroupOffset offset : GroupMessages.offsets(message.getOffsetsList())) {
+            Refusal denied = request.refusal(offset.id());
+            if (denied != null) {
+                throw new LograftException(denied.code(), denied.message());
+            }
+        }
         add(
                 AddToTransactionRequest.newBuilder()
                         .setProducer(message.getProducer())

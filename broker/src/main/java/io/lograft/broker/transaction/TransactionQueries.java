@@ -1,5 +1,6 @@
 package io.lograft.broker.transaction;
 
+import io.lograft.broker.request.Resource;
 import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
@@ -12,6 +13,8 @@ import io.lograft.broker.partition.PartitionResults;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.Request;
+import io.lograft.proto.v1.TransactionDescription;
+import io.lograft.proto.v1.TopicPartitions;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.ReplicaFigures;
 import io.lograft.dataplane.api.transaction.TransactionCoordinator;
@@ -30,7 +33,7 @@ import java.util.stream.IntStream;
 record TransactionQueries(DataPlane dataPlane, MetadataView view, EventLoop planner) {
     private static final int PRODUCERS_MAX = 100_000;
 
-    void list(ListTransactionsRequest message, CallReply<ListTransactionsResponse> reply) {
+    void list(ListTransactionsRequest message, Request request, CallReply<ListTransactionsResponse> reply) {
         TransactionCoordinator coordinator = dataPlane.transactions();
         TopicImage topic = view.image().topic(TransactionCoordinator.TOPIC);
         List<Integer> led = topic == null
@@ -39,19 +42,37 @@ record TransactionQueries(DataPlane dataPlane, MetadataView view, EventLoop plan
                         .filter(index -> topic.partition(index).leader() == coordinator.brokerId())
                         .boxed()
                         .toList();
-        planner.execute(
-                () -> reply.reply(coordinator.list(led, message, planner.clock().wallMs())));
+        planner.execute(() -> reply.reply(visiblePage(led, message, request)));
     }
 
-    TransactionResponse withTopicNames(TransactionResponse response) {
+    /** Callers continue after the last id of a page, so a page is never empty while more follow. */
+    private ListTransactionsResponse visiblePage(List<Integer> led, ListTransactionsRequest first, Request request) {
+        ListTransactionsRequest message = first;
+        while (true) {
+            ListTransactionsResponse page = dataPlane.transactions().list(led, message, planner.clock().wallMs());
+            List<TransactionDescription> visible = page.getTransactionsList().stream()
+                    .filter(one -> request.allows(new Resource.TransactionalId(one.getProducer().getTransactionalId()))).toList();
+            if (!visible.isEmpty() || !page.getMore()) {
+                return page.toBuilder().clearTransactions().addAllTransactions(visible).build();
+            }
+            message = message.toBuilder().setAfter(page.getTransactions(page.getTransactionsCount() - 1).getProducer().getTransactionalId()).build();
+        }
+    }
+
+    /** Leaves out the topics and groups that the caller may not describe. */
+ TransactionResponse withTopicNames(TransactionResponse response, Request request) {
         if (!response.hasDescription()) {
             return response;
         }
         TransactionResponse.Builder named = response.toBuilder();
-        named.getDescriptionBuilder()
-                .getPartitionsBuilderList()
-                .forEach(topic ->
-                        topic.setTopic(name(TopicId.fromBytes(topic.getTopicId().toByteArray()))));
+        TransactionDescription.Builder description = named.getDescriptionBuilder().clearPartitions().clearGroups();
+        for (TopicPartitions topic : response.getDescription().getPartitionsList()) {
+            TopicId id = TopicId.fromBytes(topic.getTopicId().toByteArray());
+            if (request.allows(new Resource.TopicById(id))) {
+                description.addPartitions(topic.toBuilder().setTopic(name(id)));
+            }
+        }
+        response.getDescription().getGroupsList().stream().filter(group -> request.allows(new Resource.Group(group))).forEach(description::addGroups);
         return named.build();
     }
 

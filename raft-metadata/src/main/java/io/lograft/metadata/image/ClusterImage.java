@@ -35,7 +35,7 @@ public final class ClusterImage {
             TreePMap.empty(),
             TreePMap.empty(),
             TreePMap.empty(),
-            ReplicaCounts.NONE);
+            ReplicaCounts.NONE, SecurityImage.EMPTY);
 
     private final long version;
     private final long term;
@@ -50,6 +50,7 @@ public final class ClusterImage {
     private final PSortedMap<String, String> clusterConfigs;
     private final PSortedMap<Integer, PSortedMap<String, String>> brokerConfigs;
     private final ReplicaCounts counts;
+ private final SecurityImage security;
 
     ClusterImage(
             long version,
@@ -64,7 +65,7 @@ public final class ClusterImage {
             PSortedMap<String, TopicId> topicIds,
             PSortedMap<String, String> clusterConfigs,
             PSortedMap<Integer, PSortedMap<String, String>> brokerConfigs,
-            ReplicaCounts counts) {
+            ReplicaCounts counts, SecurityImage security) {
         this.version = version;
         this.term = term;
         this.clusterId = clusterId;
@@ -78,6 +79,7 @@ public final class ClusterImage {
         this.clusterConfigs = clusterConfigs;
         this.brokerConfigs = brokerConfigs;
         this.counts = counts;
+ this.security = security;
     }
 
     /**
@@ -184,7 +186,11 @@ public final class ClusterImage {
         return counts;
     }
 
-    /** Settings of the cluster, by key. */
+    public SecurityImage security() {
+ return security;
+ }
+
+ /** Settings of the cluster, by key. */
     public PSortedMap<String, String> clusterConfigs() {
         return clusterConfigs;
     }
@@ -224,7 +230,7 @@ public final class ClusterImage {
                 && brokers.equals(that.brokers)
                 && topics.equals(that.topics)
                 && clusterConfigs.equals(that.clusterConfigs)
-                && brokerConfigs.equals(that.brokerConfigs);
+                && brokerConfigs.equals(that.brokerConfigs) && security.equals(that.security);
     }
 
     @Override

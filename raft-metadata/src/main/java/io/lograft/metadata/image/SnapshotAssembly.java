@@ -24,7 +24,8 @@ import org.pcollections.TreePMap;
 final class SnapshotAssembly {
     private SnapshotHeader header;
     private FeatureLevel level = FeatureLevel.OLDEST;
-    private TopicSnapshot topic;
+    private SecurityImage security = SecurityImage.EMPTY;
+ private TopicSnapshot topic;
     private List<PartitionImage> partitionsOfTopic = new ArrayList<>();
     private final ReplicaCounts.Change counts = new ReplicaCounts.Change();
     private long partitions;
@@ -48,7 +49,8 @@ final class SnapshotAssembly {
             case PARTITIONS -> partitions(item.getPartitions());
             case REASSIGNMENTS -> reassignments(item.getReassignments());
             case CONFIG -> config(item.getConfig());
-            case END -> end(item.getEnd());
+            case SECURITY -> security = security.apply(item.getSecurity());
+ case END -> end(item.getEnd());
             case ITEM_NOT_SET ->
                 throw new MetadataFormatException(
                         "the metadata snapshot has an item of a kind that this version does not know (its fields: "
@@ -74,7 +76,7 @@ final class SnapshotAssembly {
                 topicIds,
                 clusterConfigs,
                 brokerConfigs,
-                counts.appliedTo(ReplicaCounts.NONE));
+                counts.appliedTo(ReplicaCounts.NONE), security);
     }
 
     private void broker(BrokerSnapshot broker) {

@@ -1,5 +1,6 @@
 package io.lograft.metadata.image;
 
+import io.lograft.proto.metadata.v1.SecurityRecord;
 import com.google.protobuf.CodedOutputStream;
 import io.lograft.proto.metadata.v1.BrokerRegistrationRecord;
 import io.lograft.proto.metadata.v1.BrokerSnapshot;
@@ -72,6 +73,9 @@ public final class SnapshotWriter {
             partitions += topic.partitions().size();
         }
         configs(image);
+ for (SecurityRecord run : image.security().records()) {
+ item(SnapshotItem.newBuilder().setSecurity(run));
+ }
         item(SnapshotItem.newBuilder()
                 .setEnd(SnapshotEnd.newBuilder()
                         .setBrokers(image.brokers().size())

@@ -1,5 +1,7 @@
 package io.lograft.metadata.ratis;
 
+import io.lograft.security.tls.NodeTls;
+import org.jspecify.annotations.Nullable;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,6 +28,7 @@ import org.apache.ratis.thirdparty.io.netty.channel.socket.SocketChannel;
 import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketChannel;
 import org.apache.ratis.thirdparty.io.netty.util.concurrent.DefaultThreadFactory;
 import org.jspecify.annotations.NullMarked;
+import org.apache.ratis.thirdparty.io.grpc.Grpc;
 
 /**
  * Limits the connections of the Raft port, and serves only the protocol between voters on it. Ratis would also accept writes and
@@ -44,10 +47,18 @@ final class RaftPortGuard extends ChannelInboundHandlerAdapter implements GrpcSe
     private final EventLoopGroup threads = new NioEventLoopGroup(2, new DefaultThreadFactory("raft-port", true));
     private final List<InetAddress> open = new ArrayList<>();
     private final AtomicBoolean reported = new AtomicBoolean();
+    private final @Nullable NodeTls tls;
+
+    RaftPortGuard(@Nullable NodeTls tls) {
+        this.tls = tls;
+    }
 
     @Override
     public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
-        return builder.bossEventLoopGroup(threads)
+        if (tls != null) {
+ new RaftTls(tls).install(builder);
+ }
+ return builder.bossEventLoopGroup(threads)
                 .workerEventLoopGroup(threads)
                 .channelFactory(() -> {
                     NioServerSocketChannel channel = new NioServerSocketChannel();
@@ -94,6 +105,11 @@ final class RaftPortGuard extends ChannelInboundHandlerAdapter implements GrpcSe
     @Override
     public <Q, P> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, P> call, Metadata headers, ServerCallHandler<Q, P> next) {
+        String refusal = tls == null ? null : tls.refusal(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
+        if (refusal != null) {
+            call.close(Status.UNAUTHENTICATED.withDescription(refusal), new Metadata());
+            return new ServerCall.Listener<>() {};
+        }
         if (RaftServerProtocolServiceGrpc.SERVICE_NAME.equals(
                 call.getMethodDescriptor().getServiceName())) {
             return next.startCall(call, headers);

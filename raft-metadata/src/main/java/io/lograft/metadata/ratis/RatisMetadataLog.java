@@ -1,5 +1,6 @@
 package io.lograft.metadata.ratis;
 
+import io.lograft.security.tls.NodeTls;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.FatalHandler;
 import io.lograft.base.LograftException;
@@ -67,7 +68,8 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
     private final AtomicLong nextCallId = new AtomicLong();
     private final FollowerRepair repair = new FollowerRepair();
     private final CommitBarriers barriers = new CommitBarriers(this);
-    private volatile RaftPortGuard port;
+    private volatile NodeTls tls;
+ private volatile RaftPortGuard port;
 
     private volatile RaftServer server;
     private volatile RaftServer.Division division;
@@ -97,7 +99,12 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
         this.self = RaftPeerId.valueOf(identity.peerId());
     }
 
-    /**
+    /** Secures the Raft port and the connections to other voters. Before {@link #start}. */
+ public void useTls(NodeTls settings) {
+ tls = settings;
+ }
+
+ /**
      * {@inheritDoc}
      *
      * @throws LograftException the port is taken, or the state on disk cannot be read
@@ -109,9 +116,12 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
         RaftStateMachine machine =
                 new RaftStateMachine(new RealDisk(), listener, this::directoryExists, this::endedByOthers, fatal);
         stateMachine = machine;
-        port = new RaftPortGuard();
+        port = new RaftPortGuard(tls);
         Parameters parameters = repair.parameters();
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, port);
+ if (tls != null) {
+ RaftTls.configureDialling(tls, parameters);
+ }
         try {
             RaftServer built = RaftServer.newBuilder()
                     .setServerId(self)

@@ -1,5 +1,9 @@
 package io.lograft.metadata.session;
 
+import io.lograft.metadata.op.AlterQuota;
+import io.lograft.metadata.op.AlterUser;
+import io.lograft.metadata.op.CreateAcls;
+import io.lograft.metadata.op.DeleteAcls;
 import io.lograft.base.CallReply;
 import io.lograft.base.Clock;
 import io.lograft.base.Decision;
@@ -197,7 +201,11 @@ final class ControlCalls {
                                     active.voters().stream().map(Voter::id).collect(Collectors.toSet())),
                             (answer, result) -> error(answer, result.hasError() ? result.getError() : null)
                                     .setUnregisterBroker(result));
-                case DESCRIBE_FEATURES -> sessions.levels().ask(active.voters(), this::describeFeatures);
+                case USER_CHANGE -> run(AlterUser::decide, request.getUserChange(), ControlCalls::outcome);
+case ALTER_QUOTA -> run(AlterQuota::decide, request.getAlterQuota(), ControlCalls::outcome);
+case CREATE_ACLS -> run(CreateAcls::decide, request.getCreateAcls(), (answer, result) -> error(answer, result.hasError() ? result.getError() : null).setCreateAcls(result));
+case DELETE_ACLS -> run(DeleteAcls::decide, request.getDeleteAcls(), (answer, result) -> error(answer, result.hasError() ? result.getError() : null).setDeleteAcls(result));
+case DESCRIBE_FEATURES -> sessions.levels().ask(active.voters(), this::describeFeatures);
                 case UPGRADE_FEATURES -> sessions.levels().ask(active.voters(), this::upgradeFeatures);
                 case ALTER_QUORUM -> alterQuorum(quorumChanges);
                 case REQUEST_NOT_SET ->

@@ -1,5 +1,6 @@
 package io.lograft.security.scram;
 
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -16,7 +17,7 @@ public enum ScramHash {
     /** Kafka's default and minimum. */
     public static final int ITERATIONS = 4_096;
 
-    public static final int SALT_BYTES = 24;
+    public static final int SALT_SEED_BYTES = 16;
 
     private final int bits;
 
@@ -31,6 +32,11 @@ public enum ScramHash {
 
     public int bytes() {
         return bits / Byte.SIZE;
+    }
+
+    /** A salt in the form that Kafka's tools choose, so that salts do not tell who created a user, or whether it exists. */
+    public static byte[] salt(byte[] seed) {
+        return new BigInteger(1, seed, 0, SALT_SEED_BYTES).toString(Character.MAX_RADIX).getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Takes milliseconds. Like Kafka, it does not normalize the password. */

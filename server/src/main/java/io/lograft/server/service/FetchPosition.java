@@ -1,5 +1,7 @@
 package io.lograft.server.service;
 
+import io.lograft.broker.request.Refusal;
+import io.lograft.broker.request.Resource;
 import com.google.protobuf.ByteString;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.partition.PartitionApi;
@@ -69,6 +71,14 @@ final class FetchPosition {
         int bytes = neededBytes == 0 ? bytesMax : Math.min(bytesMax, neededBytes);
         neededBytes = 0;
         source.read(bytes, new Reader(lease));
+    }
+
+    /** Ends the subscription if the caller may not read it any more. */
+    void checkAccess() {
+        Refusal denied = fetch.denial(new Resource.TopicById(id.topicId()));
+        if (denied != null && !closed) {
+            stream.onEnded(this, FetchData.newBuilder().setSubscriptionId(subscriptionId()).setError(Messages.error(denied.code(), denied.message())).setDivergedEndOffset(-1).build());
+        }
     }
 
     void close() {

@@ -1,5 +1,7 @@
 package io.lograft.server.service;
 
+import io.lograft.base.Timer;
+import io.lograft.broker.request.Quotas;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
@@ -63,6 +65,8 @@ final class FetchStream implements LinkHandler<FetchRequest> {
     private FetchPosition waiting;
 
     private boolean reading = true;
+ private final Quotas quotas;
+ private final Timer accessChanges;
     private boolean closed;
 
     FetchStream(BrokerApi broker, Caller caller, FetchScheduler scheduler, Link<FetchResponse> link, EventLoop loop) {
@@ -73,7 +77,13 @@ final class FetchStream implements LinkHandler<FetchRequest> {
         this.memory = broker.memory();
         this.window = new FetchWindow(memory.responses());
         this.scheduler = scheduler;
+        this.quotas = broker.quotas();
+        this.accessChanges = broker.onAccessChange(loop, this::checkAccess);
         scheduler.onOpened();
+    }
+
+    private void checkAccess() {
+        List.copyOf(positions.values()).forEach(FetchPosition::checkAccess);
     }
 
     @Override
@@ -103,6 +113,7 @@ final class FetchStream implements LinkHandler<FetchRequest> {
         }
         closed = true;
         scheduler.onClosed(this);
+ accessChanges.cancel();
         releaseResponse();
         memory.connections().release((long) SUBSCRIPTION_BYTES * positions.size());
         positions.values().forEach(FetchPosition::close);
@@ -188,6 +199,11 @@ final class FetchStream implements LinkHandler<FetchRequest> {
         schedulePump();
     }
 
+    /** The subscription ends without a read. */
+    void onEnded(FetchPosition position, FetchData error) {
+        onRead(position, error, window.newLease());
+    }
+
     /** A read brought nothing, and must be repeated when there is memory and credit. */
     void onDeferred(FetchPosition position) {
         turns.add(position);
@@ -209,6 +225,7 @@ final class FetchStream implements LinkHandler<FetchRequest> {
     /** An equal part of half the pool, so that consumers that stop reading cannot fill it. */
     private long shareBytes() {
         long share = memory.responses().limitBytes() / 2 / Math.max(1, scheduler.openStreams());
+ share = Math.min(share, quotas.fetchBytesMax(caller));
         return Math.max(READ_BYTES_MIN, Math.min(WINDOW_BYTES_MAX, share));
     }
 

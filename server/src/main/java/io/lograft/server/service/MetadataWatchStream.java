@@ -1,5 +1,9 @@
 package io.lograft.server.service;
 
+import io.lograft.base.Timer;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.Resource;
+import java.util.List;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
@@ -14,7 +18,6 @@ import io.lograft.broker.metadata.MetadataWatcher;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Refusal;
-import io.lograft.broker.request.Request;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.ImageDelta;
 import io.lograft.metadata.image.TopicImage;
@@ -45,6 +48,7 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
     private Set<String> names = Set.of();
     private boolean allTopics;
     private boolean watching;
+ private Timer accessChanges = () -> {};
     private boolean closed;
     /** Whether the next answer must be complete. */
     private boolean complete;
@@ -71,10 +75,7 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
                             + ", or all_topics");
             return;
         }
-        Request admitted = request.getAllTopics()
-                ? broker.admitAllMetadata(caller, loop)
-                : broker.admitMetadata(caller, request.getTopicsList(), loop);
-        Refusal refusal = admitted.refusal();
+        Refusal refusal = broker.admitMetadata(caller, List.of(), loop).refusal();
         if (refusal != null) {
             close(refusal.code(), refusal.message());
             return;
@@ -91,12 +92,21 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
         complete = true;
         if (!watching) {
             watching = true;
+ accessChanges = broker.onAccessChange(loop, this::onAccessChange);
             view.watch(this, from -> loop.execute(() -> advance(null, from)));
         } else {
             sendNews(null);
         }
         // One request is answered before the next is read, so that a client that only asks cannot pile up answers.
         link.setReading(!complete);
+    }
+
+    /** The next answer is complete, so that topics appear and disappear as the caller's rights do. */
+    private void onAccessChange() {
+        if (broker.enforcesAcls()) {
+            complete = true;
+            sendNews(null);
+        }
     }
 
     @Override
@@ -108,6 +118,7 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
     public void onClosed(Closed cause) {
         closed = true;
         view.unwatch(this);
+ accessChanges.cancel();
         releaseNames();
     }
 
@@ -154,6 +165,12 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
         sent = newest;
     }
 
+    
+
+    private boolean mayDescribe(String topic) {
+        return broker.allows(caller, RequestKind.WATCH_METADATA, new Resource.Topic(topic));
+    }
+
     private WatchMetadataResponse.Builder begin() {
         return WatchMetadataResponse.newBuilder()
                 .setMetadataVersion(newest.version())
@@ -166,12 +183,14 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
                 .setBrokersChanged(true)
                 .addAllBrokers(ClusterMessages.brokers(newest, caller.listener()));
         if (allTopics) {
-            newest.topics().forEach(topic -> response.addTopics(ClusterMessages.topic(topic)));
+            newest.topics().stream().filter(this::wants).forEach(topic -> response.addTopics(ClusterMessages.topic(topic)));
             return response.build();
         }
         for (String name : names) {
             TopicImage topic = newest.topic(name);
-            if (topic == null) {
+            if (broker.authorize(caller, RequestKind.WATCH_METADATA, new Resource.Topic(name)) != null) {
+                response.addUnknownTopics(name).addDeniedTopics(name);
+            } else if (topic == null) {
                 response.addUnknownTopics(name);
             } else {
                 response.addTopics(ClusterMessages.topic(topic));
@@ -206,6 +225,6 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
     }
 
     private boolean wants(TopicImage topic) {
-        return allTopics || names.contains(topic.name());
+        return (allTopics || names.contains(topic.name())) && mayDescribe(topic.name());
     }
 }

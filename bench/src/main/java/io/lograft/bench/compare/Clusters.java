@@ -3,12 +3,15 @@ package io.lograft.bench.compare;
 import io.lograft.base.Clock;
 import io.lograft.bench.kafka.KafkaCluster;
 import io.lograft.bench.kafka.KafkaJava;
+import io.lograft.bench.tls.ClientAccess;
+import io.lograft.bench.tls.ClusterKeys;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The clusters of all competitors, each started when the first of them needs it; ended together. */
 final class Clusters implements AutoCloseable {
@@ -18,28 +21,36 @@ final class Clusters implements AutoCloseable {
     private final Path distribution;
     private final Path kafkaLibraries;
     private final Clock clock;
+    private final @Nullable EqualTls tls;
+    private final Map<String, String> adminLogin;
+    private final Map<String, String> login;
     private final List<Closeable> open = new ArrayList<>();
     private LograftCluster lograft;
+    private LograftCluster baseline;
     private KafkaCluster kafka;
 
-    Clusters(Path directory, Path distribution, Path kafkaLibraries, Clock clock) {
+    Clusters(Path directory, Path distribution, Path kafkaLibraries, Clock clock, @Nullable EqualTls tls) {
         this.directory = directory;
         this.distribution = distribution;
         this.kafkaLibraries = kafkaLibraries;
         this.clock = clock;
+        this.tls = tls;
+        this.adminLogin = tls == null ? Map.of() : tls.keys().certificateLogin(ClusterKeys.ADMIN);
+        this.login = tls == null ? Map.of() : tls.load();
     }
 
     Contestant contestant(Competitor competitor) throws IOException {
         String name = competitor.toString();
         Contestant contestant = switch (competitor) {
-            case LOGRAFT -> new LograftContestant(name, lograft(), "ack");
-            case LOGRAFT_ASYNC -> new LograftContestant(name, lograft(), "async");
-            case LOGRAFT_KAFKA_CLIENT -> new KafkaClientOnLograft(name, lograft());
-            case LOGRAFT_BASELINE -> new LograftContestant(name, baseline(), "ack");
-            case LOGRAFT_BASELINE_KAFKA_CLIENT -> new KafkaClientOnLograft(name, baseline());
-            case KAFKA -> new KafkaContestant(name, kafka(), Map.of());
-            case KAFKA_FSYNC -> new KafkaContestant(name, kafka(), Map.of("flush.messages", "1"));
-            case KAFKA_SERIAL -> new KafkaContestant(name, startKafka(name, KafkaJava.SERIAL), Map.of());
+            case LOGRAFT -> new LograftContestant(name, lograft(), "ack", login);
+            case LOGRAFT_ASYNC -> new LograftContestant(name, lograft(), "async", login);
+            case LOGRAFT_KAFKA_CLIENT -> new KafkaClientOnLograft(name, lograft(), login);
+            case LOGRAFT_BASELINE -> new LograftContestant(name, baseline(), "ack", login);
+            case LOGRAFT_BASELINE_KAFKA_CLIENT -> new KafkaClientOnLograft(name, baseline(), login);
+            case KAFKA -> new KafkaContestant(name, kafka(), Map.of(), adminLogin, login);
+            case KAFKA_FSYNC -> new KafkaContestant(name, kafka(), Map.of("flush.messages", "1"), adminLogin, login);
+            case KAFKA_SERIAL ->
+                new KafkaContestant(name, startKafka(name, KafkaJava.SERIAL), Map.of(), adminLogin, login);
         };
         open.add(contestant);
         return contestant;
@@ -47,8 +58,7 @@ final class Clusters implements AutoCloseable {
 
     private LograftCluster lograft() throws IOException {
         if (lograft == null) {
-            lograft = new LograftCluster(directory.resolve("lograft"), distribution, clock);
-            open.add(lograft);
+            lograft = startLograft("lograft", distribution);
         }
         return lograft;
     }
@@ -59,8 +69,19 @@ final class Clusters implements AutoCloseable {
             throw new IOException(
                     "LOGRAFT_BASELINE is not set; set it to a distribution, such as the output of `torture/release COMMIT`");
         }
-        LograftCluster cluster = new LograftCluster(directory.resolve("baseline"), Path.of(other), clock);
+        if (baseline == null) {
+            baseline = startLograft("baseline", Path.of(other));
+        }
+        return baseline;
+    }
+
+    private LograftCluster startLograft(String name, Path home) throws IOException {
+        LograftCluster cluster =
+                new LograftCluster(directory.resolve(name), home, clock, tls == null ? null : tls.keys());
         open.add(cluster);
+        if (tls != null) {
+            tls.admitToLograft(cluster.admin(), cluster.firstNodePort());
+        }
         return cluster;
     }
 
@@ -73,9 +94,13 @@ final class Clusters implements AutoCloseable {
 
     private KafkaCluster startKafka(String name, List<String> jvmOptions) throws IOException {
         KafkaJava java = new KafkaJava(kafkaLibraries, jvmOptions);
-        KafkaCluster cluster = new KafkaCluster(directory.resolve(name), NODES, java, Map.of());
+        KafkaCluster cluster =
+                new KafkaCluster(directory.resolve(name), NODES, java, tls == null ? Map.of() : tls.kafkaOptions());
         open.add(cluster);
-        cluster.start();
+        cluster.start(adminLogin);
+        if (tls != null) {
+            tls.admitToKafka(new ClientAccess(cluster.bootstrapServers(), adminLogin));
+        }
         return cluster;
     }
 

@@ -45,7 +45,11 @@ public final class CompareMain {
         Clock clock = new SystemClock();
         try (WorkingDirectory directory = WorkingDirectory.make(options.directory())) {
             refuseMemory(directory.path());
-            try (Clusters clusters = new Clusters(directory.path(), path("distribution"), path("kafka"), clock)) {
+            EqualTls tls = options.tls() ? new EqualTls(directory.path().resolve("tls")) : null;
+            if (tls != null) {
+                System.out.println(tls + ", client certificates, ACLs");
+            }
+            try (Clusters clusters = new Clusters(directory.path(), path("distribution"), path("kafka"), clock, tls)) {
                 List<Contestant> contestants = new ArrayList<>();
                 for (Competitor competitor : options.competitors()) {
                     progress("starting " + competitor);

@@ -9,7 +9,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /** What {@code bench/compare} takes. Without annotations: this module's processor is JMH's, and the compiler minds others. */
-record CompareOptions(List<Cell> cells, List<Competitor> competitors, Comparison.Pace pace, Path directory) {
+record CompareOptions(
+        List<Cell> cells, List<Competitor> competitors, Comparison.Pace pace, Path directory, boolean tls) {
     private static final Comparison.Pace QUICK = new Comparison.Pace(3, 12_000, 5_000);
     private static final long MS = 1_000;
 
@@ -31,6 +32,11 @@ record CompareOptions(List<Cell> cells, List<Competitor> competitors, Comparison
     private static final OptionSpec QUICK_LOOK = OptionSpec.builder("--quick")
             .type(boolean.class)
             .description("Short run, about a minute per competitor and cell: 3 rounds of 5 s after 12 s of warm-up.")
+            .build();
+    private static final OptionSpec TLS = OptionSpec.builder("--tls")
+            .type(boolean.class)
+            .description(
+                    "Use TLS for clients and between nodes, client certificates and ACLs, equal for all competitors.")
             .build();
     private static final OptionSpec DIRECTORY = OptionSpec.builder("--directory")
             .type(Path.class)
@@ -66,7 +72,7 @@ record CompareOptions(List<Cell> cells, List<Competitor> competitors, Comparison
                         "Run Lograft and Kafka under the same load, alternately, and print medians and ratios.",
                         "Three nodes each, replication factor 3, two in sync, acks=all, idempotent, batches of 64 KiB,"
                                 + " random values, linger 0 in latency cells and 5 ms in the others.");
-        List.of(CELLS, COMPETITORS, ROUNDS, WARM_UP, SECONDS, QUICK_LOOK, DIRECTORY)
+        List.of(CELLS, COMPETITORS, ROUNDS, WARM_UP, SECONDS, QUICK_LOOK, TLS, DIRECTORY)
                 .forEach(command::addOption);
         return command;
     }
@@ -80,7 +86,8 @@ record CompareOptions(List<Cell> cells, List<Competitor> competitors, Comparison
                         ? QUICK
                         : new Comparison.Pace(
                                 number(given, ROUNDS), number(given, WARM_UP) * MS, number(given, SECONDS) * MS),
-                value(given, DIRECTORY));
+                value(given, DIRECTORY),
+                given.hasMatchedOption(TLS));
     }
 
     private static String[] words(ParseResult given, OptionSpec option) {

@@ -2,12 +2,11 @@ package io.lograft.bench.compare;
 
 import io.lograft.bench.kafka.KafkaLoadConsumer;
 import io.lograft.bench.kafka.KafkaLoadProducer;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.cli.load.LoadConsumer;
 import io.lograft.cli.load.LoadProducer;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -17,14 +16,14 @@ import org.jspecify.annotations.NullMarked;
 /** A cluster that is loaded through Kafka's Java client. */
 @NullMarked
 abstract class KafkaClientContestant implements Contestant {
-    private final String bootstrapServers;
+    private final ClientAccess load;
 
-    KafkaClientContestant(String bootstrapServers) {
-        this.bootstrapServers = bootstrapServers;
+    KafkaClientContestant(ClientAccess load) {
+        this.load = load;
     }
 
-    final Map<String, Object> bootstrap() {
-        return Map.of(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
+    private Map<String, Object> bootstrap() {
+        return load.kafka(Map.of());
     }
 
     @Override
@@ -62,7 +61,7 @@ abstract class KafkaClientContestant implements Contestant {
     }
 
     private Map<String, Object> options(int lingerMs, int deliveryMs) {
-        Map<String, Object> options = new HashMap<>(bootstrap());
+        Map<String, Object> options = bootstrap();
         options.put(ProducerConfig.ACKS_CONFIG, "all");
         options.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
         options.put(ProducerConfig.BATCH_SIZE_CONFIG, BATCH_BYTES);

@@ -1,7 +1,9 @@
 package io.lograft.bench.compare;
 
+import io.lograft.bench.tls.ClientAccess;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /** Lograft with Kafka's Java client. */
@@ -9,9 +11,9 @@ import org.jspecify.annotations.NullMarked;
 final class KafkaClientOnLograft extends KafkaClientContestant {
     private final LograftContestant lograft;
 
-    KafkaClientOnLograft(String name, LograftCluster cluster) {
-        super(cluster.bootstrapServers());
-        this.lograft = new LograftContestant(name, cluster, "ack");
+    KafkaClientOnLograft(String name, LograftCluster cluster, Map<String, String> login) {
+        super(new ClientAccess(cluster.bootstrapServers(), login));
+        this.lograft = new LograftContestant(name, cluster, "ack", login);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.lograft.bench.compare;
 import io.lograft.bench.kafka.KafkaCluster;
 import io.lograft.bench.kafka.KafkaFlushes;
 import io.lograft.bench.kafka.KafkaNode;
+import io.lograft.bench.tls.ClientAccess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,15 +26,21 @@ final class KafkaContestant extends KafkaClientContestant {
     private final List<KafkaFlushes> flushes = new ArrayList<>();
 
     /** @param topicConfigs beside {@code min.insync.replicas} */
-    KafkaContestant(String name, KafkaCluster cluster, Map<String, String> topicConfigs) throws IOException {
-        super(cluster.bootstrapServers());
+    KafkaContestant(
+            String name,
+            KafkaCluster cluster,
+            Map<String, String> topicConfigs,
+            Map<String, String> adminLogin,
+            Map<String, String> login)
+            throws IOException {
+        super(new ClientAccess(cluster.bootstrapServers(), login));
         this.name = name;
         this.cluster = cluster;
         this.topicConfigs = new HashMap<>(topicConfigs);
         this.topicConfigs.put("min.insync.replicas", Integer.toString(MIN_IN_SYNC));
         // Not a minute later, in somebody else's round: a disk that gives space back answers nobody for a while.
         this.topicConfigs.put("file.delete.delay.ms", "0");
-        this.admin = Admin.create(bootstrap());
+        this.admin = Admin.create(new ClientAccess(cluster.bootstrapServers(), adminLogin).kafka(Map.of()));
         for (KafkaNode node : cluster.nodes()) {
             flushes.add(KafkaFlushes.of(node));
         }

@@ -1,6 +1,10 @@
 package io.lograft.bench.compare;
 
+import io.lograft.base.Address;
 import io.lograft.base.Clock;
+import io.lograft.bench.tls.ClientAccess;
+import io.lograft.bench.tls.ClusterKeys;
+import io.lograft.bench.tls.NodePages;
 import io.lograft.cli.local.LocalCluster;
 import io.lograft.cli.local.LocalNode;
 import io.lograft.cli.local.NodeProcess;
@@ -8,13 +12,17 @@ import io.lograft.cli.local.NodeStarter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Three Lograft nodes as {@code lograft up} starts them; ended by {@link #close}, or when this process ends. */
 public final class LograftCluster implements Closeable {
@@ -26,19 +34,43 @@ public final class LograftCluster implements Closeable {
     private static final Duration END_LIMIT = Duration.ofSeconds(30);
 
     private final LocalCluster cluster;
+    private final Map<String, String> adminLogin;
+    private final NodePages pages;
     private final Thread lastResort = new Thread(this::killAll, "end-of-lograft");
 
     /** @param directory an absent directory of the cluster's own; whoever named it deletes it */
     public LograftCluster(Path directory, Path distribution, Clock clock) throws IOException {
+        this(directory, distribution, clock, null);
+    }
+
+    /** With keys, all ports use TLS and ACLs are enforced. */
+    public LograftCluster(Path directory, Path distribution, Clock clock, @Nullable ClusterKeys keys)
+            throws IOException {
+        this.adminLogin = keys == null ? Map.of() : keys.certificateLogin(ClusterKeys.ADMIN);
+        this.pages = keys == null ? NodePages.PLAINTEXT : new NodePages(keys.tls(ClusterKeys.ADMIN));
         int basePort = IntStream.iterate(FROM_PORT, port -> port < TO_PORT, port -> port + STEP)
                 .filter(port -> isFree(LocalCluster.planned(directory, NODES, port)))
                 .findFirst()
                 .orElseThrow(() -> new IOException("no free ports within " + FROM_PORT + ".." + TO_PORT));
         cluster = LocalCluster.planned(directory, NODES, basePort);
         cluster.record();
+        if (keys != null) {
+            for (LocalNode node : cluster.nodes()) {
+                secure(node, keys);
+            }
+        }
         Runtime.getRuntime().addShutdownHook(lastResort);
         new NodeStarter(distribution.resolve("bin").resolve("lograft"), clock)
                 .bringUp(cluster.nodes(), READY_LIMIT_MS, state -> {});
+    }
+
+    private static void secure(LocalNode node, ClusterKeys keys) throws IOException {
+        String name = "node-" + node.id();
+        keys.issueNode(name, node.clientAddress().host());
+        // NodeStarter does not have these keys, and asks for readiness in plaintext.
+        List<String> lines = new ArrayList<>(List.of("plaintext.listeners=http"));
+        keys.nodeOptions(name).forEach((option, value) -> lines.add(option + "=" + value));
+        Files.write(node.configFile(), lines, StandardOpenOption.APPEND);
     }
 
     private static boolean isFree(LocalCluster planned) {
@@ -54,6 +86,14 @@ public final class LograftCluster implements Closeable {
         return cluster.bootstrapServer();
     }
 
+    public ClientAccess admin() {
+        return new ClientAccess(bootstrapServers(), adminLogin);
+    }
+
+    Address firstNodePort() {
+        return cluster.node(1).nodeAddress();
+    }
+
     public List<ProcessHandle> processes() {
         return cluster.nodes().stream()
                 .map(NodeProcess::of)
@@ -66,19 +106,19 @@ public final class LograftCluster implements Closeable {
     double figure(String name) throws IOException {
         double sum = 0;
         for (LocalNode node : cluster.nodes()) {
-            sum += figure(URI.create("http://" + node.httpAddress() + "/metrics"), name);
+            sum += figure(node.httpAddress(), name);
         }
         return sum;
     }
 
-    private static double figure(URI page, String name) throws IOException {
-        try (InputStream body = page.toURL().openStream()) {
+    private double figure(Address http, String name) throws IOException {
+        try (InputStream body = pages.open(http, "/metrics").getInputStream()) {
             return new String(body.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> line.startsWith(name + " "))
                     .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))
                     .findFirst()
-                    .orElseThrow(() -> new IOException(page + " has no figure " + name));
+                    .orElseThrow(() -> new IOException(http + " has no figure " + name));
         }
     }
 

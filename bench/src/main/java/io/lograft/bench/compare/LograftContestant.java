@@ -1,5 +1,6 @@
 package io.lograft.bench.compare;
 
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.cli.load.LoadConsumer;
 import io.lograft.cli.load.LoadProducer;
 import io.lograft.cli.load.LograftLoadConsumer;
@@ -18,14 +19,18 @@ final class LograftContestant implements Contestant {
     private final String name;
     private final LograftCluster cluster;
     private final String flush;
+    private final ClientAccess load;
     private final LograftClient client;
+    private final LograftClient operator;
 
     /** @param flush the topics' {@code flush}: ack or async */
-    LograftContestant(String name, LograftCluster cluster, String flush) {
+    LograftContestant(String name, LograftCluster cluster, String flush, Map<String, String> login) {
         this.name = name;
         this.cluster = cluster;
         this.flush = flush;
-        this.client = LograftClient.connect(cluster.bootstrapServers());
+        this.load = new ClientAccess(cluster.bootstrapServers(), login);
+        this.client = load.connect();
+        this.operator = cluster.admin().connect();
     }
 
     @Override
@@ -40,7 +45,7 @@ final class LograftContestant implements Contestant {
 
     @Override
     public int controller() {
-        return client.admin().describeCluster().join().controllerId() - 1;
+        return operator.admin().describeCluster().join().controllerId() - 1;
     }
 
     @Override
@@ -51,14 +56,14 @@ final class LograftContestant implements Contestant {
     @Override
     public void createTopic(String topic, int partitions) {
         Map<String, String> configs = Map.of("flush", flush, "min.insync.replicas", Integer.toString(MIN_IN_SYNC));
-        client.admin()
+        operator.admin()
                 .createTopic(new NewTopic(topic, partitions, REPLICAS, configs))
                 .join();
     }
 
     @Override
     public void deleteTopic(String topic) {
-        client.admin().deleteTopic(topic).join();
+        operator.admin().deleteTopic(topic).join();
     }
 
     @Override
@@ -74,7 +79,7 @@ final class LograftContestant implements Contestant {
     @Override
     public TransactionalProducer transactionalProducer(String transactionalId, int lingerMs) {
         // Kafka's producers cannot share connections either.
-        LograftClient own = LograftClient.connect(cluster.bootstrapServers());
+        LograftClient own = load.connect();
         Producer producer = own.producer(
                 config(lingerMs, DELIVERY_TIMEOUT_MS).with(ProducerConfig.TRANSACTIONAL_ID, transactionalId));
         producer.initTransactions();
@@ -119,5 +124,6 @@ final class LograftContestant implements Contestant {
     @Override
     public void close() {
         client.close();
+        operator.close();
     }
 }

@@ -65,7 +65,8 @@ public final class ScaleMain {
                         directory.path(),
                         Path.of(System.getProperty("lograft.distribution")),
                         Path.of(System.getProperty("lograft.kafka")),
-                        clock)) {
+                        clock,
+                        null)) {
             Contestant contestant = clusters.contestant(competitor);
             double created = create(contestant);
             TimeUnit.SECONDS.sleep(SETTLE_S);

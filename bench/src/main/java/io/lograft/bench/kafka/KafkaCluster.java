@@ -1,5 +1,6 @@
 package io.lograft.bench.kafka;
 
+import io.lograft.bench.tls.ClientAccess;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -101,17 +102,19 @@ public final class KafkaCluster implements Closeable {
 
     /** Starts the nodes that do not run, and waits until all have joined the cluster. */
     public void start() throws IOException {
+        start(Map.of());
+    }
+
+    /** As {@link #start()}, asking the nodes with these security properties. */
+    public void start(Map<String, String> login) throws IOException {
         for (KafkaNode node : nodes) {
             if (!node.isAlive()) {
                 node.start();
             }
         }
         long deadlineNs = System.nanoTime() + READY_LIMIT_NS;
-        try (Admin admin = Admin.create(Map.of(
-                AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG,
-                bootstrapServers(),
-                AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG,
-                REQUEST_TIMEOUT_MS))) {
+        try (Admin admin = Admin.create(new ClientAccess(bootstrapServers(), login)
+                .kafka(Map.of(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MS)))) {
             while (liveNodes(admin) < nodes.size()) {
                 if (System.nanoTime() - deadlineNs > 0) {
                     throw new IOException("Kafka's nodes have not found each other within "

@@ -1,0 +1,5 @@
+/** Certificates and ACLs for the secure clusters of benchmarks and fault scenarios. */
+@NullMarked
+package io.lograft.bench.tls;
+
+import org.jspecify.annotations.NullMarked;

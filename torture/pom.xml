@@ -55,7 +55,7 @@
       <type>test-jar</type>
     </dependency>
     <dependency>
-      <!-- Starts a real Apache Kafka, and has its client; for torture/run with a broker of that name alone. -->
+      <!-- Sets up TLS, starts a real Apache Kafka, and has its client. -->
       <groupId>io.lograft</groupId>
       <artifactId>lograft-bench</artifactId>
       <version>${project.version}</version>

@@ -138,6 +138,12 @@ public final class TortureMain implements Callable<Integer> {
     private Product client;
 
     @Option(
+            names = "--secure",
+            description =
+                    "Use TLS on all ports and ACLs. The load logs in with a password and has only the rights it needs.")
+    private boolean secure;
+
+    @Option(
             names = "--node-option",
             paramLabel = "NAME=VALUE",
             description = "Override an option on every node. May be repeated.")
@@ -209,7 +215,8 @@ public final class TortureMain implements Callable<Integer> {
                 kills,
                 minutes,
                 warmUpSeconds == null ? Settings.USUAL_WARM_UP : warmUpSeconds * 1_000L,
-                keep);
+                keep,
+                secure);
         Runner runner = new Runner(settings, broker(), clock, line -> System.err.println("torture: " + line));
         List<Report> reports = new ArrayList<>();
         for (Scenario scenario : scenarios) {
@@ -238,7 +245,20 @@ public final class TortureMain implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "an upgrade from which release? Name a distribution or a commit: --old HEAD~1");
         }
+        if (secure) {
+            scenarios.forEach(this::requireSecureForm);
+        }
         return scenarios;
+    }
+
+    private void requireSecureForm(Scenario scenario) {
+        String obstacle =
+                product == Product.kafka ? "Kafka's nodes are set up in plaintext" : scenario.obstacleToSecure();
+        if (!obstacle.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "'" + scenario.name() + "' cannot run with --secure: " + obstacle + "; omit the option");
+        }
     }
 
     private List<Scenario> named(String name) {

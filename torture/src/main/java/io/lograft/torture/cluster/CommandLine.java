@@ -1,5 +1,6 @@
 package io.lograft.torture.cluster;
 
+import io.lograft.bench.tls.ClientAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,12 +13,12 @@ public final class CommandLine {
     private static final long LIMIT_SECONDS = 300;
 
     private final NodeCommand command;
-    private final String bootstrapServers;
+    private final ClientAccess access;
     private final Path directory;
 
-    CommandLine(NodeCommand command, String bootstrapServers, Path directory) {
+    CommandLine(NodeCommand command, ClientAccess access, Path directory) {
         this.command = command;
-        this.bootstrapServers = bootstrapServers;
+        this.access = access;
         this.directory = directory;
     }
 
@@ -25,7 +26,11 @@ public final class CommandLine {
     public String run(List<String> arguments) throws IOException {
         List<String> words = new ArrayList<>(arguments);
         words.add("--bootstrap-server");
-        words.add(bootstrapServers);
+        words.add(access.bootstrapServers());
+        if (!access.login().isEmpty()) {
+            words.add("--command-config");
+            words.add(access.write(directory.resolve("command.properties")).toString());
+        }
         Path out = Files.createTempFile(directory, "command", ".out");
         Path err = Files.createTempFile(directory, "command", ".err");
         Process process = new ProcessBuilder(command.other(words))

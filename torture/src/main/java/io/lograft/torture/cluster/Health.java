@@ -1,10 +1,8 @@
 package io.lograft.torture.cluster;
 
-import io.lograft.base.Address;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
 /** Asks a node over HTTP how it is. */
@@ -15,30 +13,29 @@ final class Health {
     private Health() {}
 
     /** A figure of the node's metrics page, without labels. */
-    static double figure(Address http, String name) throws IOException {
-        HttpURLConnection connection = open(http, "/metrics");
+    static double figure(NodeProcess node, String name) throws IOException {
+        HttpURLConnection connection = open(node, "/metrics");
         try (InputStream body = connection.getInputStream()) {
             String page = new String(body.readAllBytes(), StandardCharsets.UTF_8);
             return page.lines()
                     .filter(line -> line.startsWith(name + " "))
                     .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))
                     .findFirst()
-                    .orElseThrow(() -> new IOException(http + " has no figure " + name));
+                    .orElseThrow(() -> new IOException(node.addresses().http() + " has no figure " + name));
         }
     }
 
-    private static HttpURLConnection open(Address http, String path) throws IOException {
-        HttpURLConnection connection =
-                (HttpURLConnection) URI.create("http://" + http + path).toURL().openConnection();
+    private static HttpURLConnection open(NodeProcess node, String path) throws IOException {
+        HttpURLConnection connection = node.pages().open(node.addresses().http(), path);
         connection.setConnectTimeout(TIMEOUT_MS);
         connection.setReadTimeout(TIMEOUT_MS);
         return connection;
     }
 
     /** Null if the node is ready, else why not. */
-    static String obstacle(Address http) {
+    static String obstacle(NodeProcess node) {
         try {
-            HttpURLConnection connection = open(http, "/health/ready");
+            HttpURLConnection connection = open(node, "/health/ready");
             if (connection.getResponseCode() == HttpURLConnection.HTTP_OK) {
                 return null;
             }

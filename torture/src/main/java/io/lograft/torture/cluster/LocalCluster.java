@@ -1,5 +1,7 @@
 package io.lograft.torture.cluster;
 
+import io.lograft.bench.tls.ClientAccess;
+import io.lograft.security.tls.TlsMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +27,7 @@ public final class LocalCluster implements AutoCloseable {
     private final NodeKind kind;
     private final Map<String, String> options;
     private final Await await;
+    private final ClusterSecurity security;
     private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
     private final List<NodeProcess> controllers = new CopyOnWriteArrayList<>();
     private int newestId;
@@ -59,6 +62,7 @@ public final class LocalCluster implements AutoCloseable {
         this.kind = kind;
         this.options = options;
         this.await = await;
+        this.security = new ClusterSecurity(site.directory().resolve("tls"));
         refuseTakenPorts(size + controllers);
         for (int id = 1; id <= size; id++) {
             add();
@@ -81,15 +85,47 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Prepares one more node, with the next id; its {@code quorum.voters} are those of the others. */
     public NodeProcess add() throws IOException {
-        NodeProcess node = prepare(controllersApart ? "broker" : "controller,broker");
+        NodeProcess node = prepare(brokerRoles());
         nodes.add(node);
         return node;
+    }
+
+    private String brokerRoles() {
+        return controllersApart ? "broker" : "controller,broker";
+    }
+
+    /** Rewrites every node's configuration, for its next start. ACLs are enforced with {@link TlsMode#REQUIRE} only. */
+    public void configureTls(TlsMode mode) throws IOException {
+        security.setMode(mode);
+        for (NodeProcess node : processes()) {
+            kind.prepare(node, settings(node, controllers.contains(node) ? "controller" : brokerRoles()));
+        }
+    }
+
+    /** Before the first start: TLS on all ports and for all clients, and ACLs. */
+    public void secure() throws IOException {
+        configureTls(TlsMode.REQUIRE);
+        security.moveClientsToTls();
+    }
+
+    public ClusterSecurity security() {
+        return security;
+    }
+
+    /** For clients that may do everything. */
+    public ClientAccess admin() {
+        return new ClientAccess(bootstrapServers(), security.adminLogin());
+    }
+
+    /** For the checked load, which has only the rights that it was granted. */
+    public ClientAccess load() {
+        return new ClientAccess(bootstrapServers(), security.loadLogin());
     }
 
     private NodeProcess prepare(String roles) throws IOException {
         int id = ++newestId;
         NodeProcess node = new NodeProcess(
-                id, site.hosts().of(id), addresses(id), site.directory().resolve("node-" + id), kind);
+                id, site.hosts().of(id), addresses(id), site.directory().resolve("node-" + id), kind, security);
         Files.createDirectories(node.dataDirectory());
         kind.prepare(node, settings(node, roles));
         return node;
@@ -106,7 +142,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** What operators type. */
     public CommandLine commandLine() {
-        return new CommandLine(kind.command(), bootstrapServers(), site.directory());
+        return new CommandLine(kind.command(), admin(), site.directory());
     }
 
     /** Where a node of a cluster in this directory keeps everything. */
@@ -124,8 +160,7 @@ public final class LocalCluster implements AutoCloseable {
         all.put("roles", roles);
         all.put("quorum.voters", String.join(",", quorum));
         all.put("bind.address", node.host().address());
-        // Nobody else reaches these addresses.
-        all.put("allow.plaintext", "true");
+        all.putAll(security.nodeOptions(node));
         all.put("data.dir", node.dataDirectory().toString());
         all.put("client.port", Integer.toString(node.addresses().client().port()));
         all.put("node.port", Integer.toString(node.addresses().node().port()));

@@ -24,6 +24,6 @@ public record LograftNodes(NodeCommand command, Map<String, String> options) imp
 
     @Override
     public String obstacle(NodeProcess node) {
-        return Health.obstacle(node.addresses().http());
+        return Health.obstacle(node);
     }
 }

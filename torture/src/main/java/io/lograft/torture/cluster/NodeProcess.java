@@ -1,5 +1,6 @@
 package io.lograft.torture.cluster;
 
+import io.lograft.bench.tls.NodePages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,16 +16,18 @@ public final class NodeProcess {
     private final NodeAddresses addresses;
     private final Path directory;
     private final NodeKind kind;
+    private final ClusterSecurity security;
     private NodeCommand command;
     private volatile Process process;
     private boolean stopped;
 
-    NodeProcess(int id, Host host, NodeAddresses addresses, Path directory, NodeKind kind) {
+    NodeProcess(int id, Host host, NodeAddresses addresses, Path directory, NodeKind kind, ClusterSecurity security) {
         this.id = id;
         this.host = host;
         this.addresses = addresses;
         this.directory = directory;
         this.kind = kind;
+        this.security = security;
         this.command = kind.command();
     }
 
@@ -145,7 +148,11 @@ public final class NodeProcess {
 
     /** A figure of its metrics page. */
     public double figure(String name) throws IOException {
-        return Health.figure(addresses.http(), name);
+        return Health.figure(this, name);
+    }
+
+    NodePages pages() {
+        return security.pages();
     }
 
     /** Resident memory in KiB as Linux says; -1 where it does not. */

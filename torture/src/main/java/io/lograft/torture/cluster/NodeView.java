@@ -7,6 +7,7 @@ import io.lograft.base.Clock;
 import io.lograft.base.Closed;
 import io.lograft.base.TopicId;
 import io.lograft.base.real.Fault;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.client.grpc.GrpcNet;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.client.grpc.NettyLoops;
@@ -42,9 +43,9 @@ public final class NodeView implements ClusterView {
     private final NettyLoops loops;
     private final GrpcNet net;
 
-    public NodeView(Clock clock) {
+    public NodeView(Clock clock, ClientAccess access) {
         this.loops = new NettyLoops("node-view", 1, clock, new Fault());
-        this.net = new GrpcNet(loops, MethodTable.ofPublicApi());
+        this.net = new GrpcNet(loops, MethodTable.ofPublicApi(), "node-view", access.security());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.lograft.torture.group;
 
 import io.lograft.base.TopicPartition;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.client.Consumer;
 import io.lograft.client.LograftClient;
 import io.lograft.client.OffsetAndMetadata;
@@ -17,8 +18,8 @@ public final class GroupProgress implements AutoCloseable {
     private final ResultStore store;
 
     /** @param directory of the members */
-    public GroupProgress(String bootstrapServers, String topic, int partitionCount, Path directory) {
-        this.client = LograftClient.connect(bootstrapServers);
+    public GroupProgress(ClientAccess access, String topic, int partitionCount, Path directory) {
+        this.client = access.connect();
         this.partitions = IntStream.range(0, partitionCount)
                 .mapToObj(partition -> new TopicPartition(topic, partition))
                 .toList();

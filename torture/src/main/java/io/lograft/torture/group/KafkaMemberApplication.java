@@ -3,11 +3,11 @@ package io.lograft.torture.group;
 import io.lograft.base.Clock;
 import io.lograft.base.real.LoopThread;
 import io.lograft.base.real.SystemClock;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.torture.load.HarnessFault;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
@@ -54,17 +54,16 @@ public final class KafkaMemberApplication {
         }
     }
 
-    private static Map<String, Object> config(String[] args, String group) {
-        return new HashMap<>(Map.of(
-                "bootstrap.servers",
-                args[0],
-                "client.id",
-                args[2] + "-" + group,
-                "group.id",
-                group,
-                "auto.offset.reset",
-                "earliest",
-                "enable.auto.commit",
-                false));
+    private static Map<String, Object> config(String[] args, String group) throws IOException {
+        return ClientAccess.read(Path.of(args[0]))
+                .kafka(Map.of(
+                        "client.id",
+                        args[2] + "-" + group,
+                        "group.id",
+                        group,
+                        "auto.offset.reset",
+                        "earliest",
+                        "enable.auto.commit",
+                        false));
     }
 }

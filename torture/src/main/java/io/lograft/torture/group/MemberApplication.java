@@ -3,6 +3,7 @@ package io.lograft.torture.group;
 import io.lograft.base.Clock;
 import io.lograft.base.real.LoopThread;
 import io.lograft.base.real.SystemClock;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.client.ConsumerConfig;
 import io.lograft.client.LograftClient;
 import io.lograft.torture.load.HarnessFault;
@@ -12,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A process that is a member of two groups: {@code BOOTSTRAP TOPIC NAME DIRECTORY}. One group remembers its offsets, the
+ * A process that is a member of two groups: {@code CLIENT_FILE TOPIC NAME DIRECTORY}. One group remembers its offsets, the
  * other keeps them with its results. Runs until its standard input ends, then leaves both in good order.
  */
 public final class MemberApplication {
@@ -34,8 +35,8 @@ public final class MemberApplication {
         Clock clock = new SystemClock();
         try (MemberJournal committing = new MemberJournal(journal(directory, args[2], COMMITTING), clock);
                 MemberJournal storing = new MemberJournal(journal(directory, args[2], STORING), clock);
-                LograftClient client = LograftClient.builder()
-                        .bootstrapServers(args[0])
+                LograftClient client = ClientAccess.read(Path.of(args[0]))
+                        .builder()
                         .clientId(args[2])
                         .connect(Duration.ofSeconds(30))) {
             StoredProgress results = new StoredProgress(new ResultStore(directory), storing);

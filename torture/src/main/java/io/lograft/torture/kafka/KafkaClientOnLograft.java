@@ -1,6 +1,7 @@
 package io.lograft.torture.kafka;
 
 import io.lograft.base.Clock;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.torture.cluster.ClusterView;
 import io.lograft.torture.cluster.NodeCommand;
 import io.lograft.torture.cluster.NodeKind;
@@ -20,13 +21,13 @@ public record KafkaClientOnLograft(LograftUnderTest lograft) implements BrokerUn
     }
 
     @Override
-    public ClusterView view(Clock clock) {
-        return lograft.view(clock);
+    public ClusterView view(Clock clock, ClientAccess admin) {
+        return lograft.view(clock, admin);
     }
 
     @Override
-    public ClusterClient connect(String bootstrapServers) {
-        return new KafkaClusterClient(bootstrapServers);
+    public ClusterClient connect(ClientAccess access) {
+        return new KafkaClusterClient(access);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.lograft.torture.kafka;
 
 import io.lograft.base.Clock;
 import io.lograft.bench.kafka.KafkaJava;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.torture.cluster.ClusterView;
 import io.lograft.torture.cluster.NodeCommand;
 import io.lograft.torture.cluster.NodeKind;
@@ -25,13 +26,13 @@ public record KafkaUnderTest(Path libraries, Map<String, String> options) implem
     }
 
     @Override
-    public ClusterView view(Clock clock) {
+    public ClusterView view(Clock clock, ClientAccess admin) {
         return new KafkaView();
     }
 
     @Override
-    public ClusterClient connect(String bootstrapServers) {
-        return new KafkaClusterClient(bootstrapServers);
+    public ClusterClient connect(ClientAccess access) {
+        return new KafkaClusterClient(access);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.lograft.torture.load;
 
 import io.lograft.base.Clock;
 import io.lograft.base.TopicPartition;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
 import io.lograft.client.ConsumerRecord;
@@ -55,8 +56,8 @@ public final class FollowedStream implements AutoCloseable {
      */
     public record Loss(long records, long oldestMs, int told, List<String> violations) {}
 
-    public FollowedStream(String bootstrapServers, String topic, int partitions, int ratePerSecond, Clock clock) {
-        this.client = LograftClient.connect(bootstrapServers);
+    public FollowedStream(ClientAccess access, String topic, int partitions, int ratePerSecond, Clock clock) {
+        this.client = access.connect();
         this.topic = topic;
         this.partitions = partitions;
         this.target = new NumberedSender.Target(topic, partitions, ratePerSecond);

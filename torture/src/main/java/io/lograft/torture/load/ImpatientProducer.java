@@ -1,6 +1,7 @@
 package io.lograft.torture.load;
 
 import io.lograft.base.Clock;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.client.LograftClient;
 import io.lograft.client.ProducerConfig;
 import io.lograft.torture.history.HistoryWriter;
@@ -32,8 +33,8 @@ public final class ImpatientProducer implements AutoCloseable {
      */
     public record Target(String topic, long deliveryTimeoutMs, int number) {}
 
-    public ImpatientProducer(String bootstrapServers, Target target, HistoryWriter history, Clock clock) {
-        this.client = LograftClient.connect(bootstrapServers);
+    public ImpatientProducer(ClientAccess access, Target target, HistoryWriter history, Clock clock) {
+        this.client = access.connect();
         String timeout = Long.toString(target.deliveryTimeoutMs());
         this.sender = new LograftSender(
                 client.producer(ProducerConfig.defaults().with(ProducerConfig.DELIVERY_TIMEOUT_MS, timeout)),

@@ -4,6 +4,7 @@ import io.lograft.base.Clock;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.real.LoopThread;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
 import io.lograft.client.ConsumerRecord;
@@ -48,8 +49,8 @@ public final class KeyedTable implements AutoCloseable {
     private long startNs;
     private long count;
 
-    public KeyedTable(String bootstrapServers, String topic, int partitions, int ratePerSecond, Clock clock) {
-        this.client = LograftClient.connect(bootstrapServers);
+    public KeyedTable(ClientAccess access, String topic, int partitions, int ratePerSecond, Clock clock) {
+        this.client = access.connect();
         this.producer = client.producer();
         this.topic = topic;
         this.partitions = partitions;

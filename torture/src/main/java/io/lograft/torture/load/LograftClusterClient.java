@@ -1,6 +1,7 @@
 package io.lograft.torture.load;
 
 import io.lograft.base.TopicPartition;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
 import io.lograft.client.LograftClient;
@@ -15,8 +16,8 @@ import java.util.function.IntConsumer;
 public final class LograftClusterClient implements ClusterClient {
     private final LograftClient client;
 
-    public LograftClusterClient(String bootstrapServers) {
-        this.client = LograftClient.connect(bootstrapServers);
+    public LograftClusterClient(ClientAccess access) {
+        this.client = access.connect();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.TopicId;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.client.grpc.GrpcNet;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.client.grpc.NettyLoops;
@@ -76,11 +77,12 @@ public final class LoyalProducer implements AutoCloseable {
      * @param epochs partitions that the node leads, with the epoch in which it does
      * @param number of this producer, from 1, unique in the history
      */
-    public record Loyalty(Address node, TopicId topic, Map<Integer, Integer> epochs, int number) {}
+    public record Loyalty(Address node, ClientAccess access, TopicId topic, Map<Integer, Integer> epochs, int number) {}
 
     public LoyalProducer(Loyalty loyalty, HistoryWriter history, Clock clock) {
         this.loops = new NettyLoops("loyal-producer", 1, clock, HarnessFault::end);
-        this.net = new GrpcNet(loops, MethodTable.ofPublicApi());
+        this.net = new GrpcNet(
+                loops, MethodTable.ofPublicApi(), "loyal", loyalty.access().security());
         this.loop = loops.all().get(0);
         this.clock = clock;
         this.history = history;

@@ -57,7 +57,8 @@ public final class LoyalReader implements AutoCloseable {
     /** @param from the first offset wanted of each partition that the node leads */
     public LoyalReader(LoyalProducer.Loyalty loyalty, Map<Integer, Long> from, HistoryWriter history, Clock clock) {
         this.loops = new NettyLoops("loyal-reader", 1, clock, HarnessFault::end);
-        this.net = new GrpcNet(loops, MethodTable.ofPublicApi());
+        this.net = new GrpcNet(
+                loops, MethodTable.ofPublicApi(), "loyal", loyalty.access().security());
         this.loop = loops.all().get(0);
         this.clock = clock;
         this.history = history;

@@ -3,6 +3,7 @@ package io.lograft.torture.load;
 import io.lograft.base.Clock;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.real.LoopThread;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.client.LograftClient;
 import io.lograft.client.OffsetAndMetadata;
 import java.util.ArrayList;
@@ -22,8 +23,8 @@ public final class OffsetWriter implements AutoCloseable {
     private volatile boolean writing = true;
     private long next = 1;
 
-    public OffsetWriter(String bootstrapServers, String topic, Clock clock) {
-        this.client = LograftClient.connect(bootstrapServers);
+    public OffsetWriter(ClientAccess access, String topic, Clock clock) {
+        this.client = access.connect();
         this.partition = new TopicPartition(topic, 0);
         this.loop = new LoopThread("offset-writer", clock, HarnessFault::end);
         loop.execute(this::write);

@@ -5,6 +5,7 @@ import io.lograft.base.real.LoopThread;
 import io.lograft.torture.history.HistoryWriter;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -14,7 +15,6 @@ public final class Readers implements AutoCloseable {
     private static final long POLL_MS = 200;
     private static final int FIRST_PROCESS = 1_000;
 
-    private final ClusterClient client;
     private final String topic;
     private final int partitions;
     private final HistoryWriter history;
@@ -25,6 +25,7 @@ public final class Readers implements AutoCloseable {
     private volatile boolean reading;
 
     // Owned by the loop.
+    private ClusterClient client;
     private RecordReader reader;
     private int process = FIRST_PROCESS;
 
@@ -72,6 +73,17 @@ public final class Readers implements AutoCloseable {
             history.write(records.event(now, as));
             read.addAndGet(records.count());
         });
+    }
+
+    /** Closes the reader; the next one, of this client, starts from the beginning. */
+    public void switchTo(ClusterClient next) {
+        CompletableFuture.runAsync(
+                        () -> {
+                            closeReader();
+                            client = next;
+                        },
+                        loop::execute)
+                .join();
     }
 
     public long read() {

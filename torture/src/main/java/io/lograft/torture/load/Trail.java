@@ -3,6 +3,7 @@ package io.lograft.torture.load;
 import io.lograft.base.Clock;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.real.LoopThread;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
 import io.lograft.client.ConsumerRecord;
@@ -42,13 +43,8 @@ public final class Trail implements AutoCloseable {
     private final AtomicLong deletions = new AtomicLong();
 
     public Trail(
-            String bootstrapServers,
-            String topic,
-            int partitions,
-            int ratePerSecond,
-            long retentionBytes,
-            Clock clock) {
-        this.client = LograftClient.connect(bootstrapServers);
+            ClientAccess access, String topic, int partitions, int ratePerSecond, long retentionBytes, Clock clock) {
+        this.client = access.connect();
         this.topic = topic;
         this.partitions = partitions;
         this.retentionBytes = retentionBytes;

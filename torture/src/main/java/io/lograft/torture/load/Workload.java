@@ -9,6 +9,7 @@ import io.lograft.torture.history.Outcome;
 import io.lograft.torture.history.SendEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -22,7 +23,6 @@ public final class Workload implements AutoCloseable {
     private static final long TICK_MS = 1;
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final ClusterClient client;
     private final String topic;
     private final int partitions;
     private final int ratePerSecond;
@@ -41,12 +41,13 @@ public final class Workload implements AutoCloseable {
     // Owned by the loop.
     private final Process[] producers = new Process[PRODUCERS];
     private final List<RecordSender> senders = new ArrayList<>();
+    private ClusterClient client;
     private long startNs;
     private long sent;
     private boolean sending;
 
     /** A producer, and its number in the history. */
-    private record Process(int number, RecordSender sender) {}
+    private record Process(int number, RecordSender sender, AtomicLong outstanding) {}
 
     public Workload(ClusterClient client, String topic, LoadShape shape, HistoryWriter history, Clock clock) {
         this.client = client;
@@ -91,7 +92,7 @@ public final class Workload implements AutoCloseable {
 
     private Process begin() {
         senders.add(client.newSender(topic));
-        return new Process(senders.size(), senders.get(senders.size() - 1));
+        return new Process(senders.size(), senders.get(senders.size() - 1), new AtomicLong());
     }
 
     private void replaceBroken() {
@@ -107,6 +108,7 @@ public final class Workload implements AutoCloseable {
         long value = nextValue[partition]++;
         int process = producer.number();
         outstanding.incrementAndGet();
+        producer.outstanding().incrementAndGet();
         long begun = clock.monotonicNs();
         history.write(new SendEvent(begun, process, Outcome.INVOKE, partition, value, -1));
         producer.sender().send(partition, Payload.encode(partition, value, recordBytes), new RecordSender.Callback() {
@@ -118,6 +120,7 @@ public final class Workload implements AutoCloseable {
                 history.write(new SendEvent(now, process, Outcome.OK, partition, value, offset));
                 acknowledged.incrementAndGet();
                 outstanding.decrementAndGet();
+                producer.outstanding().decrementAndGet();
             }
 
             @Override
@@ -127,8 +130,30 @@ public final class Workload implements AutoCloseable {
                 latestFailure.set(why.toString());
                 failures.incrementAndGet();
                 outstanding.decrementAndGet();
+                producer.outstanding().decrementAndGet();
             }
         });
+    }
+
+    /** Continues with producers of another client, and closes the previous ones once their sends have outcomes. */
+    public void switchTo(ClusterClient next, Await await, long limitMs) throws NotInTimeException {
+        for (Process previous : CompletableFuture.supplyAsync(() -> replaceAll(next), loop::execute)
+                .join()) {
+            await.until(
+                    "a replaced producer is drained",
+                    limitMs,
+                    () -> previous.outstanding().get() == 0 ? null : previous.outstanding() + " sends wait");
+            previous.sender().close();
+        }
+    }
+
+    private List<Process> replaceAll(ClusterClient next) {
+        List<Process> previous = List.of(producers);
+        client = next;
+        for (int i = 0; i < PRODUCERS; i++) {
+            producers[i] = begin();
+        }
+        return previous;
     }
 
     /** Stops sending, and waits until every send has its outcome. */

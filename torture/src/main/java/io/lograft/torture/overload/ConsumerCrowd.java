@@ -1,11 +1,13 @@
 package io.lograft.torture.overload;
 
+import io.grpc.ChannelCredentials;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.lograft.base.Address;
 import io.lograft.base.Clock;
 import io.lograft.base.EventLoop;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.client.PartitionDescription;
 import io.lograft.client.grpc.GrpcLimits;
 import io.lograft.client.grpc.NettyLoops;
@@ -27,6 +29,7 @@ public final class ConsumerCrowd implements Consumers {
     private static final int WINDOW_BYTES = 128 << 10;
 
     private final Map<Integer, Address> nodes;
+    private final ChannelCredentials credentials;
     private final NettyLoops loops;
     private final EventLoop loop;
     private final List<ManagedChannel> channels = new ArrayList<>();
@@ -34,8 +37,9 @@ public final class ConsumerCrowd implements Consumers {
     private final CompletableFuture<Void> fault = new CompletableFuture<>();
 
     /** {@code nodes} holds the client address of each node id. */
-    public ConsumerCrowd(Map<Integer, Address> nodes, Clock clock) {
+    public ConsumerCrowd(Map<Integer, Address> nodes, ClientAccess access, Clock clock) {
         this.nodes = nodes;
+        this.credentials = access.channelCredentials();
         this.loops = new NettyLoops("crowd", 1, clock, (what, why) -> fault.completeExceptionally(why));
         this.loop = loops.all().get(0);
     }
@@ -77,12 +81,12 @@ public final class ConsumerCrowd implements Consumers {
 
     private ManagedChannel channelTo(int node) {
         Address address = Objects.requireNonNull(nodes.get(node));
-        ManagedChannel channel = NettyChannelBuilder.forAddress(new InetSocketAddress(address.host(), address.port()))
+        ManagedChannel channel = NettyChannelBuilder.forAddress(
+                        new InetSocketAddress(address.host(), address.port()), credentials)
                 .eventLoopGroup(loops.group())
                 .channelType(loops.channelType())
                 .directExecutor()
                 .disableRetry()
-                .usePlaintext()
                 .flowControlWindow(WINDOW_BYTES)
                 .maxInboundMessageSize(GrpcLimits.MESSAGE_BYTES_MAX)
                 .build();

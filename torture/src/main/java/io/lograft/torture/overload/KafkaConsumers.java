@@ -1,5 +1,6 @@
 package io.lograft.torture.overload;
 
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.torture.cluster.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,12 +39,12 @@ public final class KafkaConsumers implements Consumers {
         }
     }
 
-    private final String bootstrapServers;
+    private final ClientAccess access;
     private final List<Reader> readers = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
-    public KafkaConsumers(String bootstrapServers) {
-        this.bootstrapServers = bootstrapServers;
+    public KafkaConsumers(ClientAccess access) {
+        this.access = access;
     }
 
     @Override
@@ -53,7 +54,7 @@ public final class KafkaConsumers implements Consumers {
                 .toList();
         for (int i = 0; i < count; i++) {
             var consumer = new KafkaConsumer<>(
-                    Map.of("bootstrap.servers", bootstrapServers, "metric.reporters", "", "enable.metrics.push", false),
+                    access.kafka(Map.of("metric.reporters", "", "enable.metrics.push", false)),
                     new ByteArrayDeserializer(),
                     new ByteArrayDeserializer());
             consumer.assign(partitions);

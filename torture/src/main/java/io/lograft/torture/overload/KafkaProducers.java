@@ -1,5 +1,6 @@
 package io.lograft.torture.overload;
 
+import io.lograft.bench.tls.ClientAccess;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,18 +15,12 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 final class KafkaProducers {
     private KafkaProducers() {}
 
-    static void sendOnceEach(String bootstrapServers, String topic, int producers, byte[] value) {
+    static void sendOnceEach(ClientAccess access, String topic, int producers, byte[] value) {
         Map<KafkaProducer<byte[], byte[]>, Future<RecordMetadata>> sends = new LinkedHashMap<>();
         try {
             for (int i = 0; i < producers; i++) {
                 var producer = new KafkaProducer<>(
-                        Map.of(
-                                "bootstrap.servers",
-                                bootstrapServers,
-                                "max.request.size",
-                                8 << 20,
-                                "delivery.timeout.ms",
-                                600_000),
+                        access.kafka(Map.of("max.request.size", 8 << 20, "delivery.timeout.ms", 600_000)),
                         new ByteArraySerializer(),
                         new ByteArraySerializer());
                 sends.put(producer, producer.send(new ProducerRecord<>(topic, value)));

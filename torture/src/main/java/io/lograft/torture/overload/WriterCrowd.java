@@ -1,6 +1,7 @@
 package io.lograft.torture.overload;
 
 import io.lograft.base.TopicPartition;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.client.Admin;
 import io.lograft.client.LograftClient;
 import io.lograft.client.NewTopic;
@@ -63,9 +64,9 @@ public final class WriterCrowd {
     }
 
     /** As {@link #produceOnceEach}, with Kafka's Java client. */
-    public void produceOnceEachWithKafka(String bootstrapServers, String topic, int producers, int recordBytes) {
+    public void produceOnceEachWithKafka(ClientAccess access, String topic, int producers, int recordBytes) {
         List<TopicPartition> partitions = create(topic, 6);
-        KafkaProducers.sendOnceEach(bootstrapServers, topic, producers, new byte[recordBytes]);
+        KafkaProducers.sendOnceEach(access, topic, producers, new byte[recordBytes]);
         requireStored(topic, partitions, producers);
     }
 

@@ -28,12 +28,14 @@ import io.lograft.torture.scenario.network.SplitQuorum;
 import io.lograft.torture.scenario.network.UnreachableLeader;
 import io.lograft.torture.scenario.operation.AddBroker;
 import io.lograft.torture.scenario.operation.Balance;
+import io.lograft.torture.scenario.operation.CertificateRotation;
 import io.lograft.torture.scenario.operation.DecommissionBroker;
 import io.lograft.torture.scenario.operation.QuorumResize;
 import io.lograft.torture.scenario.operation.ReassignRaces;
 import io.lograft.torture.scenario.operation.ReplaceBroker;
 import io.lograft.torture.scenario.operation.ReplaceVoter;
 import io.lograft.torture.scenario.operation.RollingRestart;
+import io.lograft.torture.scenario.operation.RollingTls;
 import io.lograft.torture.scenario.operation.RollingUpgrade;
 import io.lograft.torture.scenario.power.LastReplica;
 import io.lograft.torture.scenario.power.PausesAndPowerCut;
@@ -76,6 +78,8 @@ public final class Scenarios {
             new QuorumResize(),
             new ReplaceVoter(),
             new RollingUpgrade(),
+            new RollingTls(),
+            new CertificateRotation(),
             new PowerCut(false),
             new PowerCut(true),
             new UnsyncedLoss(false),

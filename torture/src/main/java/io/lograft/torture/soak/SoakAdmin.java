@@ -4,6 +4,7 @@ import io.lograft.base.Clock;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.real.LoopThread;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.client.Admin;
 import io.lograft.client.ConfigTarget;
 import io.lograft.client.Consumer;
@@ -38,7 +39,7 @@ final class SoakAdmin implements AutoCloseable {
 
     private final LograftClient client;
     private final Admin admin;
-    private final String bootstrapServers;
+    private final ClientAccess access;
     private final String topic;
     private final List<TopicPartition> partitions;
     private final SoakJournal journal;
@@ -69,13 +70,13 @@ final class SoakAdmin implements AutoCloseable {
 
     SoakAdmin(
             LograftClient client,
-            String bootstrapServers,
+            ClientAccess access,
             List<TopicPartition> partitions,
             SoakJournal journal,
             Clock clock) {
         this.client = client;
         this.admin = client.admin().within(Duration.ofMillis(CALL_LIMIT_MS));
-        this.bootstrapServers = bootstrapServers;
+        this.access = access;
         this.topic = partitions.get(0).topic();
         this.partitions = partitions;
         this.journal = journal;
@@ -167,10 +168,8 @@ final class SoakAdmin implements AutoCloseable {
     }
 
     private void visit() throws Exception {
-        try (LograftClient visitor = LograftClient.builder()
-                .bootstrapServers(bootstrapServers)
-                .clientId("soak-visitor")
-                .connect(Duration.ofMillis(CALL_LIMIT_MS))) {
+        try (LograftClient visitor =
+                access.builder().clientId("soak-visitor").connect(Duration.ofMillis(CALL_LIMIT_MS))) {
             await(visitor.admin().describeCluster());
             try (Consumer consumer = visitor.consumer()) {
                 expect(consumer.partitionsOf(topic).size() == partitions.size(), "all partitions of the topic");

@@ -3,6 +3,7 @@ package io.lograft.torture.soak;
 import io.lograft.base.Clock;
 import io.lograft.base.TopicPartition;
 import io.lograft.base.real.SystemClock;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.client.LograftClient;
 import io.lograft.torture.history.HistoryWriter;
 import io.lograft.torture.load.LoadShape;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The application: {@code BOOTSTRAP TOPIC PARTITIONS RATE RECORD_BYTES SAMPLE_MS DIRECTORY}. Runs until its standard
+ * The application: {@code CLIENT_FILE TOPIC PARTITIONS RATE RECORD_BYTES SAMPLE_MS DIRECTORY}. Runs until its standard
  * input ends, then reads everything back and says so in its journal.
  */
 public final class SoakApplication {
@@ -27,7 +28,7 @@ public final class SoakApplication {
 
     private static final long READ_BACK_LIMIT_MS = 300_000;
 
-    private final String bootstrapServers;
+    private final ClientAccess access;
     private final LoadShape shape;
     private final List<TopicPartition> partitions;
     private final long sampleMs;
@@ -36,7 +37,7 @@ public final class SoakApplication {
     private final SoakJournal journal;
 
     private SoakApplication(String[] args) throws IOException {
-        this.bootstrapServers = args[0];
+        this.access = ClientAccess.read(Path.of(args[0]));
         this.shape = new LoadShape(Integer.parseInt(args[2]), Integer.parseInt(args[3]), Integer.parseInt(args[4]));
         this.partitions = IntStream.range(0, shape.partitions())
                 .mapToObj(partition -> new TopicPartition(args[1], partition))
@@ -61,15 +62,12 @@ public final class SoakApplication {
     }
 
     private void use() throws IOException {
-        try (LograftClient client = LograftClient.builder()
-                        .bootstrapServers(bootstrapServers)
-                        .clientId("soak")
-                        .connect(Duration.ofSeconds(30));
+        try (LograftClient client = access.builder().clientId("soak").connect(Duration.ofSeconds(30));
                 SoakReader reader = new SoakReader(client, partitions, false, history, journal, clock);
                 SoakReader restless = new SoakReader(client, partitions, true, history, journal, clock);
                 SoakProducer producer =
                         new SoakProducer(client, partitions.get(0).topic(), shape, history, journal, clock);
-                SoakAdmin admin = new SoakAdmin(client, bootstrapServers, partitions, journal, clock)) {
+                SoakAdmin admin = new SoakAdmin(client, access, partitions, journal, clock)) {
             SoakMeter meter = new SoakMeter(clock);
             producer.start();
             reader.start();
@@ -88,7 +86,7 @@ public final class SoakApplication {
 
     private void readBack() {
         long records = 0;
-        try (LograftClusterClient client = new LograftClusterClient(bootstrapServers)) {
+        try (LograftClusterClient client = new LograftClusterClient(access)) {
             for (TopicPartition partition : partitions) {
                 int number = partition.partition();
                 records += Readers.readBack(

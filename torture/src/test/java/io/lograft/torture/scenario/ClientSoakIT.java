@@ -29,7 +29,9 @@ class ClientSoakIT {
                 0,
                 1,
                 0,
+                false,
                 false);
+
         Report report = new Runner(settings, new SystemClock(), line -> {})
                 .run(Scenarios.find("client-soak").get(0));
         ReportPrinter.table(report, System.out);

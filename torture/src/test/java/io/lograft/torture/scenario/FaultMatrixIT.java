@@ -76,7 +76,9 @@ class FaultMatrixIT {
                 1,
                 0,
                 2_000,
+                false,
                 false);
+
         Report report = new Runner(settings, new SystemClock(), System.out::println).run(new OneRoundOfEach(rows));
         ReportPrinter.table(report, System.out);
         assertEquals(List.of(), report.violations());

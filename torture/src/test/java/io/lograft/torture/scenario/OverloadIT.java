@@ -33,6 +33,7 @@ class OverloadIT {
                 1,
                 0,
                 2_000,
+                false,
                 false);
 
         Report report = new Runner(settings, new SystemClock(), System.out::println).run(new Overload(10));

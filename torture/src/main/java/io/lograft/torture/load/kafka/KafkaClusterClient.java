@@ -1,5 +1,6 @@
 package io.lograft.torture.load.kafka;
 
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.torture.load.ClusterClient;
 import io.lograft.torture.load.CommittingMember;
 import io.lograft.torture.load.RecordReader;
@@ -9,7 +10,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
-import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -20,32 +20,27 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Kafka's own Java client, with its defaults: an idempotent producer, acks=all. */
 public final class KafkaClusterClient implements ClusterClient {
-    private final String bootstrapServers;
+    private final ClientAccess access;
 
-    public KafkaClusterClient(String bootstrapServers) {
-        this.bootstrapServers = bootstrapServers;
+    public KafkaClusterClient(ClientAccess access) {
+        this.access = access;
     }
 
     @Override
     public RecordSender newSender(String topic) {
         return new KafkaSender(
-                new KafkaProducer<>(
-                        Map.of(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers),
-                        new ByteArraySerializer(),
-                        new ByteArraySerializer()),
+                new KafkaProducer<>(access.kafka(Map.of()), new ByteArraySerializer(), new ByteArraySerializer()),
                 topic);
     }
 
     /** One that is told when the log was cut below its place, instead of going elsewhere by itself. */
     private KafkaConsumer<byte[], byte[]> consumer(String isolationLevel) {
         return new KafkaConsumer<>(
-                Map.of(
-                        CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
-                        bootstrapServers,
+                access.kafka(Map.of(
                         ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
                         "none",
                         ConsumerConfig.ISOLATION_LEVEL_CONFIG,
-                        isolationLevel),
+                        isolationLevel)),
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer());
     }
@@ -71,7 +66,7 @@ public final class KafkaClusterClient implements ClusterClient {
     @Override
     public CommittingMember newMember(String topic, String group, IntConsumer onRevoked) {
         KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", bootstrapServers, "group.id", group, "enable.auto.commit", false),
+                access.kafka(Map.of("group.id", group, "enable.auto.commit", false)),
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer());
         consumer.subscribe(List.of(topic), new ConsumerRebalanceListener() {

@@ -56,7 +56,7 @@ public final class KilledCoordinator implements RepeatedFault {
     /** A group that this node coordinates. */
     private static String groupOf(Bench bench, NodeProcess node, int round) throws IOException {
         for (int i = 0; i < GROUPS_MAX; i++) {
-            String group = "commits-" + round + "-" + i;
+            String group = Bench.GROUP_PREFIX + "commits-" + round + "-" + i;
             if (bench.nodeView().coordinator(node, group) == node.id()) {
                 return group;
             }

@@ -120,7 +120,7 @@ public final class DamagedFiles implements RepeatedFault {
             String flipped = damageWhileRead(bench, round);
             return new Round(label, flipped, bench.gapMsSince(began), bench.awaitFullIsr());
         }
-        try (OffsetWriter offsets = new OffsetWriter(bench.cluster().bootstrapServers(), Bench.TOPIC, bench.clock())) {
+        try (OffsetWriter offsets = new OffsetWriter(bench.cluster().admin(), Bench.TOPIC, bench.clock())) {
             bench.await().pass(OFFSETS_MS);
             // The newest entry of the Raft log says something that must not be forgotten.
             new Operator(bench, report)

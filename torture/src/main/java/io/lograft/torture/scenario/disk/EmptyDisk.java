@@ -43,7 +43,7 @@ public final class EmptyDisk implements BenchScenario {
 
     @Override
     public void run(Bench bench, Report report) throws Exception {
-        try (LograftClient client = LograftClient.connect(bench.cluster().bootstrapServers())) {
+        try (LograftClient client = bench.cluster().admin().connect()) {
             Rounds.all(bench, report, Kind.values(), (kind, round) -> {
                 NodeProcess node = bench.cluster().nodes().get((round + kind.ordinal()) % Bench.NODES);
                 Refill refill = Refill.begin(bench, report, node, client);

@@ -56,7 +56,7 @@ public final class WipedVoter implements RepeatedFault {
         bench.awaitBack(node);
         long added = bench.nowNs();
         operator.command("quorum", "add", id);
-        try (LograftClient client = LograftClient.connect(bench.cluster().bootstrapServers())) {
+        try (LograftClient client = bench.cluster().admin().connect()) {
             QuorumUnderTest.awaitVoters(bench, client, List.of(1, 2, 3));
         }
         long votesMs = TimeUnit.NANOSECONDS.toMillis(bench.nowNs() - added);

@@ -79,7 +79,7 @@ public final class HostileMembers implements BenchScenario {
 
     private static void createTopics(Bench bench) {
         bench.progress("creating " + TOPICS + " topics");
-        try (LograftClient client = LograftClient.connect(bench.cluster().bootstrapServers())) {
+        try (LograftClient client = bench.cluster().admin().connect()) {
             for (int first = 0; first < TOPICS; first += TOPICS_AT_ONCE) {
                 CompletableFuture<?>[] some = IntStream.range(first, first + TOPICS_AT_ONCE)
                         .mapToObj(i -> client.admin().createTopic(new NewTopic(TOPIC_PREFIX + i, 1, 1)))

@@ -1,5 +1,6 @@
 package io.lograft.torture.scenario.group;
 
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.torture.cluster.ApplicationProcess;
 import io.lograft.torture.group.GroupHistory;
 import io.lograft.torture.group.MemberApplication;
@@ -19,13 +20,17 @@ final class MemberProcess implements AutoCloseable {
     private final ApplicationProcess process;
     private long diedMs = Long.MAX_VALUE;
 
-    MemberProcess(Class<?> application, String bootstrapServers, String topic, String name, Path directory)
+    MemberProcess(Class<?> application, ClientAccess access, String topic, String name, Path directory)
             throws IOException {
         this.directory = directory;
         this.name = name;
         this.process = new ApplicationProcess(
                 application,
-                List.of(bootstrapServers, topic, name, directory.toString()),
+                List.of(
+                        access.write(directory.resolve(name + ".properties")).toString(),
+                        topic,
+                        name,
+                        directory.toString()),
                 HEAP_MIB,
                 directory.resolve(name + ".log"));
     }

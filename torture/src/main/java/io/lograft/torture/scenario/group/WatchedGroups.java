@@ -31,10 +31,7 @@ final class WatchedGroups implements AutoCloseable {
         this.bench = bench;
         this.report = report;
         this.progress = new GroupProgress(
-                bench.cluster().bootstrapServers(),
-                Bench.TOPIC,
-                bench.settings().load().partitions(),
-                bench.directory());
+                bench.cluster().admin(), Bench.TOPIC, bench.settings().load().partitions(), bench.directory());
     }
 
     /** Starts the first members, and waits until both groups read every partition. */
@@ -48,7 +45,7 @@ final class WatchedGroups implements AutoCloseable {
     void add() throws IOException {
         MemberProcess member = new MemberProcess(
                 bench.usesKafkaClient() ? KafkaMemberApplication.class : MemberApplication.class,
-                bench.cluster().bootstrapServers(),
+                bench.cluster().admin(),
                 Bench.TOPIC,
                 "member-" + (members.size() + 1),
                 bench.directory());

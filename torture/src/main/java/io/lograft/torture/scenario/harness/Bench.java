@@ -2,7 +2,12 @@ package io.lograft.torture.scenario.harness;
 
 import io.lograft.base.Clock;
 import io.lograft.base.TopicId;
+import io.lograft.bench.tls.Grant;
+import io.lograft.client.LograftClient;
+import io.lograft.client.SecurityAdmin;
+import io.lograft.proto.v1.AclResourceType;
 import io.lograft.torture.cluster.Await;
+import io.lograft.torture.cluster.ClusterSecurity;
 import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.cluster.ClusterView;
 import io.lograft.torture.cluster.Hosts;
@@ -28,10 +33,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** A cluster under load with all that watches it: what a scenario acts on. Ends everything when closed. */
 public final class Bench implements AutoCloseable {
     public static final String TOPIC = "torture";
+
+    /** The load may join the groups whose names start with this. */
+    public static final String GROUP_PREFIX = "torture-";
 
     /** Small segments, so that rolling, and recovery over several of them, happen within a run. */
     private static final Map<String, String> TOPIC_CONFIGS = Map.of("segment.bytes", "1048576");
@@ -55,11 +64,12 @@ public final class Bench implements AutoCloseable {
     private final BrokerUnderTest broker;
     private final Hosts hosts;
     private final LocalCluster cluster;
-    private final ClusterView view;
-    private final WatchedCluster watched;
+
     private final Map<String, String> topicConfigs;
     private final long warmUpMs;
     private final Set<Integer> leftOut = new TreeSet<>();
+    private ClusterView view;
+    private WatchedCluster watched;
     private int readMeanwhile;
     private HistoryWriter history;
     private int loyalClients;
@@ -83,12 +93,19 @@ public final class Bench implements AutoCloseable {
                 stage.broker().nodes(scenario.firstCommand(settings)),
                 scenario.options(),
                 await);
+        if (settings.secure() || scenario.alwaysSecure()) {
+            cluster.secure();
+        }
         this.warmUpMs = settings.warmUpOr(scenario.warmUpMs());
         this.topicConfigs = new TreeMap<>(TOPIC_CONFIGS);
         topicConfigs.putAll(scenario.topicConfigs());
         this.broker = stage.broker();
-        this.view = broker.view(clock);
-        this.watched = new WatchedCluster(cluster, view, await, broker.replicas());
+        watch();
+    }
+
+    private void watch() {
+        view = broker.view(clock, cluster.admin());
+        watched = new WatchedCluster(cluster, view, await, broker.replicas());
     }
 
     /** Brings the cluster up, with load and readers, warmed up. */
@@ -98,6 +115,10 @@ public final class Bench implements AutoCloseable {
                 Math.round(100 * ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage()));
         cluster.start();
         report.figure("ready after start, ms", cluster.awaitReady());
+        if (cluster.security().clientsUseTls()) {
+            // Before the topic: a node that knows the topic then also knows the user.
+            admitLoad();
+        }
         int replicas = cluster.nodes().size();
         await.until("topic created", FULL_ISR_GIVE_UP_MS, () -> {
             view.createTopic(cluster.node(1), TOPIC, settings.load().partitions(), replicas, topicConfigs);
@@ -105,7 +126,7 @@ public final class Bench implements AutoCloseable {
         });
         awaitFullIsr();
         history = new HistoryWriter(historyFile);
-        client = broker.connect(cluster.bootstrapServers());
+        client = broker.connect(cluster.load());
         workload = new Workload(client, TOPIC, settings.load(), history, clock);
         readers = new Readers(client, TOPIC, settings.load().partitions(), history, clock);
         workload.start();
@@ -120,6 +141,31 @@ public final class Bench implements AutoCloseable {
                                 + workload.latestFailure());
         progress.accept("the load runs; warming up for " + warmUpMs / 1_000 + " s");
         await.pass(warmUpMs);
+    }
+
+    /** Creates the load's user, who may write and read the topic and join its own groups. */
+    public void admitLoad() {
+        String user = ClusterSecurity.LOAD_USER;
+        Stream<Grant> grants = Stream.of(
+                Grant.write(user, TOPIC),
+                Grant.read(user, TOPIC),
+                Grant.read(user, GROUP_PREFIX).prefixed().on(AclResourceType.ACL_RESOURCE_TYPE_GROUP));
+        try (LograftClient operator = cluster.admin().connect()) {
+            SecurityAdmin security = operator.admin().security();
+            security.createUser(user, cluster.security().loadPassword()).join();
+            security.createAcls(grants.map(Grant::forLograft).toList()).join();
+        }
+    }
+
+    /** Replaces the clients by ones with the cluster's current security settings, without pausing the load. */
+    public void reconnect() throws NotInTimeException {
+        ClusterClient previous = client;
+        client = newClient();
+        readers.switchTo(client);
+        workload.switchTo(client, await, OUTCOME_LIMIT_MS);
+        previous.close();
+        view.close();
+        watch();
     }
 
     /**
@@ -212,7 +258,7 @@ public final class Bench implements AutoCloseable {
 
     /** A further client of the load's kind; the caller closes it. */
     public ClusterClient newClient() {
-        return broker.connect(cluster.bootstrapServers());
+        return broker.connect(cluster.load());
     }
 
     /** Whether the nodes understand what only Lograft's do. */
@@ -313,6 +359,7 @@ public final class Bench implements AutoCloseable {
                 .forEach(partition -> epochs.put(partition.partition(), partition.leaderEpoch()));
         return new LoyalProducer.Loyalty(
                 node.addresses().client(),
+                cluster.load(),
                 TopicId.parse(state.topics().get(TOPIC).id()),
                 epochs,
                 ++loyalClients);
@@ -321,7 +368,7 @@ public final class Bench implements AutoCloseable {
     /** Somebody who gives each record only so long; in the history, too. */
     public ImpatientProducer impatient(long deliveryTimeoutMs) {
         return new ImpatientProducer(
-                cluster.bootstrapServers(),
+                cluster.load(),
                 new ImpatientProducer.Target(TOPIC, deliveryTimeoutMs, ++impatientProducers),
                 history,
                 clock);

@@ -18,6 +18,11 @@ public interface BenchScenario extends Scenario {
         return settings.command();
     }
 
+    /** Whether its cluster is secure even without {@code --secure}. */
+    default boolean alwaysSecure() {
+        return false;
+    }
+
     /** Does what must be done before the nodes start. */
     default void prepare(Bench bench) throws Exception {}
 

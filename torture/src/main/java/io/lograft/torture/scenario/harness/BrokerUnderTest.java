@@ -1,6 +1,7 @@
 package io.lograft.torture.scenario.harness;
 
 import io.lograft.base.Clock;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.torture.cluster.ClusterView;
 import io.lograft.torture.cluster.NodeCommand;
 import io.lograft.torture.cluster.NodeKind;
@@ -16,10 +17,10 @@ public interface BrokerUnderTest {
      */
     NodeKind nodes(NodeCommand lograft);
 
-    ClusterView view(Clock clock);
+    ClusterView view(Clock clock, ClientAccess admin);
 
     /** Its own client library. */
-    ClusterClient connect(String bootstrapServers);
+    ClusterClient connect(ClientAccess access);
 
     /** Whether {@link #connect} returns Kafka's Java client. */
     boolean usesKafkaClient();

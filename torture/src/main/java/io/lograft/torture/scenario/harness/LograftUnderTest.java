@@ -1,6 +1,7 @@
 package io.lograft.torture.scenario.harness;
 
 import io.lograft.base.Clock;
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.torture.cluster.ClusterView;
 import io.lograft.torture.cluster.LograftNodes;
 import io.lograft.torture.cluster.NodeCommand;
@@ -23,13 +24,13 @@ public record LograftUnderTest(Map<String, String> options) implements BrokerUnd
     }
 
     @Override
-    public ClusterView view(Clock clock) {
-        return new NodeView(clock);
+    public ClusterView view(Clock clock, ClientAccess admin) {
+        return new NodeView(clock, admin);
     }
 
     @Override
-    public ClusterClient connect(String bootstrapServers) {
-        return new LograftClusterClient(bootstrapServers);
+    public ClusterClient connect(ClientAccess access) {
+        return new LograftClusterClient(access);
     }
 
     @Override

@@ -22,7 +22,7 @@ public final class QuorumUnderTest implements AutoCloseable {
 
     public QuorumUnderTest(Bench bench) {
         this.bench = bench;
-        this.client = LograftClient.connect(bench.cluster().bootstrapServers());
+        this.client = bench.cluster().admin().connect();
         this.writer = new MetadataWriter(client, Bench.TOPIC, bench.clock());
         this.beganNs = bench.nowNs();
     }

@@ -26,6 +26,11 @@ public interface Scenario {
         return false;
     }
 
+    /** Why it cannot run with {@code --secure}; empty if it can. */
+    default String obstacleToSecure() {
+        return "";
+    }
+
     /** Does all of it, from an empty directory to the verdict, and ends whatever it started. What it finds is noted. */
     void perform(Stage stage, Report report) throws IOException;
 }

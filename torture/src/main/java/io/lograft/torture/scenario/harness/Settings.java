@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param minutes how long a scenario goes on that has no rounds
  * @param warmUpMs load before the first fault; {@link #USUAL_WARM_UP} for the scenario's own
  * @param keep whether files are kept after a run without violations
+ * @param secure whether clusters have TLS on all ports, and ACLs
  */
 public record Settings(
         NodeCommand command,
@@ -28,7 +29,8 @@ public record Settings(
         int rounds,
         int minutes,
         long warmUpMs,
-        boolean keep) {
+        boolean keep,
+        boolean secure) {
     /** As long as each scenario needs. */
     public static final long USUAL_WARM_UP = -1;
 

@@ -1,7 +1,12 @@
 package io.lograft.torture.scenario.harness;
 
 import io.lograft.base.Clock;
+import io.lograft.torture.cluster.Await;
+import io.lograft.torture.cluster.LocalCluster;
+import io.lograft.torture.cluster.NodeCommand;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -11,5 +16,14 @@ import java.util.function.Consumer;
  * @param directory its own, empty at first
  * @param progress told, a line at a time, what happens
  */
-public record Stage(
-        Settings settings, BrokerUnderTest broker, Path directory, Clock clock, Consumer<String> progress) {}
+public record Stage(Settings settings, BrokerUnderTest broker, Path directory, Clock clock, Consumer<String> progress) {
+    /** A cluster on loopback ports for a scenario that has its own load; it is secure if the run is. */
+    public LocalCluster localCluster(int size, NodeCommand command, Map<String, String> options, Await await)
+            throws IOException {
+        LocalCluster cluster = new LocalCluster(directory, size, settings.basePort(), command, options, await);
+        if (settings.secure()) {
+            cluster.secure();
+        }
+        return cluster;
+    }
+}

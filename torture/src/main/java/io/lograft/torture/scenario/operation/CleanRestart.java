@@ -16,10 +16,17 @@ final class CleanRestart {
 
     private final Bench bench;
     private final Report report;
+    private final long calmMs;
 
     CleanRestart(Bench bench, Report report) {
+        this(bench, report, CALM_MS);
+    }
+
+    /** Lets the load run for {@code calmMs} after each round. */
+    CleanRestart(Bench bench, Report report, long calmMs) {
         this.bench = bench;
         this.report = report;
+        this.calmMs = calmMs;
     }
 
     /**
@@ -45,7 +52,7 @@ final class CleanRestart {
         report.add(result);
         bench.progress(result.kind() + " " + result.detail() + ": gap " + result.gapMs() + " ms, full ISR "
                 + result.recoveredMs() + " ms after restart");
-        bench.await().pass(CALM_MS);
+        bench.await().pass(calmMs);
     }
 
     /** What all rounds together must have kept to. */

@@ -12,7 +12,7 @@ import java.util.Optional;
 public final class RollingRestart implements Drill {
     private static final int ROUNDS = 5;
     private static final int MEMBERS = 3;
-    private static final String GROUP = "rolling-restart";
+    private static final String GROUP = Bench.GROUP_PREFIX + "rolling-restart";
     private static final long GROUP_LIMIT_MS = 60_000;
     private static final long SETTLE_MS = 3_000;
 

@@ -46,8 +46,13 @@ public final class RollingUpgrade implements Drill {
     }
 
     @Override
+    public String obstacleToSecure() {
+        return "the older release may have no TLS";
+    }
+
+    @Override
     public void run(Bench bench, Report report) throws Exception {
-        try (LograftClient client = LograftClient.connect(bench.cluster().bootstrapServers())) {
+        try (LograftClient client = bench.cluster().admin().connect()) {
             new Run(bench, report, client.admin()).perform();
         }
     }
@@ -126,7 +131,7 @@ public final class RollingUpgrade implements Drill {
         /** The history checker compares what it reads with what was acknowledged. */
         private void kafkaClientReads() throws Exception {
             long records = 0;
-            try (ClusterClient kafka = new KafkaClusterClient(servers())) {
+            try (ClusterClient kafka = new KafkaClusterClient(bench.cluster().load())) {
                 for (int partition = 0; partition < bench.settings().load().partitions(); partition++) {
                     records += bench.readMeanwhile(kafka, partition);
                 }

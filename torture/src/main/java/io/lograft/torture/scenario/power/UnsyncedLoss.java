@@ -83,21 +83,16 @@ public final class UnsyncedLoss implements Scenario {
         Settings settings = stage.settings();
         Path bootId = stage.directory().resolve("boot-id");
         reboot(bootId);
-        try (LocalCluster cluster = new LocalCluster(
-                        stage.directory(),
-                        Bench.NODES,
-                        settings.basePort(),
-                        settings.command().bootedAs(bootId),
-                        Map.of(),
-                        await);
-                NodeView view = new NodeView(stage.clock())) {
+        try (LocalCluster cluster =
+                        stage.localCluster(Bench.NODES, settings.command().bootedAs(bootId), Map.of(), await);
+                NodeView view = new NodeView(stage.clock(), cluster.admin())) {
             WatchedCluster watched = new WatchedCluster(cluster, view, await);
             cluster.start();
             cluster.awaitReady();
             view.createTopic(cluster.node(1), TOPIC, PARTITIONS, Bench.NODES, Map.of("flush", "async"));
             watched.awaitFullIsr(TOPIC, GIVE_UP_MS);
             try (FollowedStream stream =
-                    new FollowedStream(cluster.bootstrapServers(), TOPIC, PARTITIONS, RATE_PER_SECOND, stage.clock())) {
+                    new FollowedStream(cluster.admin(), TOPIC, PARTITIONS, RATE_PER_SECOND, stage.clock())) {
                 new Run(stage, watched, stream, bootId, report).allRounds(all);
             }
             watched.checkNodes(report);

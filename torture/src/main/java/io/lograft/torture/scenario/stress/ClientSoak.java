@@ -64,9 +64,8 @@ public final class ClientSoak implements Scenario {
     public void perform(Stage stage, Report report) throws IOException {
         Await await = new Await(stage.clock());
         Settings settings = stage.settings();
-        try (LocalCluster cluster = new LocalCluster(
-                        stage.directory(), NODES, settings.basePort(), settings.command(), Map.of(), await);
-                NodeView view = new NodeView(stage.clock())) {
+        try (LocalCluster cluster = stage.localCluster(NODES, settings.command(), Map.of(), await);
+                NodeView view = new NodeView(stage.clock(), cluster.admin())) {
             new Run(stage, report, cluster, view, await).perform();
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
@@ -111,8 +110,8 @@ public final class ClientSoak implements Scenario {
             });
             watched.awaitFullIsr(TOPIC, FULL_ISR_GIVE_UP_MS);
             long sampleMs = Math.max(SAMPLE_MS_MIN, runMs / SAMPLES);
-            try (SoakProcess application = new SoakProcess(
-                    cluster.bootstrapServers(), TOPIC, stage.settings().load(), sampleMs, stage.directory())) {
+            try (SoakProcess application =
+                    new SoakProcess(cluster.admin(), TOPIC, stage.settings().load(), sampleMs, stage.directory())) {
                 breakThings(application);
                 application.end(END_LIMIT_MS);
                 judge(application);

@@ -1,5 +1,6 @@
 package io.lograft.torture.scenario.stress;
 
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.dataplane.inspect.BatchEntry;
 import io.lograft.torture.cluster.Await;
 import io.lograft.torture.cluster.ClusterState;
@@ -73,9 +74,8 @@ public final class CompactionRaces implements Scenario {
     public void perform(Stage stage, Report report) throws IOException {
         Await await = new Await(stage.clock());
         Settings settings = stage.settings();
-        try (LocalCluster cluster = new LocalCluster(
-                        stage.directory(), NODES, settings.basePort(), settings.command(), NODE_OPTIONS, await);
-                NodeView view = new NodeView(stage.clock())) {
+        try (LocalCluster cluster = stage.localCluster(NODES, settings.command(), NODE_OPTIONS, await);
+                NodeView view = new NodeView(stage.clock(), cluster.admin())) {
             perform(stage, report, new WatchedCluster(cluster, view, await));
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
@@ -92,10 +92,9 @@ public final class CompactionRaces implements Scenario {
         cluster.awaitReady();
         create(watched, TOPIC, TOPIC_CONFIGS);
         create(watched, TRAIL, TRAIL_CONFIGS);
-        String bootstrap = cluster.bootstrapServers();
-        try (KeyedTable table = new KeyedTable(bootstrap, TOPIC, PARTITIONS, RATE_PER_SECOND, stage.clock());
-                Trail trail =
-                        new Trail(bootstrap, TRAIL, PARTITIONS, TRAIL_RATE_PER_SECOND, TRAIL_BYTES, stage.clock())) {
+        ClientAccess access = cluster.admin();
+        try (KeyedTable table = new KeyedTable(access, TOPIC, PARTITIONS, RATE_PER_SECOND, stage.clock());
+                Trail trail = new Trail(access, TRAIL, PARTITIONS, TRAIL_RATE_PER_SECOND, TRAIL_BYTES, stage.clock())) {
             table.start();
             trail.start();
             int rounds = stage.settings().roundsOr(ROUNDS);

@@ -44,6 +44,11 @@ public final class HostilePeers implements BenchScenario {
     }
 
     @Override
+    public String obstacleToSecure() {
+        return "its peers send plaintext";
+    }
+
+    @Override
     public void run(Bench bench, Report report) throws Exception {
         int rounds = bench.settings().roundsOr(ROUNDS);
         ClusterState before = bench.describe();

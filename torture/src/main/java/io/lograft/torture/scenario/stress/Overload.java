@@ -76,7 +76,7 @@ public record Overload(int divisor) implements BenchScenario {
                         NodeProcess::id, node -> node.addresses().client()));
         long fencings = sum(bench, "lograft_controller_fencings_total");
         long startNs = bench.nowNs();
-        try (LograftClient client = LograftClient.connect(bench.cluster().bootstrapServers());
+        try (LograftClient client = bench.cluster().admin().connect();
                 Consumers reading = consumers(bench, nodes);
                 Consumers stalled = consumers(bench, nodes)) {
             overload(bench, report, new WriterCrowd(client), reading, stalled);
@@ -126,15 +126,15 @@ public record Overload(int divisor) implements BenchScenario {
 
     private static Consumers consumers(Bench bench, Map<Integer, Address> nodes) {
         return bench.usesKafkaClient()
-                ? new KafkaConsumers(bench.cluster().bootstrapServers())
-                : new ConsumerCrowd(nodes, bench.clock());
+                ? new KafkaConsumers(bench.cluster().admin())
+                : new ConsumerCrowd(nodes, bench.cluster().admin(), bench.clock());
     }
 
     private void produceLarge(Bench bench, WriterCrowd writers) {
         int producers = Math.max(12, 36 / divisor);
         if (bench.usesKafkaClient()) {
             writers.produceOnceEachWithKafka(
-                    bench.cluster().bootstrapServers(), "large", producers, WriterCrowd.LARGE_RECORD_BYTES);
+                    bench.cluster().admin(), "large", producers, WriterCrowd.LARGE_RECORD_BYTES);
         } else {
             writers.produceOnceEach("large", producers, WriterCrowd.LARGE_RECORD_BYTES);
         }

@@ -1,5 +1,6 @@
 package io.lograft.torture.scenario.stress;
 
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.torture.cluster.ApplicationProcess;
 import io.lograft.torture.load.LoadShape;
 import io.lograft.torture.soak.SoakApplication;
@@ -15,13 +16,13 @@ final class SoakProcess implements AutoCloseable {
     private final Path directory;
     private final ApplicationProcess process;
 
-    SoakProcess(String bootstrapServers, String topic, LoadShape load, long sampleMs, Path directory)
-            throws IOException {
+    SoakProcess(ClientAccess access, String topic, LoadShape load, long sampleMs, Path directory) throws IOException {
         this.directory = directory;
         this.process = new ApplicationProcess(
                 SoakApplication.class,
                 List.of(
-                        bootstrapServers,
+                        access.write(directory.resolve("application.properties"))
+                                .toString(),
                         topic,
                         Integer.toString(load.partitions()),
                         Integer.toString(load.ratePerSecond()),

@@ -64,6 +64,11 @@ public final class ClockJumps implements BenchScenario {
     }
 
     @Override
+    public String obstacleToSecure() {
+        return "its certificates are not yet valid for a node that is a day behind";
+    }
+
+    @Override
     public void run(Bench bench, Report report) throws Exception {
         Operator operator = new Operator(bench, report);
         NodeCommand command = FakeClock.command(bench.settings().command());
@@ -76,7 +81,7 @@ public final class ClockJumps implements BenchScenario {
         operator.command("quorum", "transfer", Integer.toString(node.id()));
         operator.command("topic", "elect-leaders", Bench.TOPIC);
         ClusterState before = bench.describe();
-        try (LograftClient client = LograftClient.connect(bench.cluster().bootstrapServers())) {
+        try (LograftClient client = bench.cluster().admin().connect()) {
             Rounds.all(bench, report, Kind.values(), (kind, round) -> {
                 jump(bench, clock, kind);
                 noneDeleted(bench, client, kind, report);

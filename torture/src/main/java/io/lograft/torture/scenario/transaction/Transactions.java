@@ -69,6 +69,11 @@ public final class Transactions implements BenchScenario {
     }
 
     @Override
+    public String obstacleToSecure() {
+        return "its relay reads plaintext requests";
+    }
+
+    @Override
     public void run(Bench bench, Report report) throws Exception {
         bench.view()
                 .createTopic(
@@ -87,7 +92,7 @@ public final class Transactions implements BenchScenario {
                     faults.inject(fault);
                 }
             }
-            try (LograftClient control = LograftClient.connect(bench.cluster().bootstrapServers())) {
+            try (LograftClient control = bench.cluster().admin().connect()) {
                 awaitCaughtUp(bench, report, client, control.admin());
                 List<JournalEntry> journal = faults.finish();
                 count(journal, report);

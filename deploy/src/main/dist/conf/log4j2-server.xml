@@ -25,6 +25,20 @@
         </RollingFile>
       </SystemPropertyArbiter>
     </Select>
+    <Select>
+      <SystemPropertyArbiter propertyName="lograft.audit.file">
+        <RollingFile name="audit" fileName="${sys:lograft.audit.file}" filePattern="${sys:lograft.audit.file}.%i" createOnDemand="true" filePermissions="rw-------">
+          <PatternLayout pattern="%m%n" charset="UTF-8"/>
+          <SizeBasedTriggeringPolicy size="64 MB"/>
+          <DefaultRolloverStrategy max="16"/>
+        </RollingFile>
+      </SystemPropertyArbiter>
+      <DefaultArbiter>
+        <Console name="audit" target="SYSTEM_OUT">
+          <PatternLayout pattern="%m%n" charset="UTF-8"/>
+        </Console>
+      </DefaultArbiter>
+    </Select>
   </Appenders>
   <Loggers>
     <!-- Raft reports every step of an election in several lines; what matters of them is logged by the broker itself. -->
@@ -34,6 +48,10 @@
     <!-- A follower that stops answers what is still under way with an error, and Raft logs each with its stack. -->
     <Logger name="org.apache.ratis.server.RaftServer$Division" level="WARN">
       <RegexFilter regex="(?s).*Failed appendEntries.*" onMatch="DENY" onMismatch="NEUTRAL"/>
+    </Logger>
+    <!-- JSON lines: to the file that the system property lograft.audit.file names, else to the console. -->
+    <Logger name="lograft.audit" level="INFO" additivity="false">
+      <AppenderRef ref="audit"/>
     </Logger>
     <Logger name="io.grpc" level="WARN"/>
     <Logger name="io.netty" level="WARN"/>

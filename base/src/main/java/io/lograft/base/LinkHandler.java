@@ -22,4 +22,16 @@ public interface LinkHandler<M> {
      * made or it broke, else what the peer said.
      */
     void onClosed(Closed cause);
+
+    /** Ends a conversation that was just opened, and returns a handler that ignores it. */
+    static <M> LinkHandler<M> refusing(Link<?> link, ErrorCode code, String message) {
+        link.closeWithError(code, message);
+        return new LinkHandler<>() {
+            @Override
+            public void onMessage(M ignored) {}
+
+            @Override
+            public void onClosed(Closed cause) {}
+        };
+    }
 }

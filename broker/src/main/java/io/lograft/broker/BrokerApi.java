@@ -1,20 +1,16 @@
 package io.lograft.broker;
 
-import io.lograft.base.Timer;
-import io.lograft.broker.access.AccessChanges;
-import io.lograft.broker.admin.SecurityCalls;
-import io.lograft.broker.request.Quotas;
-import io.lograft.broker.request.Refusal;
-import io.lograft.proto.v1.AclOperation;
-import org.jspecify.annotations.Nullable;
 import com.google.protobuf.Message;
 import io.lograft.base.CallReply;
 import io.lograft.base.CallType;
 import io.lograft.base.EventLoop;
 import io.lograft.base.NetServer;
+import io.lograft.base.Timer;
+import io.lograft.broker.access.AccessChanges;
 import io.lograft.broker.admin.AdminCalls;
 import io.lograft.broker.admin.BrokerCalls;
 import io.lograft.broker.admin.PlanCalls;
+import io.lograft.broker.admin.SecurityCalls;
 import io.lograft.broker.group.GroupApi;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.metadata.Barrier;
@@ -26,18 +22,22 @@ import io.lograft.broker.partition.InitProducerService;
 import io.lograft.broker.partition.PartitionApi;
 import io.lograft.broker.request.Call;
 import io.lograft.broker.request.Caller;
+import io.lograft.broker.request.Quotas;
+import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.Request;
 import io.lograft.broker.request.RequestChain;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.broker.transaction.TransactionApi;
 import io.lograft.dataplane.DataPlane;
+import io.lograft.proto.v1.AclOperation;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Everything that a front end can ask of a broker. Each request passes the {@link RequestChain}. Thread-safe. */
 public final class BrokerApi {
@@ -48,7 +48,7 @@ public final class BrokerApi {
     private final TransactionApi transactions;
     private final Barrier barrier;
     private final TopicCreation topicCreation;
- private final AccessChanges accessChanges;
+    private final AccessChanges accessChanges;
     private final Map<CallType<?, ?>, Call<?, ?>> calls = new LinkedHashMap<>();
 
     /**
@@ -66,8 +66,8 @@ public final class BrokerApi {
         this.topicCreation = new TopicCreation(cluster.topicDefaults(), view);
         this.barrier = new Barrier(cluster.controller(), view);
         this.accessChanges = new AccessChanges(intake);
- view.watch(accessChanges, from -> {});
- InitProducerService producerIds = new InitProducerService(cluster.controller(), intake);
+        view.watch(accessChanges, from -> {});
+        InitProducerService producerIds = new InitProducerService(cluster.controller(), intake);
         InternalTopicCreation internalTopics =
                 new InternalTopicCreation(cluster.controller(), barrier, cluster.expectedBrokers());
         this.transactions = new TransactionApi(dataPlane, view, cluster.net(), internalTopics, producerIds);
@@ -81,7 +81,8 @@ public final class BrokerApi {
                 new PlanCalls(barrier, view, cluster.disks(), planner),
                 cluster.voters());
         Stream.of(
-                        admin.calls(), new SecurityCalls(cluster.controller(), view, barrier, chain.authorizer(), planner).calls(),
+                        admin.calls(),
+                        new SecurityCalls(cluster.controller(), view, barrier, chain.authorizer(), planner).calls(),
                         partitions.calls(producerIds),
                         groups.calls(internalTopics),
                         transactions.calls(planner))

@@ -4,17 +4,20 @@ import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
-import io.lograft.base.LinkHandler;
 import io.lograft.base.LograftException;
 import io.lograft.base.Peer;
+import io.lograft.broker.login.Logins;
+import io.lograft.broker.login.Transport;
 import io.lograft.broker.memory.InFlightBudget;
 import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.request.Caller;
+import io.lograft.broker.request.QuotaPause;
 import io.lograft.kafka.metadata.ApiVersionsHandler;
 import io.lograft.kafka.request.ClientConnection;
 import io.lograft.kafka.request.ClientConnection.Intake;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.Route;
+import io.lograft.kafka.sasl.SaslSession;
 import io.lograft.kafka.wire.Frame;
 import io.lograft.kafka.wire.KafkaApi;
 import io.lograft.kafka.wire.RequestReader;
@@ -30,7 +33,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.RequestHeaderData;
+import org.apache.kafka.common.message.SaslAuthenticateRequestData;
+import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.logging.log4j.LogManager;
@@ -41,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * The requests of one connection, answered in order. Consecutive produce requests run at the same time, so that they share a sync;
  * any other request runs alone. A request that cannot be parsed or translated closes this connection only. Owned by its loop.
  */
-final class KafkaConnection implements LinkHandler<Frame> {
+final class KafkaConnection implements KafkaSession {
     private static final Logger LOG = LogManager.getLogger(KafkaConnection.class);
     private static final int PIPELINED_MAX = 1_024;
 
@@ -54,10 +61,13 @@ final class KafkaConnection implements LinkHandler<Frame> {
     private static final int EXCHANGE_BYTES = 256;
     private static final int SMALL_PRODUCE_BYTES = 16 << 10;
     private static final int HELD_FRAME_BYTES_MAX = 1 << 20;
+    private static final int LOGIN_FRAME_BYTES_MAX = 64 << 10;
 
     private final KafkaFrontEnd frontEnd;
     private final Link<List<ByteBuffer>> link;
-    private final Peer peer;
+    private final SaslSession sasl;
+    private final boolean loginOptional;
+    private final QuotaPause pause;
     private final EventLoop loop;
     private final ClientConnection client;
     private final InFlightBudget stateMemory;
@@ -74,6 +84,10 @@ final class KafkaConnection implements LinkHandler<Frame> {
         final int correlationId;
         final KafkaRequest request;
         final long bytes;
+
+        /** A SASL message without headers. */
+        boolean bare;
+
         final long arrivedNs = loop.clock().monotonicNs();
 
         /** Null once it has been called. */
@@ -92,13 +106,26 @@ final class KafkaConnection implements LinkHandler<Frame> {
         }
     }
 
-    KafkaConnection(KafkaFrontEnd frontEnd, Link<List<ByteBuffer>> link, Peer peer, EventLoop loop) {
+    KafkaConnection(
+            KafkaFrontEnd frontEnd,
+            Link<List<ByteBuffer>> link,
+            Transport transport,
+            @Nullable Logins logins,
+            EventLoop loop) {
         this.frontEnd = frontEnd;
         this.link = link;
-        this.peer = peer;
+
         this.loop = loop;
         this.client = new ClientConnection(frontEnd.broker(), frontEnd.nodeId(), loop, this::gateReading);
         this.stateMemory = frontEnd.broker().memory().connections();
+        this.sasl = client.state(SaslSession.class, own -> new SaslSession(own, logins, transport, this::close));
+        this.loginOptional = logins == null || logins.admitsWithoutCredentials(transport);
+        this.pause = new QuotaPause(loop, this::gateReading);
+    }
+
+    @Override
+    public int frameBytesMax() {
+        return loginOptional || sasl.isLoggedIn() ? Frame.BYTES_MAX : LOGIN_FRAME_BYTES_MAX;
     }
 
     @Override
@@ -108,7 +135,7 @@ final class KafkaConnection implements LinkHandler<Frame> {
         Exchange exchange;
         try {
             requireFeatureLevel();
-            exchange = parse(frame.bytes());
+            exchange = sasl.expectsBareToken() ? bareToken(frame.bytes()) : parse(frame.bytes());
         } catch (LograftException refused) {
             close(refused.code(), String.valueOf(refused.getMessage()));
             return;
@@ -145,6 +172,16 @@ final class KafkaConnection implements LinkHandler<Frame> {
         }
     }
 
+    private Exchange bareToken(ByteBuffer frame) {
+        byte[] token = new byte[frame.remaining()];
+        frame.get(token);
+        KafkaRequest request = newRequest(sasl.peerFor(KafkaApi.SASL_AUTHENTICATE), "", (short) 0);
+        Exchange exchange = new Exchange(KafkaApi.SASL_AUTHENTICATE, 0, request, EXCHANGE_BYTES + token.length);
+        exchange.bare = true;
+        exchange.handler = () -> sasl.authenticate(new SaslAuthenticateRequestData().setAuthBytes(token), request);
+        return exchange;
+    }
+
     private Exchange parse(ByteBuffer frame) {
         short key = frame.getShort(frame.position());
         short version = frame.getShort(frame.position() + 2);
@@ -157,7 +194,7 @@ final class KafkaConnection implements LinkHandler<Frame> {
                     ErrorCode.UNSUPPORTED_VERSION,
                     "API " + key + " version " + version + " is not supported; see docs/kafka-compatibility.md");
         }
-        KafkaRequest request = newRequest("", (short) 0);
+        KafkaRequest request = newRequest(sasl.peerFor(KafkaApi.API_VERSIONS), "", (short) 0);
         Exchange exchange =
                 new Exchange(KafkaApi.API_VERSIONS, frame.getInt(frame.position() + 4), request, EXCHANGE_BYTES);
         exchange.handler =
@@ -166,18 +203,19 @@ final class KafkaConnection implements LinkHandler<Frame> {
     }
 
     private <Q extends ApiMessage> Exchange parse(Route<Q> route, short version, RequestReader reader) {
+        Peer peer = sasl.peerFor(route.api());
         RequestHeaderData header = new RequestHeaderData(reader, route.api().requestHeaderVersion(version));
         Q message = route.newMessage().get();
         message.read(reader, version);
-        KafkaRequest request = newRequest(Objects.requireNonNullElse(header.clientId(), ""), version);
+        KafkaRequest request = newRequest(peer, Objects.requireNonNullElse(header.clientId(), ""), version);
         long bytes = reader.parsedBytes() - (route.api() == KafkaApi.PRODUCE ? reader.recordBytes() : 0);
         Exchange exchange = new Exchange(route.api(), header.correlationId(), request, EXCHANGE_BYTES + bytes);
         exchange.handler = () -> route.handler().handle(message, request);
         return exchange;
     }
 
-    private KafkaRequest newRequest(String clientId, short version) {
-        return new KafkaRequest(client, new Caller(peer, frontEnd.listener(), clientId), version);
+    private KafkaRequest newRequest(Peer peer, String clientId, short version) {
+        return new KafkaRequest(client, new Caller(peer, frontEnd.listener(), clientId, pause), version);
     }
 
     /** Changes the bytes held. Returns false if the node's pool is exceeded by that. */
@@ -256,6 +294,15 @@ final class KafkaConnection implements LinkHandler<Frame> {
         List<ByteBuffer> frame;
         try {
             ApiMessage body = response.join();
+            if (exchange.bare) {
+                sendBareToken((SaslAuthenticateResponseData) body);
+                return;
+            }
+            if (body instanceof ProduceResponseData produced) {
+                produced.setThrottleTimeMs(pause.remainingMs());
+            } else if (body instanceof FetchResponseData fetched) {
+                fetched.setThrottleTimeMs(pause.remainingMs());
+            }
             frame = request.isResponseExpected()
                     ? ResponseWriter.write(exchange.api, request.version(), exchange.correlationId, body)
                     : List.of();
@@ -280,6 +327,17 @@ final class KafkaConnection implements LinkHandler<Frame> {
                     ErrorCode.INVALID_REQUEST,
                     "a produce request with acks=0 failed with " + error
                             + "; only the disconnect can tell its producer");
+        }
+    }
+
+    /** That form has no errors: the client sees only the disconnect. */
+    private void sendBareToken(SaslAuthenticateResponseData response) {
+        if (response.errorCode() == Errors.NONE.code()) {
+            byte[] token = response.authBytes();
+            link.send(List.of(ByteBuffer.allocate(Integer.BYTES + token.length)
+                    .putInt(token.length)
+                    .put(token)
+                    .flip()));
         }
     }
 
@@ -312,7 +370,7 @@ final class KafkaConnection implements LinkHandler<Frame> {
         // A half-closed connection ends when it reads and finds nothing, which would drop the requests that it holds.
         boolean taking = client.intake() == Intake.OPEN
                 || (client.intake() == Intake.HOLDING && !halfClosed && frameBytes < HELD_FRAME_BYTES_MAX);
-        link.setReading(taking && link.isReady() && (exchanges.isEmpty() || (pipelining && room)));
+        link.setReading(taking && !pause.isActive() && link.isReady() && (exchanges.isEmpty() || (pipelining && room)));
     }
 
     private void releaseFrames() {
@@ -343,11 +401,15 @@ final class KafkaConnection implements LinkHandler<Frame> {
         releaseFrames();
         hold(-heldBytes);
         client.close();
+        pause.cancel();
         exchanges.forEach(exchange -> exchange.request.finish());
         exchanges.clear();
     }
 
     private void close(ErrorCode code, String why) {
+        if (closed) {
+            return;
+        }
         onClosed(Closed.normally());
         link.closeWithError(code, why);
     }

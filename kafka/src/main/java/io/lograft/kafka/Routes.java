@@ -8,6 +8,7 @@ import io.lograft.kafka.metadata.MetadataRoutes;
 import io.lograft.kafka.offsets.OffsetRoutes;
 import io.lograft.kafka.produce.ProduceRoutes;
 import io.lograft.kafka.request.Route;
+import io.lograft.kafka.sasl.SaslSession;
 import io.lograft.kafka.transaction.TransactionRoutes;
 import io.lograft.kafka.wire.KafkaApi;
 import java.util.List;
@@ -26,6 +27,7 @@ final class Routes {
                     TransactionRoutes.all(),
                     List.of(FetchSession.route()),
                     OffsetRoutes.all(),
+                    SaslSession.routes(),
                     MetadataRoutes.all(Routes::apis))
             .flatMap(List::stream)
             .collect(Collectors.toUnmodifiableMap(route -> route.api().key(), route -> route));

@@ -12,9 +12,11 @@ import io.lograft.client.grpc.MethodTable;
 import io.lograft.kafka.KafkaFrontEnd;
 import io.lograft.proto.Rpc;
 import io.lograft.server.grpc.GrpcServer;
+import io.lograft.server.grpc.PortGuard;
 import io.lograft.server.kafka.KafkaPort;
 import io.lograft.server.metrics.KafkaMetrics;
 import io.lograft.server.options.LimitOptions;
+import io.lograft.server.security.PortTls;
 import io.lograft.server.service.GrpcFrontEnd;
 import org.jspecify.annotations.NullMarked;
 
@@ -38,17 +40,23 @@ final class ClientServices {
     void serve(GrpcServer port, Listener listener) {
         GrpcFrontEnd frontEnd = new GrpcFrontEnd(broker, listener);
         frontEnd.serveClients(port);
-        parts.gateway().orElseThrow().serve(port, frontEnd.acceptor(Rpc.INIT_PRODUCER));
+        parts.gateway().orElseThrow().serve(frontEnd.withQuotas(port), frontEnd.acceptor(Rpc.INIT_PRODUCER));
         port.serve(health.getHealthService());
         port.serve(ProtoReflectionServiceV1.newInstance());
         port.serve(reflectionForOldTools());
         KafkaFrontEnd kafka = new KafkaFrontEnd(broker, parts.options().nodeId().value(), listener, kafkaMetrics);
-        port.serveOtherProtocol(new KafkaPort(
+        KafkaPort kafkaPort = new KafkaPort(
                 kafka,
                 parts.threads().data(),
                 parts.memory(),
                 parts.options().get(LimitOptions.CONNECTION_IDLE_MAX),
-                port::onRejected));
+                port::onRejected);
+        port.serveOtherProtocol(kafkaPort);
+        parts.security().ifPresent(security -> {
+            PortTls tls = security.clientPort(listener);
+            port.secure(PortGuard.ofClients(tls, security.logins(), broker::onAccessChange));
+            kafkaPort.secure(tls, security.logins());
+        });
     }
 
     @SuppressWarnings("deprecation") // Tools of before 2023 know no other version.

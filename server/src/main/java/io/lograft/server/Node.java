@@ -33,7 +33,9 @@ import io.lograft.server.options.MetricsOptions;
 import io.lograft.server.options.NamedListener;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.ReplicationOptions;
+import io.lograft.server.options.SecurityOptions;
 import io.lograft.server.rehearsal.Rehearsal;
+import io.lograft.server.security.NodeSecurity;
 import io.lograft.server.service.LogLevels;
 import io.lograft.server.store.NodeStore;
 import io.lograft.server.store.StorageService;
@@ -42,6 +44,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -85,6 +88,7 @@ final class Node {
     void start() throws NodeFailure {
         NodeOptions options = parts.options();
         warnOfPlaintext(options);
+        parts.security().ifPresent(security -> security.start(parts.metrics()));
         options.notice().ifPresent(LOG::warn);
         LOG.info("data.loops={}, {}.", options.dataLoops(), options.memory());
         try {
@@ -108,7 +112,12 @@ final class Node {
     }
 
     private void warnOfPlaintext(NodeOptions options) {
-        if (!options.isLoopback()) {
+        if (SecurityOptions.enforcesAcls(options)
+                && options.find(SecurityOptions.SUPER_USERS).orElse(Set.of()).isEmpty()) {
+            LOG.warn(
+                    "ACLs are enforced and super.users is empty: unless an ACL allows Alter on the cluster, nobody can administer it.");
+        }
+        if (!options.isLoopback() && !SecurityOptions.requiresTls(options)) {
             LOG.warn(
                     "bind.address={} with allow.plaintext=true: whoever reaches the ports {} to {} can read and change"
                             + " everything; keep them inside a trusted network.",
@@ -403,6 +412,7 @@ final class Node {
             parts.http().stop();
             parts.net().close();
             parts.threads().stop();
+            parts.security().ifPresent(NodeSecurity::close);
             parts.locks().run();
             LOG.info("Stopped.");
             ended.complete(null);

@@ -11,6 +11,7 @@ import io.lograft.base.StreamType;
 import io.lograft.client.grpc.GrpcNet;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.proto.Rpc;
+import io.lograft.security.ClientSecurity;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -25,12 +26,12 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record NodeNetworks(GrpcNet heartbeats, GrpcNet metadata, GrpcNet replication, GrpcNet clients) {
-    static NodeNetworks on(NodeThreads threads, MethodTable methods) {
+    static NodeNetworks on(NodeThreads threads, MethodTable methods, ClientSecurity security) {
         return new NodeNetworks(
-                GrpcNet.forControl(threads.control(), methods),
-                new GrpcNet(threads.data(), methods),
-                new GrpcNet(threads.data(), methods),
-                new GrpcNet(threads.data(), methods));
+                GrpcNet.forControl(threads.control(), methods, security),
+                GrpcNet.forNode(threads.data(), methods, security),
+                GrpcNet.forNode(threads.data(), methods, security),
+                GrpcNet.forNode(threads.data(), methods, security));
     }
 
     /** Heartbeats and metadata as one network. */

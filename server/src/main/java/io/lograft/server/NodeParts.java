@@ -7,6 +7,7 @@ import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.http.HttpEndpoint;
 import io.lograft.server.metrics.NodeMetrics;
 import io.lograft.server.options.NodeOptions;
+import io.lograft.server.security.NodeSecurity;
 import io.lograft.server.store.NodeStore;
 import io.lograft.server.store.StoreOptions;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * What a node consists of, wired and not yet started.
  *
+ * @param security with tls.certificate
  * @param voter with the role controller
  * @param broker with the role broker
  * @param gateway with the role broker
@@ -33,6 +35,7 @@ record NodeParts(
         HttpEndpoint http,
         NodeMetrics metrics,
         NodeMemory memory,
+        Optional<NodeSecurity> security,
         Optional<Voter> voter,
         Optional<Broker> broker,
         Optional<Gateway> gateway,

@@ -21,6 +21,7 @@ import io.lograft.metadata.ratis.RatisMetadataLog;
 import io.lograft.metadata.session.BrokerSession;
 import io.lograft.metadata.session.ControllerEndpoint;
 import io.lograft.metadata.session.SessionSettings;
+import io.lograft.security.tls.NodeTls;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.ReplicationOptions;
 import java.util.List;
@@ -47,6 +48,7 @@ final class Voter implements QuorumBootstrap.Listener {
     private final QuorumBootstrap bootstrap;
     private final ControllerEndpoint endpoint;
     private final CompletableFuture<Void> settled = new CompletableFuture<>();
+    private volatile NodeTls tls;
     private volatile BrokerSession broker;
     private volatile RatisMetadataLog log;
     private volatile Controller controller;
@@ -69,6 +71,17 @@ final class Voter implements QuorumBootstrap.Listener {
         this.bootstrap = new QuorumBootstrap(
                 self, options.voters(), disk, options.metadataDir(), net, threads.controller(), rng);
         this.endpoint = new ControllerEndpoint(self, threads.controller(), threads.feed(), clock, rng, net, sessions);
+    }
+
+    /** Before the start. */
+    void useTls(NodeTls settings) {
+        tls = settings;
+    }
+
+    /** The newest committed metadata; empty while this node has no vote. */
+    ClusterImage image() {
+        Controller current = controller;
+        return current == null ? ClusterImage.EMPTY : current.image();
     }
 
     /** Registers what voters answer on the node port. */
@@ -120,6 +133,7 @@ final class Voter implements QuorumBootstrap.Listener {
                 bootstrap::markStarted,
                 () -> threads.controller().execute(() -> votesNoMore(identity)),
                 fatal);
+        raft.useTls(tls);
         Balancer balancer = new Balancer(threads.controller(), threads.planner(), new BrokerDisks(net));
         Controller made = new Controller(
                 identity.nodeId(),

@@ -3,35 +3,44 @@ package io.lograft.server;
 import io.lograft.base.Clock;
 import io.lograft.base.Disk;
 import io.lograft.base.FatalHandler;
+import io.lograft.base.LograftException;
 import io.lograft.base.Rng;
 import io.lograft.base.real.RealDisk;
 import io.lograft.base.real.SystemClock;
 import io.lograft.base.real.SystemRng;
 import io.lograft.broker.BrokerApi;
 import io.lograft.broker.ClusterAccess;
+import io.lograft.broker.access.ClientQuotas;
 import io.lograft.broker.audit.ChangeLog;
 import io.lograft.broker.memory.NodeMemory;
+import io.lograft.broker.request.Audit;
 import io.lograft.broker.request.Authorizer;
-import io.lograft.broker.request.Quotas;
 import io.lograft.broker.request.RequestChain;
 import io.lograft.client.grpc.GrpcNet;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.metadata.balance.BrokerDisks;
+import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.session.SessionSettings;
 import io.lograft.proto.batch.RecordDecompressor;
+import io.lograft.security.ClientSecurity;
 import io.lograft.server.dir.DataDirectories;
 import io.lograft.server.dir.DirectoryLock;
 import io.lograft.server.dir.DirectoryRefusedException;
 import io.lograft.server.gateway.Gateway;
 import io.lograft.server.gateway.GatewaySettings;
+import io.lograft.server.grpc.GrpcServer;
+import io.lograft.server.grpc.PortGuard;
 import io.lograft.server.http.HttpEndpoint;
+import io.lograft.server.http.HttpGuard;
 import io.lograft.server.metrics.Metric;
 import io.lograft.server.metrics.NodeMetrics;
 import io.lograft.server.options.LimitOptions;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.ReplicationOptions;
+import io.lograft.server.options.SecurityOptions;
 import io.lograft.server.options.TopicOptions;
 import io.lograft.server.options.TransactionOptions;
+import io.lograft.server.security.NodeSecurity;
 import io.lograft.server.store.NodeStore;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,6 +48,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /** Builds a node, constructor by constructor. The one place that knows which part gets which. */
 final class Wiring {
@@ -51,6 +62,9 @@ final class Wiring {
         Clock clock = new SystemClock();
         Rng rng = new SystemRng();
         RealDisk disk = new RealDisk();
+        // The parts that hold the metadata need the network, which needs the certificates.
+        AtomicReference<Supplier<ClusterImage>> images = new AtomicReference<>();
+        Optional<NodeSecurity> security = security(options, () -> images.get().get(), clock);
         List<AutoCloseable> held = new ArrayList<>();
         DataDirectories directories = claim(options, disk, rng, held);
         NodeThreads threads = NodeThreads.start(options.dataLoops(), clock, fatal);
@@ -60,7 +74,10 @@ final class Wiring {
                 options.get(LimitOptions.IN_FLIGHT_BYTES_MAX),
                 options.get(LimitOptions.CONNECTION_STATE_BYTES_MAX));
         Ports ports = new Ports(options, memory);
-        NodeNetworks net = NodeNetworks.on(threads, ports.methodTable());
+        NodeNetworks net = NodeNetworks.on(
+                threads,
+                ports.methodTable(),
+                security.map(NodeSecurity::dialling).orElse(ClientSecurity.PLAINTEXT));
         SessionSettings sessions = sessions(options);
         NodeMetrics metrics = new NodeMetrics();
         metrics.bind(Metric.DISK_SYNCS, disk::syncs);
@@ -71,15 +88,25 @@ final class Wiring {
         Broker broker = options.isBroker()
                 ? new Broker(options, threads, net, rng, sessions, directories, failure::complete)
                 : null;
+        images.set(broker != null ? broker.view()::image : voter::image);
+        GrpcServer nodePort = ports.nodePort(threads.data(), threads.control());
+        HttpEndpoint http =
+                new HttpEndpoint(ports.bind(options.httpPort()), threads.http(), "Lograft node " + options.nodeId());
+        security.ifPresent(parts -> {
+            nodePort.secure(PortGuard.ofNodes(parts));
+            http.secure(new HttpGuard(parts));
+            Optional.ofNullable(voter).ifPresent(own -> own.useTls(parts.nodes()));
+        });
         return new NodeParts(
                 options,
                 threads,
                 net,
                 ports,
-                ports.nodePort(threads.data(), threads.control()),
-                new HttpEndpoint(ports.bind(options.httpPort()), threads.http(), "Lograft node " + options.nodeId()),
+                nodePort,
+                http,
                 metrics,
                 memory,
+                security,
                 Optional.ofNullable(voter),
                 Optional.ofNullable(broker),
                 Optional.ofNullable(broker).map(made -> gateway(options, net.clients(), rng, memory, metrics)),
@@ -87,6 +114,17 @@ final class Wiring {
                 (claimed, store) -> NodeStore.open(claimed, store, disk, clock, rng, fatal),
                 () -> giveBack(held),
                 failure);
+    }
+
+    private static Optional<NodeSecurity> security(NodeOptions options, Supplier<ClusterImage> images, Clock clock)
+            throws NodeFailure {
+        try {
+            return SecurityOptions.isOn(options)
+                    ? Optional.of(new NodeSecurity(options, images, clock))
+                    : Optional.empty();
+        } catch (LograftException unusable) {
+            throw new NodeFailure("TLS cannot be set up: " + unusable.getMessage(), unusable);
+        }
     }
 
     private static Gateway gateway(NodeOptions options, GrpcNet net, Rng rng, NodeMemory memory, NodeMetrics metrics) {
@@ -98,16 +136,20 @@ final class Wiring {
                 (int) Math.min(
                         RecordDecompressor.DEFAULT_LIMIT_BYTES,
                         options.machine().heapBytes() / 8 / options.dataLoops()));
-        return new Gateway(settings, net::onBehalfOf, rng, metrics.requests());
+        return new Gateway(settings, net::onBehalfOf, SecurityOptions.enforcesAcls(options), rng, metrics.requests());
     }
 
     /** The request layer, which exists once the logs are recovered. */
     static BrokerApi requests(NodeParts parts, Broker broker, DataPlane dataPlane) {
+        ClientQuotas quotas =
+                new ClientQuotas(broker.view()::image, parts.threads().intake().clock());
+        parts.metrics().bindAll(Metric.QUOTA_DELAY, into -> into.value(quotas.pausedMs() / 1e3));
+        Audit changes = new ChangeLog(broker.view());
         RequestChain chain = new RequestChain(
-                Authorizer.ALLOW_ALL,
-                Quotas.UNLIMITED,
+                parts.security().map(NodeSecurity::authorizer).orElse(Authorizer.ALLOW_ALL),
+                quotas,
                 parts.memory(),
-                new ChangeLog(broker.view()),
+                parts.security().map(security -> security.audit(changes)).orElse(changes),
                 parts.metrics().requests());
         // If this node has both roles, the other voters are taken for brokers too, even before they have started.
         ClusterAccess cluster = new ClusterAccess(

@@ -7,6 +7,7 @@ import io.lograft.metadata.image.ImageDelta;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+
 /** Tells open streams when users or ACLs have changed, so that they check their rights again. Thread-safe. */
 public final class AccessChanges implements MetadataWatcher {
     /** Many changes in a row cost each stream one check. */

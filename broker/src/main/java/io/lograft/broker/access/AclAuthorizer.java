@@ -14,6 +14,7 @@ import io.lograft.proto.v1.AclOperation;
 import io.lograft.proto.v1.AclResourceType;
 import java.util.Set;
 import java.util.function.Supplier;
+
 /** Decides by the ACLs of the node's newest metadata. What no ACL allows is denied. Thread-safe. */
 public final class AclAuthorizer implements Authorizer {
     private final Supplier<ClusterImage> images;
@@ -47,7 +48,15 @@ public final class AclAuthorizer implements Authorizer {
         }
         return switch (kind) {
             case CREATE_TOPIC -> allows(caller, AclOperation.ACL_OPERATION_CREATE, new Resource.Cluster());
-            case INIT_PRODUCER -> images.get().security().acls().allowsAny(principal(caller.peer()), caller.peer().host(), AclResourceType.ACL_RESOURCE_TYPE_TOPIC, AclOperation.ACL_OPERATION_WRITE);
+            case INIT_PRODUCER ->
+                images.get()
+                        .security()
+                        .acls()
+                        .allowsAny(
+                                principal(caller.peer()),
+                                caller.peer().host(),
+                                AclResourceType.ACL_RESOURCE_TYPE_TOPIC,
+                                AclOperation.ACL_OPERATION_WRITE);
             default -> false;
         };
     }
@@ -60,7 +69,10 @@ public final class AclAuthorizer implements Authorizer {
         }
         ClusterImage image = images.get();
         NamedResource named = NamedResource.of(resource, image);
-        return named != null && AclTable.allows(image.security().acls().decide(principal, caller.peer().host(), named.type(), named.name(), operation));
+        return named != null
+                && AclTable.allows(image.security()
+                        .acls()
+                        .decide(principal, caller.peer().host(), named.type(), named.name(), operation));
     }
 
     /** Clients give up after NOT_ALLOWED, so what this node cannot decide yet is refused with a retriable code. */
@@ -72,21 +84,28 @@ public final class AclAuthorizer implements Authorizer {
             return new Refusal(ErrorCode.NOT_READY, "the node is still loading its metadata; retry");
         }
         if (named == null) {
-            return new Refusal(ErrorCode.NOT_LEADER, "this node knows no topic with the requested id; refresh the metadata");
+            return new Refusal(
+                    ErrorCode.NOT_LEADER, "this node knows no topic with the requested id; refresh the metadata");
         }
         String user = "user " + Values.shown(caller.peer().principal());
         String operation = Rights.name(Rights.needed(kind, resource));
         if (kind == RequestKind.INIT_PRODUCER) {
-            return new Refusal(ErrorCode.NOT_ALLOWED, user + " is not authorized to write to any topic; grant that with `lograft acl grant`");
+            return new Refusal(
+                    ErrorCode.NOT_ALLOWED,
+                    user + " is not authorized to write to any topic; grant that with `lograft acl grant`");
         }
         String what;
         if (resource instanceof Resource.Cluster) {
             what = "the cluster";
-        } else if (resource instanceof Resource.TopicById byId && !allows(caller, AclOperation.ACL_OPERATION_DESCRIBE, resource)) {
+        } else if (resource instanceof Resource.TopicById byId
+                && !allows(caller, AclOperation.ACL_OPERATION_DESCRIBE, resource)) {
             what = "the topic with id " + byId.id();
         } else {
             what = Rights.name(named.type()) + " " + Values.shown(named.name());
         }
-        return new Refusal(ErrorCode.NOT_ALLOWED, user + " is not authorized to " + operation + " " + what + "; grant that with `lograft acl grant`, or see which rule decides with `lograft acl check`");
+        return new Refusal(
+                ErrorCode.NOT_ALLOWED,
+                user + " is not authorized to " + operation + " " + what
+                        + "; grant that with `lograft acl grant`, or see which rule decides with `lograft acl check`");
     }
 }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Enforces the quotas of the node's newest metadata. A request is counted when it is admitted, and its caller then pauses until the
  * debt is paid. Thread-safe.
@@ -37,7 +38,8 @@ public final class ClientQuotas implements Quotas {
     private static final int CLIENT_ID_LENGTH_MAX = 256;
 
     /** A changed limit starts with a new bucket. Null stands for all users, or all client ids, together. */
-    private record Bucket(QuotaKey key, @Nullable String user, @Nullable String clientId, double perSecond) {}
+    private record Bucket(
+            QuotaKey key, @Nullable String user, @Nullable String clientId, double perSecond) {}
 
     private final Supplier<ClusterImage> images;
     private final Clock clock;
@@ -115,8 +117,13 @@ public final class ClientQuotas implements Quotas {
                     ? Math.min(limit(quota, key), REQUESTS_PER_PERCENT * limit(quota, QuotaKey.REQUEST_PERCENTAGE))
                     : limit(quota, key);
             if (Double.isFinite(perSecond)) {
-                String clientId = caller.clientId().substring(0, Math.min(caller.clientId().length(), CLIENT_ID_LENGTH_MAX));
-                Bucket own = new Bucket(key, quota.getEntity().hasUser() ? caller.peer().principal() : null, quota.getEntity().hasClientId() ? clientId : null, perSecond);
+                String clientId = caller.clientId()
+                        .substring(0, Math.min(caller.clientId().length(), CLIENT_ID_LENGTH_MAX));
+                Bucket own = new Bucket(
+                        key,
+                        quota.getEntity().hasUser() ? caller.peer().principal() : null,
+                        quota.getEntity().hasClientId() ? clientId : null,
+                        perSecond);
                 // Callers for which there is no room share one bucket for each limit.
                 return buckets.hasRoomFor(own, clock.monotonicNs()) ? own : new Bucket(key, null, null, perSecond);
             }
@@ -139,7 +146,10 @@ public final class ClientQuotas implements Quotas {
 
     /** Returns the pause in ms. */
     private long take(@Nullable Bucket bucket, long amount) {
-        return bucket == null || amount == 0 ? 0 : (buckets.take(bucket, 1e9 * (double) amount / bucket.perSecond(), clock.monotonicNs()) - BURST_NS) / 1_000_000;
+        return bucket == null || amount == 0
+                ? 0
+                : (buckets.take(bucket, 1e9 * (double) amount / bucket.perSecond(), clock.monotonicNs()) - BURST_NS)
+                        / 1_000_000;
     }
 
     private void pause(Caller caller, long delayMs) {

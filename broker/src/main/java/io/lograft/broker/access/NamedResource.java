@@ -6,6 +6,7 @@ import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.v1.AclResourceType;
 import org.jspecify.annotations.Nullable;
+
 /** A resource as ACLs name it. */
 public record NamedResource(AclResourceType type, String name) {
     /** Null for the ID of a topic that the image does not have. */

@@ -2,6 +2,7 @@ package io.lograft.broker.access;
 
 import java.util.HashMap;
 import java.util.Map;
+
 /**
  * A bounded set of token buckets that may go into debt. Each is stored as the time at which it is full again, so a full one needs no
  * entry. Thread-safe.

@@ -223,7 +223,8 @@ public final class AdminCalls {
         return List.of(
                 new Call<>(
                         Rpc.DESCRIBE_CLUSTER,
-                        RequestKind.DESCRIBE_CLUSTER, request -> List.of(),
+                        RequestKind.DESCRIBE_CLUSTER,
+                        request -> List.of(),
                         DescribeClusterResponse::getError,
                         new DescribeClusterService(barrier, view, voters)),
                 new Call<>(

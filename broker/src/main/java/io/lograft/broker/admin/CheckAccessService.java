@@ -20,8 +20,10 @@ import io.lograft.proto.v1.AclResourceType;
 import io.lograft.proto.v1.CheckAccessRequest;
 import io.lograft.proto.v1.CheckAccessResponse;
 import org.jspecify.annotations.Nullable;
+
 /** Says how this node decides an operation now, and why. Thread-safe. */
-record CheckAccessService(MetadataView view, Authorizer authorizer) implements Handler<CheckAccessRequest, CheckAccessResponse> {
+record CheckAccessService(MetadataView view, Authorizer authorizer)
+        implements Handler<CheckAccessRequest, CheckAccessResponse> {
     @Override
     public void handle(CheckAccessRequest message, Request request, CallReply<CheckAccessResponse> reply) {
         Peer peer = request.caller().peer();
@@ -29,7 +31,9 @@ record CheckAccessService(MetadataView view, Authorizer authorizer) implements H
                 .setPrincipal(message.getPrincipal().isEmpty() ? AclAuthorizer.principal(peer) : message.getPrincipal())
                 .setHost(message.getHost().isEmpty() ? peer.host() : message.getHost())
                 .build());
-        CheckAccessResponse.Builder response = CheckAccessResponse.newBuilder().setPrincipal(asked.getPrincipal()).setHost(asked.getHost());
+        CheckAccessResponse.Builder response = CheckAccessResponse.newBuilder()
+                .setPrincipal(asked.getPrincipal())
+                .setHost(asked.getHost());
         ClusterImage image = view.image();
         String problem = problem(message);
         if (problem != null) {
@@ -42,7 +46,8 @@ record CheckAccessService(MetadataView view, Authorizer authorizer) implements H
             response.setAllowed(true).setReason(AccessReason.ACCESS_REASON_SUPER_USER);
         } else {
             Acl deciding = decide(image.security().acls(), asked, message);
-            response.setAllowed(AclTable.allows(deciding)).setReason(deciding == null ? AccessReason.ACCESS_REASON_NO_ACL : AccessReason.ACCESS_REASON_ACL);
+            response.setAllowed(AclTable.allows(deciding))
+                    .setReason(deciding == null ? AccessReason.ACCESS_REASON_NO_ACL : AccessReason.ACCESS_REASON_ACL);
             if (deciding != null) {
                 response.setAcl(deciding);
             }
@@ -51,22 +56,41 @@ record CheckAccessService(MetadataView view, Authorizer authorizer) implements H
     }
 
     private static @Nullable Acl decide(AclTable acls, Acl asked, CheckAccessRequest message) {
-        Acl ofCluster = acls.decide(asked.getPrincipal(), asked.getHost(), AclResourceType.ACL_RESOURCE_TYPE_CLUSTER, AclTable.CLUSTER_NAME, message.getOperation());
-        boolean createsAnyTopic = AclTable.allows(ofCluster) && message.getOperation() == AclOperation.ACL_OPERATION_CREATE && message.getResourceType() == AclResourceType.ACL_RESOURCE_TYPE_TOPIC;
+        Acl ofCluster = acls.decide(
+                asked.getPrincipal(),
+                asked.getHost(),
+                AclResourceType.ACL_RESOURCE_TYPE_CLUSTER,
+                AclTable.CLUSTER_NAME,
+                message.getOperation());
+        boolean createsAnyTopic = AclTable.allows(ofCluster)
+                && message.getOperation() == AclOperation.ACL_OPERATION_CREATE
+                && message.getResourceType() == AclResourceType.ACL_RESOURCE_TYPE_TOPIC;
         return createsAnyTopic || message.getResourceType() == AclResourceType.ACL_RESOURCE_TYPE_CLUSTER
                 ? ofCluster
-                : acls.decide(asked.getPrincipal(), asked.getHost(), message.getResourceType(), message.getResourceName(), message.getOperation());
+                : acls.decide(
+                        asked.getPrincipal(),
+                        asked.getHost(),
+                        message.getResourceType(),
+                        message.getResourceName(),
+                        message.getOperation());
     }
 
     private static @Nullable String problem(CheckAccessRequest message) {
         if (!message.getPrincipal().isEmpty() && !message.getPrincipal().startsWith(AclTable.USER_PREFIX)) {
             return "the principal is " + Values.shown(message.getPrincipal()) + "; write User:NAME";
         }
-        if (!message.getHost().isEmpty() && !message.getHost().equals(AclTable.WILDCARD) && AclFilters.address(message.getHost()).isEmpty()) {
+        if (!message.getHost().isEmpty()
+                && !message.getHost().equals(AclTable.WILDCARD)
+                && AclFilters.address(message.getHost()).isEmpty()) {
             return "the host is " + Values.shown(message.getHost()) + "; write one IP address";
         }
-        boolean named = message.getResourceTypeValue() != 0 && message.getResourceType() != AclResourceType.UNRECOGNIZED
-                && message.getOperationValue() != 0 && message.getOperation() != AclOperation.UNRECOGNIZED;
-        return named ? null : "the resource type is " + message.getResourceType() + " and the operation " + message.getOperation() + "; set both";
+        boolean named = message.getResourceTypeValue() != 0
+                && message.getResourceType() != AclResourceType.UNRECOGNIZED
+                && message.getOperationValue() != 0
+                && message.getOperation() != AclOperation.UNRECOGNIZED;
+        return named
+                ? null
+                : "the resource type is " + message.getResourceType() + " and the operation " + message.getOperation()
+                        + "; set both";
     }
 }

@@ -1,6 +1,5 @@
 package io.lograft.broker.admin;
 
-import io.lograft.broker.request.Resource;
 import io.lograft.base.CallReply;
 import io.lograft.base.EventLoop;
 import io.lograft.broker.metadata.Barrier;
@@ -9,6 +8,7 @@ import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Handler;
 import io.lograft.broker.request.Listener;
 import io.lograft.broker.request.Request;
+import io.lograft.broker.request.Resource;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.proto.internal.v1.BarrierResponse;
 import io.lograft.proto.v1.DescribeClusterRequest;
@@ -34,8 +34,10 @@ public final class DescribeClusterService implements Handler<DescribeClusterRequ
         EventLoop loop = context.loop();
         barrier.describe(
                 loop,
-                told -> reply.reply(
-                        describe(view.image(), context.allows(new Resource.Cluster()) ? told : BarrierResponse.getDefaultInstance(), context.caller().listener())));
+                told -> reply.reply(describe(
+                        view.image(),
+                        context.allows(new Resource.Cluster()) ? told : BarrierResponse.getDefaultInstance(),
+                        context.caller().listener())));
     }
 
     private DescribeClusterResponse describe(ClusterImage image, BarrierResponse told, Listener listener) {

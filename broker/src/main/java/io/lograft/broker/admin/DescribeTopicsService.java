@@ -1,6 +1,5 @@
 package io.lograft.broker.admin;
 
-import io.lograft.broker.request.Resource;
 import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
@@ -10,6 +9,7 @@ import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Handler;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Request;
+import io.lograft.broker.request.Resource;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
@@ -44,7 +44,9 @@ public final class DescribeTopicsService implements Handler<DescribeTopicsReques
     private static DescribeTopicsResponse describe(ClusterImage image, DescribeTopicsRequest request, Request context) {
         DescribeTopicsResponse.Builder response = DescribeTopicsResponse.newBuilder();
         if (request.getNamesCount() == 0) {
-            image.topics().stream().filter(topic -> context.allows(new Resource.Topic(topic.name()))).forEach(topic -> add(response, topic, request.getSummary()));
+            image.topics().stream()
+                    .filter(topic -> context.allows(new Resource.Topic(topic.name())))
+                    .forEach(topic -> add(response, topic, request.getSummary()));
             return response.build();
         }
         for (String name : new TreeSet<>(request.getNamesList())) {

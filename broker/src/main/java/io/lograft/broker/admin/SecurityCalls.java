@@ -43,6 +43,7 @@ import io.lograft.proto.v1.User;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+
 /** The table of calls about users, ACLs and quotas. */
 public final class SecurityCalls {
     private final ControllerAccess controller;
@@ -52,7 +53,8 @@ public final class SecurityCalls {
     private final EventLoop planner;
 
     /** {@code planner} hashes passwords and scans ACLs. */
-    public SecurityCalls(ControllerAccess controller, MetadataView view, Barrier barrier, Authorizer authorizer, EventLoop planner) {
+    public SecurityCalls(
+            ControllerAccess controller, MetadataView view, Barrier barrier, Authorizer authorizer, EventLoop planner) {
         this.controller = controller;
         this.view = view;
         this.barrier = barrier;
@@ -62,27 +64,87 @@ public final class SecurityCalls {
 
     public List<Call<?, ?>> calls() {
         return List.of(
-                new Call<>(Rpc.ALTER_USER, RequestKind.ALTER_USER, request -> Resource.cluster(), AlterUserResponse::getError, this::alterUser),
-                new Call<>(Rpc.LIST_USERS, RequestKind.LIST_USERS, request -> Resource.cluster(), ListUsersResponse::getError, read((security, request) -> users(security))),
-                new Call<>(Rpc.CREATE_ACLS, RequestKind.CREATE_ACLS, request -> Resource.cluster(), CreateAclsResponse::getError,
-                        forward(ControlRequest.Builder::setCreateAcls, answer -> answer.getCreateAcls().toBuilder().setEnforced(authorizer.enforcesAcls()).build(),
-                                error -> CreateAclsResponse.newBuilder().setError(error).build())),
-                new Call<>(Rpc.DELETE_ACLS, RequestKind.DELETE_ACLS, request -> Resource.cluster(), DeleteAclsResponse::getError,
-                        forward(ControlRequest.Builder::setDeleteAcls, ControlResponse::getDeleteAcls, error -> DeleteAclsResponse.newBuilder().setError(error).build())),
-                new Call<>(Rpc.LIST_ACLS, RequestKind.LIST_ACLS, request -> Resource.cluster(), ListAclsResponse::getError, read(this::acls)),
-                new Call<>(Rpc.CHECK_ACCESS, RequestKind.CHECK_ACCESS, request -> request.getPrincipal().isEmpty() && request.getHost().isEmpty() ? List.of() : Resource.cluster(),
-                        CheckAccessResponse::getError, new CheckAccessService(view, authorizer)),
-                new Call<>(Rpc.ALTER_QUOTA, RequestKind.ALTER_QUOTA, request -> Resource.cluster(), AlterQuotaResponse::getError,
-                        forward(ControlRequest.Builder::setAlterQuota, answer -> AlterQuotaResponse.getDefaultInstance(), error -> AlterQuotaResponse.newBuilder().setError(error).build())),
-                new Call<>(Rpc.LIST_QUOTAS, RequestKind.LIST_QUOTAS, request -> Resource.cluster(), ListQuotasResponse::getError, read((security, request) -> quotas(security))));
+                new Call<>(
+                        Rpc.ALTER_USER,
+                        RequestKind.ALTER_USER,
+                        request -> Resource.cluster(),
+                        AlterUserResponse::getError,
+                        this::alterUser),
+                new Call<>(
+                        Rpc.LIST_USERS,
+                        RequestKind.LIST_USERS,
+                        request -> Resource.cluster(),
+                        ListUsersResponse::getError,
+                        read((security, request) -> users(security))),
+                new Call<>(
+                        Rpc.CREATE_ACLS,
+                        RequestKind.CREATE_ACLS,
+                        request -> Resource.cluster(),
+                        CreateAclsResponse::getError,
+                        forward(
+                                ControlRequest.Builder::setCreateAcls,
+                                answer -> answer.getCreateAcls().toBuilder()
+                                        .setEnforced(authorizer.enforcesAcls())
+                                        .build(),
+                                error -> CreateAclsResponse.newBuilder()
+                                        .setError(error)
+                                        .build())),
+                new Call<>(
+                        Rpc.DELETE_ACLS,
+                        RequestKind.DELETE_ACLS,
+                        request -> Resource.cluster(),
+                        DeleteAclsResponse::getError,
+                        forward(
+                                ControlRequest.Builder::setDeleteAcls,
+                                ControlResponse::getDeleteAcls,
+                                error -> DeleteAclsResponse.newBuilder()
+                                        .setError(error)
+                                        .build())),
+                new Call<>(
+                        Rpc.LIST_ACLS,
+                        RequestKind.LIST_ACLS,
+                        request -> Resource.cluster(),
+                        ListAclsResponse::getError,
+                        read(this::acls)),
+                new Call<>(
+                        Rpc.CHECK_ACCESS,
+                        RequestKind.CHECK_ACCESS,
+                        request -> request.getPrincipal().isEmpty()
+                                        && request.getHost().isEmpty()
+                                ? List.of()
+                                : Resource.cluster(),
+                        CheckAccessResponse::getError,
+                        new CheckAccessService(view, authorizer)),
+                new Call<>(
+                        Rpc.ALTER_QUOTA,
+                        RequestKind.ALTER_QUOTA,
+                        request -> Resource.cluster(),
+                        AlterQuotaResponse::getError,
+                        forward(
+                                ControlRequest.Builder::setAlterQuota,
+                                answer -> AlterQuotaResponse.getDefaultInstance(),
+                                error -> AlterQuotaResponse.newBuilder()
+                                        .setError(error)
+                                        .build())),
+                new Call<>(
+                        Rpc.LIST_QUOTAS,
+                        RequestKind.LIST_QUOTAS,
+                        request -> Resource.cluster(),
+                        ListQuotasResponse::getError,
+                        read((security, request) -> quotas(security))));
     }
 
     private void alterUser(AlterUserRequest message, Request request, CallReply<AlterUserResponse> reply) {
-        Function<Error, AlterUserResponse> refusal = error -> AlterUserResponse.newBuilder().setError(error).build();
-        Handler<UserChange, AlterUserResponse> forward = forward(ControlRequest.Builder::setUserChange, answer -> AlterUserResponse.getDefaultInstance(), refusal);
+        Function<Error, AlterUserResponse> refusal =
+                error -> AlterUserResponse.newBuilder().setError(error).build();
+        Handler<UserChange, AlterUserResponse> forward = forward(
+                ControlRequest.Builder::setUserChange, answer -> AlterUserResponse.getDefaultInstance(), refusal);
         planner.execute(() -> {
             try {
-                UserChange change = UserChange.newBuilder().setRequest(message.toBuilder().clearPassword().clearSaltedPasswords()).addAllVerifiers(Verifiers.of(message)).build();
+                UserChange change = UserChange.newBuilder()
+                        .setRequest(message.toBuilder().clearPassword().clearSaltedPasswords())
+                        .addAllVerifiers(Verifiers.of(message))
+                        .build();
                 request.loop().execute(() -> forward.handle(change, request, reply));
             } catch (LograftException malformed) {
                 reply.reply(refusal.apply(Messages.error(malformed.code(), String.valueOf(malformed.getMessage()))));
@@ -90,15 +152,21 @@ public final class SecurityCalls {
         });
     }
 
-    private <Q, P> Handler<Q, P> forward(BiFunction<ControlRequest.Builder, Q, ControlRequest.Builder> wrap, Function<ControlResponse, P> unwrap, Function<Error, P> refusal) {
+    private <Q, P> Handler<Q, P> forward(
+            BiFunction<ControlRequest.Builder, Q, ControlRequest.Builder> wrap,
+            Function<ControlResponse, P> unwrap,
+            Function<Error, P> refusal) {
         Handler<Q, P> call = new AdminCall<>(controller, barrier, wrap, unwrap, refusal);
         return (message, request, reply) -> {
             ClusterImage image = view.image();
             if (image.version() == 0) {
                 reply.reply(refusal.apply(Messages.error(ErrorCode.NOT_READY, "the node has no metadata yet; retry")));
             } else if (image.level().number() < FeatureLevel.SECURITY) {
-                reply.reply(refusal.apply(Messages.error(ErrorCode.UNSUPPORTED_VERSION, "users, ACLs and quotas need feature level " + FeatureLevel.SECURITY
-                        + ", and the cluster is at " + image.level().number() + "; once all nodes are upgraded, run: lograft feature upgrade")));
+                reply.reply(refusal.apply(Messages.error(
+                        ErrorCode.UNSUPPORTED_VERSION,
+                        "users, ACLs and quotas need feature level " + FeatureLevel.SECURITY
+                                + ", and the cluster is at " + image.level().number()
+                                + "; once all nodes are upgraded, run: lograft feature upgrade")));
             } else {
                 call.handle(message, request, reply);
             }
@@ -106,21 +174,32 @@ public final class SecurityCalls {
     }
 
     private <Q, P> Handler<Q, P> read(BiFunction<SecurityImage, Q, P> answer) {
-        return (message, request, reply) -> barrier.pass(request.loop(), () -> planner.execute(() -> reply.reply(answer.apply(view.image().security(), message))));
+        return (message, request, reply) -> barrier.pass(
+                request.loop(),
+                () -> planner.execute(
+                        () -> reply.reply(answer.apply(view.image().security(), message))));
     }
 
     private static ListUsersResponse users(SecurityImage security) {
         ListUsersResponse.Builder response = ListUsersResponse.newBuilder();
         for (UserRecord stored : security.users().values()) {
             User.Builder user = response.addUsersBuilder().setName(stored.getName());
-            stored.getVerifiersList().forEach(verifier -> user.addCredentials(CredentialInfo.newBuilder().setMechanism(verifier.getMechanism()).setIterations(verifier.getIterations())));
+            stored.getVerifiersList()
+                    .forEach(verifier -> user.addCredentials(CredentialInfo.newBuilder()
+                            .setMechanism(verifier.getMechanism())
+                            .setIterations(verifier.getIterations())));
         }
         return response.build();
     }
 
     private ListAclsResponse acls(SecurityImage security, ListAclsRequest request) {
         Acl filter = AclFilters.normalized(request.getFilter());
-        return ListAclsResponse.newBuilder().addAllAcls(security.acls().stream().filter(acl -> AclFilters.matches(filter, acl)).toList()).setEnforced(authorizer.enforcesAcls()).build();
+        return ListAclsResponse.newBuilder()
+                .addAllAcls(security.acls().stream()
+                        .filter(acl -> AclFilters.matches(filter, acl))
+                        .toList())
+                .setEnforced(authorizer.enforcesAcls())
+                .build();
     }
 
     private static ListQuotasResponse quotas(SecurityImage security) {

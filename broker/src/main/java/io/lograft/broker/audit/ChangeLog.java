@@ -50,7 +50,10 @@ public final class ChangeLog implements Audit {
                     ALTER_PARTITION_REASSIGNMENTS,
                     UPGRADE_FEATURES,
                     ALTER_QUORUM,
-                    ABORT_TRANSACTION, CREATE_ACLS, DELETE_ACLS, ALTER_QUOTA,
+                    ABORT_TRANSACTION,
+                    CREATE_ACLS,
+                    DELETE_ACLS,
+                    ALTER_QUOTA,
                     UNREGISTER_BROKER -> AdminLog.onAnswered(peer, message, outcome);
             case DELETE_RECORDS ->
                 ((DeleteRecordsResponse) response).getResultsList().forEach(result -> onDeleted(peer, result));

@@ -4,6 +4,7 @@ import io.lograft.broker.access.RateBuckets;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Limits the rate of wrong passwords: for one name from one address, and for all names from one address. The second limit spares
  * users that have logged in from there before, so that one misconfigured client does not lock out its neighbours. Thread-safe.
@@ -29,7 +30,9 @@ final class FailedLogins {
     synchronized boolean admits(String host, String user, long nowNs) {
         Key key = new Key(host, user);
         return failures.usedNs(key, nowNs) + NAME_COST_NS <= BURST_NS
-                && (known.contains(key) || (failures.usedNs(new Key(host, null), nowNs) + HOST_COST_NS <= BURST_NS && failures.hasRoomFor(key, nowNs)));
+                && (known.contains(key)
+                        || (failures.usedNs(new Key(host, null), nowNs) + HOST_COST_NS <= BURST_NS
+                                && failures.hasRoomFor(key, nowNs)));
     }
 
     synchronized void onFailure(String host, String user, long nowNs) {

@@ -3,6 +3,7 @@ package io.lograft.broker.login;
 import io.lograft.base.Peer;
 import io.lograft.proto.metadata.v1.ScramVerifier;
 import org.jspecify.annotations.Nullable;
+
 /**
  * A successful login.
  *

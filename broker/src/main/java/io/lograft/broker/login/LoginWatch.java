@@ -5,6 +5,7 @@ import io.lograft.base.Timer;
 import io.lograft.broker.request.Refusal;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+
 /** Tells a connection or stream when its login ends: the user is deleted, the password changes or the token expires. Owned by its loop. */
 public final class LoginWatch {
     private final Logins logins;
@@ -15,7 +16,12 @@ public final class LoginWatch {
     private Timer timer;
 
     /** {@code accessChanges} is {@code BrokerApi::onAccessChange}. {@code onEnded} runs at most once, in a task of its own. */
-    public LoginWatch(Logins logins, Login login, EventLoop loop, BiFunction<EventLoop, Runnable, Timer> accessChanges, Consumer<Refusal> onEnded) {
+    public LoginWatch(
+            Logins logins,
+            Login login,
+            EventLoop loop,
+            BiFunction<EventLoop, Runnable, Timer> accessChanges,
+            Consumer<Refusal> onEnded) {
         this.logins = logins;
         this.login = login;
         this.loop = loop;

@@ -23,6 +23,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Checks the credentials of callers. Methods are called on a connection's loop, and their futures complete there. They fail with a
  * {@link LograftException}: UNAUTHENTICATED, THROTTLED after too many failures, or NOT_READY if the node cannot decide now. Thread-safe.
@@ -49,7 +50,12 @@ public final class Logins {
      * @param anonymousAllowed whether a TLS connection may do without a login; a plaintext one, where a port takes it, always may
      * @param hashing may reject tasks
      */
-    public Logins(Supplier<ClusterImage> images, boolean anonymousAllowed, @Nullable TokenVerifier tokens, Executor hashing, LoginAudit audit) {
+    public Logins(
+            Supplier<ClusterImage> images,
+            boolean anonymousAllowed,
+            @Nullable TokenVerifier tokens,
+            Executor hashing,
+            LoginAudit audit) {
         this.images = images;
         this.anonymousAllowed = anonymousAllowed;
         this.tokens = tokens;
@@ -66,16 +72,23 @@ public final class Logins {
         return names;
     }
 
+    /** Whether the connection may do without SASL or a header. */
+    public boolean admitsWithoutCredentials(Transport from) {
+        return from.certificateUser() != null || anonymousAllowed || !from.encrypted();
+    }
+
     /** For a caller that sends no credentials: its certificate's user, or anonymous. Throws instead of failing a future. */
     public Login implicit(Transport from) {
         String user = from.certificateUser();
-        if (user == null && (anonymousAllowed || !from.encrypted())) {
+        if (user == null && admitsWithoutCredentials(from)) {
             return Login.ANONYMOUS;
         }
         if (user == null || !isName(user)) {
-            LograftException refusal = refused(user == null
-                    ? "this cluster requires a login, and the client sent no credentials; give a user and password, a token or a client certificate"
-                    : "the certificate's name " + Values.shown(user) + " cannot be a user's; issue one with another common name");
+            LograftException refusal = refused(
+                    user == null
+                            ? "this cluster requires a login, and the client sent no credentials; give a user and password, a token or a client certificate"
+                            : "the certificate's name " + Values.shown(user)
+                                    + " cannot be a user's; issue one with another common name");
             audit.onLogin(from.peer(""), user == null ? "none" : "certificate", refusal.getMessage());
             throw refusal;
         }
@@ -84,22 +97,35 @@ public final class Logins {
     }
 
     private static boolean isName(String user) {
-        return !user.isEmpty() && user.length() <= NAME_LENGTH_MAX && !user.equals(AclTable.WILDCARD) && !user.equalsIgnoreCase(Peer.ANONYMOUS);
+        return !user.isEmpty()
+                && user.length() <= NAME_LENGTH_MAX
+                && !user.equals(AclTable.WILDCARD)
+                && !user.equalsIgnoreCase(Peer.ANONYMOUS);
     }
 
     /** By the {@code authorization} header of gRPC or HTTP. */
     public CompletableFuture<Login> header(Transport from, String authorization, EventLoop loop) {
         String[] parts = authorization.strip().split(" +", 2);
         if (!from.encrypted()) {
-            return fail(from, "none", "credentials are accepted over TLS only, and this connection is plaintext; use TLS, and change the secret", loop);
+            return fail(
+                    from,
+                    "none",
+                    "credentials are accepted over TLS only, and this connection is plaintext; use TLS, and change the secret",
+                    loop);
         }
         if (parts.length == 2 && parts[0].equalsIgnoreCase("Bearer")) {
             return token(from, parts[1], loop);
         }
-        String[] basic = parts.length == 2 && parts[0].equalsIgnoreCase("Basic") ? decode(parts[1]).split(":", 2) : new String[0];
+        String[] basic = parts.length == 2 && parts[0].equalsIgnoreCase("Basic")
+                ? decode(parts[1]).split(":", 2)
+                : new String[0];
         return basic.length == 2
                 ? password(from, "Basic", basic[0], basic[1], loop)
-                : fail(from, "none", "the authorization header is malformed; send Basic BASE64(user:password) or Bearer TOKEN", loop);
+                : fail(
+                        from,
+                        "none",
+                        "the authorization header is malformed; send Basic BASE64(user:password) or Bearer TOKEN",
+                        loop);
     }
 
     private static String decode(String base64) {
@@ -110,7 +136,8 @@ public final class Logins {
         }
     }
 
-    public CompletableFuture<Login> password(Transport from, String mechanism, String user, String password, EventLoop loop) {
+    public CompletableFuture<Login> password(
+            Transport from, String mechanism, String user, String password, EventLoop loop) {
         Attempt attempt = new Attempt(from, mechanism, user, loop);
         try {
             hashing.execute(() -> {
@@ -125,16 +152,24 @@ public final class Logins {
 
     public CompletableFuture<Login> token(Transport from, String token, EventLoop loop) {
         if (tokens == null) {
-            return fail(from, OAUTH, "this node accepts no tokens, because oauth.jwks.url is not set; log in with a password or a certificate", loop);
+            return fail(
+                    from,
+                    OAUTH,
+                    "this node accepts no tokens, because oauth.jwks.url is not set; log in with a password or a certificate",
+                    loop);
         }
         Attempt attempt = new Attempt(from, OAUTH, "", loop);
         var unused = tokens.verify(token).whenComplete((login, failure) -> {
             if (failure != null) {
-                attempt.fail(failure instanceof LograftException known ? known : refused("the token is malformed; get a new one"));
+                attempt.fail(
+                        failure instanceof LograftException known
+                                ? known
+                                : refused("the token is malformed; get a new one"));
             } else if (isName(login.user())) {
                 attempt.succeed(login);
             } else {
-                attempt.fail(refused("the token's user " + Values.shown(login.user()) + " is not a valid name; check oauth.user.claim"));
+                attempt.fail(refused("the token's user " + Values.shown(login.user())
+                        + " is not a valid name; check oauth.user.claim"));
             }
         });
         return attempt.result;
@@ -155,11 +190,16 @@ public final class Logins {
     /** Why a login does not hold any more; null while it does. After a retriable refusal the client can log in again. */
     public @Nullable Refusal ended(Login login, long wallMs) {
         if (wallMs >= login.expiresAtMs()) {
-            return new Refusal(ErrorCode.UNREACHABLE, "the token of user " + Values.shown(login.user()) + " has expired; reconnect with a new one");
+            return new Refusal(
+                    ErrorCode.UNREACHABLE,
+                    "the token of user " + Values.shown(login.user()) + " has expired; reconnect with a new one");
         }
         return login.verifier() == null || Verifiers.isCurrent(images.get(), login.user(), login.verifier())
                 ? null
-                : new Refusal(ErrorCode.UNAUTHENTICATED, "user " + Values.shown(login.user()) + " was deleted, or its password was changed; log in again");
+                : new Refusal(
+                        ErrorCode.UNAUTHENTICATED,
+                        "user " + Values.shown(login.user())
+                                + " was deleted, or its password was changed; log in again");
     }
 
     private static LograftException refused(String why) {
@@ -186,9 +226,14 @@ public final class Logins {
         }
 
         public CompletableFuture<Login> finish(String finalMessage, EventLoop loop) {
-            Attempt attempt = new Attempt(from, Verifiers.hash(verifier.getMechanism()).mechanism(), exchange.user(), loop);
+            Attempt attempt =
+                    new Attempt(from, Verifiers.hash(verifier.getMechanism()).mechanism(), exchange.user(), loop);
             attempt.prove(verifier, () -> {
-                serverProof = exchange.verify(finalMessage, verifier.getStoredKey().toByteArray(), verifier.getServerKey().toByteArray()).orElse("");
+                serverProof = exchange.verify(
+                                finalMessage,
+                                verifier.getStoredKey().toByteArray(),
+                                verifier.getServerKey().toByteArray())
+                        .orElse("");
                 return !serverProof.isEmpty();
             });
             return attempt.result;
@@ -219,9 +264,13 @@ public final class Logins {
             String user = peer.principal();
             ClusterImage image = images.get();
             if (image.version() == 0) {
-                fail(new LograftException(ErrorCode.NOT_READY, "the node has no metadata yet, and cannot check passwords; retry"));
+                fail(new LograftException(
+                        ErrorCode.NOT_READY, "the node has no metadata yet, and cannot check passwords; retry"));
             } else if (!failures.admits(peer.host(), user, loop.clock().monotonicNs())) {
-                fail(new LograftException(ErrorCode.THROTTLED, "authentication failed: too many failed logins from " + peer.host() + "; correct the user name or password, and wait a few seconds"));
+                fail(new LograftException(
+                        ErrorCode.THROTTLED,
+                        "authentication failed: too many failed logins from " + peer.host()
+                                + "; correct the user name or password, and wait a few seconds"));
             } else if (knowsPassword.getAsBoolean() && Verifiers.isCurrent(image, user, verifier)) {
                 failures.onSuccess(peer.host(), user);
                 succeed(new Login(user, Long.MAX_VALUE, verifier));
@@ -238,7 +287,9 @@ public final class Logins {
 
         void fail(LograftException why) {
             audit.onLogin(peer, mechanism, why.getMessage());
-            loop.schedule(Math.max(0, startedMs + FAILURE_DELAY_MS - loop.clock().monotonicMs()), () -> result.completeExceptionally(why));
+            loop.schedule(
+                    Math.max(0, startedMs + FAILURE_DELAY_MS - loop.clock().monotonicMs()),
+                    () -> result.completeExceptionally(why));
         }
     }
 }

@@ -2,13 +2,15 @@ package io.lograft.broker.login;
 
 import io.lograft.base.Peer;
 import org.jspecify.annotations.Nullable;
+
 /**
  * What a connection tells about its caller before any login.
  *
  * @param address as in {@link Peer}
  * @param certificateUser the user of a verified client certificate; null without one
  */
-public record Transport(String address, boolean encrypted, @Nullable String certificateUser) {
+public record Transport(
+        String address, boolean encrypted, @Nullable String certificateUser) {
     public static Transport plaintext(String address) {
         return new Transport(address, false, null);
     }

@@ -2,6 +2,7 @@ package io.lograft.broker.request;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.proto.v1.AclOperation;
+
 /** Decides what a caller may do. Called on any loop; must not block. */
 public interface Authorizer {
     Authorizer ALLOW_ALL = (caller, kind, resource) -> true;
@@ -23,7 +24,9 @@ public interface Authorizer {
 
     /** What to tell a caller that is not allowed. */
     default Refusal refusal(Caller caller, RequestKind kind, Resource resource) {
-        return new Refusal(ErrorCode.NOT_ALLOWED,
-                "principal '" + caller.peer().principal() + "' may not run " + kind + " on " + resource + "; use a principal with the required permission");
+        return new Refusal(
+                ErrorCode.NOT_ALLOWED,
+                "principal '" + caller.peer().principal() + "' may not run " + kind + " on " + resource
+                        + "; use a principal with the required permission");
     }
 }

@@ -42,7 +42,7 @@ public record RequestChain(
     }
 
     /** The first step alone. Returns null if the caller is allowed. */
- public @Nullable Refusal authorize(Caller caller, RequestKind kind, Resource resource) {
+    public @Nullable Refusal authorize(Caller caller, RequestKind kind, Resource resource) {
         if (authorizer.allows(caller, kind, resource)) {
             return null;
         }

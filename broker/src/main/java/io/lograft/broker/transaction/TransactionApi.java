@@ -19,11 +19,11 @@ import io.lograft.broker.request.Hints;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.Request;
-import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.transaction.TransactionCoordinator;
 import io.lograft.dataplane.api.transaction.TransactionLimits;
 import io.lograft.dataplane.api.transaction.TransactionPeers;
@@ -180,7 +180,8 @@ public final class TransactionApi implements TransactionPeers {
                         this::find),
                 new Call<>(
                         Rpc.LIST_TRANSACTIONS,
-                        RequestKind.LIST_TRANSACTIONS, message -> List.of(),
+                        RequestKind.LIST_TRANSACTIONS,
+                        message -> List.of(),
                         ListTransactionsResponse::getError,
                         queries::list),
                 new Call<>(

@@ -1,6 +1,5 @@
 package io.lograft.broker.transaction;
 
-import io.lograft.broker.request.Resource;
 import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
@@ -13,8 +12,7 @@ import io.lograft.broker.partition.PartitionResults;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.Request;
-import io.lograft.proto.v1.TransactionDescription;
-import io.lograft.proto.v1.TopicPartitions;
+import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.ReplicaFigures;
 import io.lograft.dataplane.api.transaction.TransactionCoordinator;
@@ -25,6 +23,8 @@ import io.lograft.proto.v1.DescribeProducersResponse;
 import io.lograft.proto.v1.ListTransactionsRequest;
 import io.lograft.proto.v1.ListTransactionsResponse;
 import io.lograft.proto.v1.PartitionProducers;
+import io.lograft.proto.v1.TopicPartitions;
+import io.lograft.proto.v1.TransactionDescription;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -49,30 +49,43 @@ record TransactionQueries(DataPlane dataPlane, MetadataView view, EventLoop plan
     private ListTransactionsResponse visiblePage(List<Integer> led, ListTransactionsRequest first, Request request) {
         ListTransactionsRequest message = first;
         while (true) {
-            ListTransactionsResponse page = dataPlane.transactions().list(led, message, planner.clock().wallMs());
+            ListTransactionsResponse page =
+                    dataPlane.transactions().list(led, message, planner.clock().wallMs());
             List<TransactionDescription> visible = page.getTransactionsList().stream()
-                    .filter(one -> request.allows(new Resource.TransactionalId(one.getProducer().getTransactionalId()))).toList();
+                    .filter(one -> request.allows(
+                            new Resource.TransactionalId(one.getProducer().getTransactionalId())))
+                    .toList();
             if (!visible.isEmpty() || !page.getMore()) {
-                return page.toBuilder().clearTransactions().addAllTransactions(visible).build();
+                return page.toBuilder()
+                        .clearTransactions()
+                        .addAllTransactions(visible)
+                        .build();
             }
-            message = message.toBuilder().setAfter(page.getTransactions(page.getTransactionsCount() - 1).getProducer().getTransactionalId()).build();
+            message = message.toBuilder()
+                    .setAfter(page.getTransactions(page.getTransactionsCount() - 1)
+                            .getProducer()
+                            .getTransactionalId())
+                    .build();
         }
     }
 
     /** Leaves out the topics and groups that the caller may not describe. */
- TransactionResponse withTopicNames(TransactionResponse response, Request request) {
+    TransactionResponse withTopicNames(TransactionResponse response, Request request) {
         if (!response.hasDescription()) {
             return response;
         }
         TransactionResponse.Builder named = response.toBuilder();
-        TransactionDescription.Builder description = named.getDescriptionBuilder().clearPartitions().clearGroups();
+        TransactionDescription.Builder description =
+                named.getDescriptionBuilder().clearPartitions().clearGroups();
         for (TopicPartitions topic : response.getDescription().getPartitionsList()) {
             TopicId id = TopicId.fromBytes(topic.getTopicId().toByteArray());
             if (request.allows(new Resource.TopicById(id))) {
                 description.addPartitions(topic.toBuilder().setTopic(name(id)));
             }
         }
-        response.getDescription().getGroupsList().stream().filter(group -> request.allows(new Resource.Group(group))).forEach(description::addGroups);
+        response.getDescription().getGroupsList().stream()
+                .filter(group -> request.allows(new Resource.Group(group)))
+                .forEach(description::addGroups);
         return named.build();
     }
 

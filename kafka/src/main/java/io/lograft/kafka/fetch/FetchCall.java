@@ -81,7 +81,11 @@ final class FetchCall {
         this.fetch = broker.admitFetch(request.caller(), request.loop());
         this.pool = request.broker().memory().responses();
         this.result = result;
-        this.maxBytes = Math.max(1, Math.min(message.maxBytes(), memoryBytesMax));
+        this.maxBytes = Math.max(
+                1,
+                Math.min(
+                        Math.min(message.maxBytes(), memoryBytesMax),
+                        request.broker().quotas().fetchBytesMax(request.caller())));
         this.minBytes = Math.min(message.minBytes(), maxBytes);
         this.memoryBytesMax = memoryBytesMax;
         this.deadlineMs = nowMs() + message.maxWaitMs();

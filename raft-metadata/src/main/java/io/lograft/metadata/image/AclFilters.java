@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+
 /** Selects ACLs as Kafka's {@code AclBindingFilter} does. Pure. */
 @NullMarked
 public final class AclFilters {
@@ -25,16 +26,22 @@ public final class AclFilters {
         String wanted = filter.getResourceName();
         String name = acl.getResourceName();
         if (filter.getPatternType() == AclPatternType.ACL_PATTERN_TYPE_MATCH) {
-            return wanted.isEmpty() || (acl.getPatternType() == AclPatternType.ACL_PATTERN_TYPE_PREFIXED
-                    ? wanted.startsWith(name) : name.equals(wanted) || name.equals(AclTable.WILDCARD));
+            return wanted.isEmpty()
+                    || (acl.getPatternType() == AclPatternType.ACL_PATTERN_TYPE_PREFIXED
+                            ? wanted.startsWith(name)
+                            : name.equals(wanted) || name.equals(AclTable.WILDCARD));
         }
-        return (filter.getPatternTypeValue() == 0 || filter.getPatternTypeValue() == acl.getPatternTypeValue()) && (wanted.isEmpty() || wanted.equals(name));
+        return (filter.getPatternTypeValue() == 0 || filter.getPatternTypeValue() == acl.getPatternTypeValue())
+                && (wanted.isEmpty() || wanted.equals(name));
     }
 
     /** With principal and host spelled as they are stored. */
     public static Acl normalized(Acl acl) {
         return acl.toBuilder()
-                .setPrincipal(acl.getPrincipal().equalsIgnoreCase(AclTable.ANONYMOUS) ? AclTable.ANONYMOUS : acl.getPrincipal())
+                .setPrincipal(
+                        acl.getPrincipal().equalsIgnoreCase(AclTable.ANONYMOUS)
+                                ? AclTable.ANONYMOUS
+                                : acl.getPrincipal())
                 .setHost(address(acl.getHost()).orElse(acl.getHost()))
                 .build();
     }
@@ -45,7 +52,9 @@ public final class AclFilters {
             return Optional.of(host);
         }
         try {
-            return host.matches("[0-9a-fA-F.]*:[0-9a-fA-F:.]*") ? Optional.of(InetAddress.getAllByName("[" + host + "]")[0].getHostAddress()) : Optional.empty();
+            return host.matches("[0-9a-fA-F.]*:[0-9a-fA-F:.]*")
+                    ? Optional.of(InetAddress.getAllByName("[" + host + "]")[0].getHostAddress())
+                    : Optional.empty();
         } catch (UnknownHostException malformed) {
             return Optional.empty();
         }

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
-import org.pcollections.TreePMap;
 import org.pcollections.PSortedSet;
+import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /** The cluster's ACLs, with the decisions of Kafka's {@code StandardAuthorizer}. A decision takes logarithmic time. Immutable. */
@@ -32,12 +32,16 @@ public final class AclTable {
     private static final String EVERYONE = USER_PREFIX + WILDCARD;
 
     /** Denials come first. */
-    private static final PSortedSet<Acl> NO_ACLS = TreePSet.empty(
-            Comparator.comparing(Acl::getPermission).thenComparing(Acl::getOperation).thenComparing(Acl::getHost));
+    private static final PSortedSet<Acl> NO_ACLS = TreePSet.empty(Comparator.comparing(Acl::getPermission)
+            .thenComparing(Acl::getOperation)
+            .thenComparing(Acl::getHost));
 
     private record Scope(AclResourceType type, boolean prefixed, String name) implements Comparable<Scope> {
         static Scope of(Acl acl) {
-            return new Scope(acl.getResourceType(), acl.getPatternType() == AclPatternType.ACL_PATTERN_TYPE_PREFIXED, acl.getResourceName());
+            return new Scope(
+                    acl.getResourceType(),
+                    acl.getPatternType() == AclPatternType.ACL_PATTERN_TYPE_PREFIXED,
+                    acl.getResourceName());
         }
 
         @Override
@@ -79,7 +83,9 @@ public final class AclTable {
     private AclTable with(Acl acl, PSortedSet<Acl> acls, int newSize) {
         PSortedMap<Scope, PSortedSet<Acl>> scopes = scopes(acl.getPrincipal());
         scopes = acls.isEmpty() ? scopes.minus(Scope.of(acl)) : scopes.plus(Scope.of(acl), acls);
-        return new AclTable(scopes.isEmpty() ? byPrincipal.minus(acl.getPrincipal()) : byPrincipal.plus(acl.getPrincipal(), scopes), newSize);
+        return new AclTable(
+                scopes.isEmpty() ? byPrincipal.minus(acl.getPrincipal()) : byPrincipal.plus(acl.getPrincipal(), scopes),
+                newSize);
     }
 
     public int size() {
@@ -88,11 +94,14 @@ public final class AclTable {
 
     /** By principal, then by resource. */
     public Stream<Acl> stream() {
-        return byPrincipal.values().stream().flatMap(scopes -> scopes.values().stream()).flatMap(Collection::stream);
+        return byPrincipal.values().stream()
+                .flatMap(scopes -> scopes.values().stream())
+                .flatMap(Collection::stream);
     }
 
     /** The ACL that decides: one that denies, else one that allows. Null if none applies, which denies too. */
-    public @Nullable Acl decide(String principal, String host, AclResourceType type, String name, AclOperation operation) {
+    public @Nullable Acl decide(
+            String principal, String host, AclResourceType type, String name, AclOperation operation) {
         return decide(principal, host, new Scope(type, false, name), operation);
     }
 
@@ -129,7 +138,9 @@ public final class AclTable {
         int length = name.length();
         while (length > 0) {
             var floor = scopes.floorEntry(new Scope(resource.type(), true, name.substring(0, length)));
-            if (floor == null || floor.getKey().type() != resource.type() || !floor.getKey().prefixed()) {
+            if (floor == null
+                    || floor.getKey().type() != resource.type()
+                    || !floor.getKey().prefixed()) {
                 return;
             }
             length = commonLength(name, floor.getKey().name());
@@ -156,7 +167,8 @@ public final class AclTable {
 
     private static AclOperation implied(AclOperation allowed) {
         return switch (allowed) {
-            case ACL_OPERATION_READ, ACL_OPERATION_WRITE, ACL_OPERATION_DELETE, ACL_OPERATION_ALTER -> AclOperation.ACL_OPERATION_DESCRIBE;
+            case ACL_OPERATION_READ, ACL_OPERATION_WRITE, ACL_OPERATION_DELETE, ACL_OPERATION_ALTER ->
+                AclOperation.ACL_OPERATION_DESCRIBE;
             case ACL_OPERATION_ALTER_CONFIGS -> AclOperation.ACL_OPERATION_DESCRIBE_CONFIGS;
             default -> allowed;
         };
@@ -172,7 +184,11 @@ public final class AclTable {
         return Stream.of(principal, EVERYONE)
                 .flatMap(name -> scopes(name).tailMap(new Scope(type, false, "")).keySet().stream())
                 .anyMatch(scope -> scope.type() == type
-                        && allows(decide(principal, host, scope.name().equals(WILDCARD) && !scope.prefixed() ? new Scope(type, true, "") : scope, operation)));
+                        && allows(decide(
+                                principal,
+                                host,
+                                scope.name().equals(WILDCARD) && !scope.prefixed() ? new Scope(type, true, "") : scope,
+                                operation)));
     }
 
     @Override

@@ -35,7 +35,8 @@ public final class ClusterImage {
             TreePMap.empty(),
             TreePMap.empty(),
             TreePMap.empty(),
-            ReplicaCounts.NONE, SecurityImage.EMPTY);
+            ReplicaCounts.NONE,
+            SecurityImage.EMPTY);
 
     private final long version;
     private final long term;
@@ -50,7 +51,7 @@ public final class ClusterImage {
     private final PSortedMap<String, String> clusterConfigs;
     private final PSortedMap<Integer, PSortedMap<String, String>> brokerConfigs;
     private final ReplicaCounts counts;
- private final SecurityImage security;
+    private final SecurityImage security;
 
     ClusterImage(
             long version,
@@ -65,7 +66,8 @@ public final class ClusterImage {
             PSortedMap<String, TopicId> topicIds,
             PSortedMap<String, String> clusterConfigs,
             PSortedMap<Integer, PSortedMap<String, String>> brokerConfigs,
-            ReplicaCounts counts, SecurityImage security) {
+            ReplicaCounts counts,
+            SecurityImage security) {
         this.version = version;
         this.term = term;
         this.clusterId = clusterId;
@@ -79,7 +81,7 @@ public final class ClusterImage {
         this.clusterConfigs = clusterConfigs;
         this.brokerConfigs = brokerConfigs;
         this.counts = counts;
- this.security = security;
+        this.security = security;
     }
 
     /**
@@ -187,10 +189,10 @@ public final class ClusterImage {
     }
 
     public SecurityImage security() {
- return security;
- }
+        return security;
+    }
 
- /** Settings of the cluster, by key. */
+    /** Settings of the cluster, by key. */
     public PSortedMap<String, String> clusterConfigs() {
         return clusterConfigs;
     }
@@ -230,7 +232,8 @@ public final class ClusterImage {
                 && brokers.equals(that.brokers)
                 && topics.equals(that.topics)
                 && clusterConfigs.equals(that.clusterConfigs)
-                && brokerConfigs.equals(that.brokerConfigs) && security.equals(that.security);
+                && brokerConfigs.equals(that.brokerConfigs)
+                && security.equals(that.security);
     }
 
     @Override

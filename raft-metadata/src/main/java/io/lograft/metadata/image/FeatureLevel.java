@@ -29,8 +29,8 @@ public record FeatureLevel(int number, String release) {
     /** From here on every broker knows transactional batches, markers and pending offsets. */
     public static final int TRANSACTIONS = 6;
 
- /** From here on every node knows users, ACLs and quotas. */
- public static final int SECURITY = 7;
+    /** From here on every node knows users, ACLs and quotas. */
+    public static final int SECURITY = 7;
 
     /** Whether every node of a cluster at this level can read the message; its definition says since when it exists. */
     public boolean allows(Message message) {

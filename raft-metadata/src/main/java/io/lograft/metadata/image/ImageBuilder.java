@@ -44,7 +44,7 @@ final class ImageBuilder {
     private long controllerEpoch;
     private long nextProducerId;
     private FeatureLevel level;
- private SecurityImage security;
+    private SecurityImage security;
     private PSortedMap<Integer, BrokerImage> brokers;
     private PSortedMap<TopicId, TopicImage> topics;
     private PSortedMap<String, TopicId> topicIds;
@@ -60,7 +60,7 @@ final class ImageBuilder {
         controllerEpoch = from.controllerEpoch();
         nextProducerId = from.nextProducerId();
         level = from.level();
- security = from.security();
+        security = from.security();
         brokers = from.brokersById();
         topics = from.topicsById();
         topicIds = from.topicIds();
@@ -83,7 +83,8 @@ final class ImageBuilder {
                 topicIds,
                 clusterConfigs,
                 brokerConfigs,
-                counts.appliedTo(from.counts()), security);
+                counts.appliedTo(from.counts()),
+                security);
         return ImageDelta.of(from, to, touchedBrokers, touchedTopics);
     }
 
@@ -103,7 +104,7 @@ final class ImageBuilder {
             case CONFIG -> configure(record.getConfig());
             case PRODUCER_IDS -> producerIds(record.getProducerIds());
             case SECURITY -> security = security.apply(record.getSecurity());
- case FEATURE_LEVEL -> raiseLevel(record.getFeatureLevel());
+            case FEATURE_LEVEL -> raiseLevel(record.getFeatureLevel());
             case RECORD_NOT_SET ->
                 throw new MetadataFormatException("a metadata record of the entry at index " + index
                         + " is of a kind that this version does not know (its fields: "

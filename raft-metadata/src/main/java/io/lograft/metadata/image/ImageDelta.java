@@ -82,13 +82,15 @@ public final class ImageDelta {
                 && changedTopics.isEmpty()
                 && removedTopics.isEmpty()
                 && from.level().equals(to.level())
-                && from.clusterConfigs() == to.clusterConfigs() && from.security() == to.security()
+                && from.clusterConfigs() == to.clusterConfigs()
+                && from.security() == to.security()
                 && from.allBrokerConfigs() == to.allBrokerConfigs();
     }
 
     /** Whether ACLs or users may have changed. */
     public boolean accessChanged() {
-        return from.security().acls() != to.security().acls() || from.security().users() != to.security().users();
+        return from.security().acls() != to.security().acls()
+                || from.security().users() != to.security().users();
     }
 
     /** Ids of brokers that are new or changed. */

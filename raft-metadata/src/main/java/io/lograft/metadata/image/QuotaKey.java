@@ -2,6 +2,7 @@ package io.lograft.metadata.image;
 
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
+
 /** The limits that a quota can set. */
 @NullMarked
 public enum QuotaKey {

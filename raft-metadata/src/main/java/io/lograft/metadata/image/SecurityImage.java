@@ -12,19 +12,27 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
+
 /** Users, ACLs and quotas. An unchanged one is the same object in the next {@link ClusterImage}. Immutable. */
 @NullMarked
-public record SecurityImage(PSortedMap<String, UserRecord> users, AclTable acls, PSortedMap<QuotaEntity, QuotaRecord> quotas) {
-    public static final SecurityImage EMPTY = new SecurityImage(TreePMap.empty(), AclTable.EMPTY,
-            TreePMap.empty(Comparator.comparing(QuotaEntity::hasUser).thenComparing(QuotaEntity::getUser)
-                    .thenComparing(QuotaEntity::hasClientId).thenComparing(QuotaEntity::getClientId)));
+public record SecurityImage(
+        PSortedMap<String, UserRecord> users, AclTable acls, PSortedMap<QuotaEntity, QuotaRecord> quotas) {
+    public static final SecurityImage EMPTY = new SecurityImage(
+            TreePMap.empty(),
+            AclTable.EMPTY,
+            TreePMap.empty(Comparator.comparing(QuotaEntity::hasUser)
+                    .thenComparing(QuotaEntity::getUser)
+                    .thenComparing(QuotaEntity::hasClientId)
+                    .thenComparing(QuotaEntity::getClientId)));
 
     private static final int RUN_LENGTH = 128;
 
     SecurityImage apply(SecurityRecord record) {
         PSortedMap<String, UserRecord> newUsers = users;
         for (UserRecord user : record.getUsersList()) {
-            newUsers = user.getVerifiersCount() == 0 ? newUsers.minus(user.getName()) : newUsers.plus(user.getName(), user);
+            newUsers = user.getVerifiersCount() == 0
+                    ? newUsers.minus(user.getName())
+                    : newUsers.plus(user.getName(), user);
         }
         AclTable newAcls = acls;
         for (Acl acl : record.getAddedAclsList()) {
@@ -35,7 +43,9 @@ public record SecurityImage(PSortedMap<String, UserRecord> users, AclTable acls,
         }
         PSortedMap<QuotaEntity, QuotaRecord> newQuotas = quotas;
         for (QuotaRecord quota : record.getQuotasList()) {
-            newQuotas = quota.getLimitsCount() == 0 ? newQuotas.minus(quota.getEntity()) : newQuotas.plus(quota.getEntity(), quota);
+            newQuotas = quota.getLimitsCount() == 0
+                    ? newQuotas.minus(quota.getEntity())
+                    : newQuotas.plus(quota.getEntity(), quota);
         }
         return new SecurityImage(newUsers, newAcls, newQuotas);
     }
@@ -49,9 +59,14 @@ public record SecurityImage(PSortedMap<String, UserRecord> users, AclTable acls,
         return records;
     }
 
-    private static <T> void addRuns(List<SecurityRecord> records, List<T> all, BiFunction<SecurityRecord.Builder, List<T>, SecurityRecord.Builder> add) {
+    private static <T> void addRuns(
+            List<SecurityRecord> records,
+            List<T> all,
+            BiFunction<SecurityRecord.Builder, List<T>, SecurityRecord.Builder> add) {
         for (int from = 0; from < all.size(); from += RUN_LENGTH) {
-            records.add(add.apply(SecurityRecord.newBuilder(), all.subList(from, Math.min(all.size(), from + RUN_LENGTH))).build());
+            records.add(add.apply(
+                            SecurityRecord.newBuilder(), all.subList(from, Math.min(all.size(), from + RUN_LENGTH)))
+                    .build());
         }
     }
 

@@ -25,7 +25,7 @@ final class SnapshotAssembly {
     private SnapshotHeader header;
     private FeatureLevel level = FeatureLevel.OLDEST;
     private SecurityImage security = SecurityImage.EMPTY;
- private TopicSnapshot topic;
+    private TopicSnapshot topic;
     private List<PartitionImage> partitionsOfTopic = new ArrayList<>();
     private final ReplicaCounts.Change counts = new ReplicaCounts.Change();
     private long partitions;
@@ -50,7 +50,7 @@ final class SnapshotAssembly {
             case REASSIGNMENTS -> reassignments(item.getReassignments());
             case CONFIG -> config(item.getConfig());
             case SECURITY -> security = security.apply(item.getSecurity());
- case END -> end(item.getEnd());
+            case END -> end(item.getEnd());
             case ITEM_NOT_SET ->
                 throw new MetadataFormatException(
                         "the metadata snapshot has an item of a kind that this version does not know (its fields: "
@@ -76,7 +76,8 @@ final class SnapshotAssembly {
                 topicIds,
                 clusterConfigs,
                 brokerConfigs,
-                counts.appliedTo(ReplicaCounts.NONE), security);
+                counts.appliedTo(ReplicaCounts.NONE),
+                security);
     }
 
     private void broker(BrokerSnapshot broker) {

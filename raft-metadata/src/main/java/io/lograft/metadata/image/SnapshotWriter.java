@@ -1,6 +1,5 @@
 package io.lograft.metadata.image;
 
-import io.lograft.proto.metadata.v1.SecurityRecord;
 import com.google.protobuf.CodedOutputStream;
 import io.lograft.proto.metadata.v1.BrokerRegistrationRecord;
 import io.lograft.proto.metadata.v1.BrokerSnapshot;
@@ -10,6 +9,7 @@ import io.lograft.proto.metadata.v1.PartitionSnapshot;
 import io.lograft.proto.metadata.v1.PartitionsSnapshot;
 import io.lograft.proto.metadata.v1.ReassignmentSnapshot;
 import io.lograft.proto.metadata.v1.ReassignmentsSnapshot;
+import io.lograft.proto.metadata.v1.SecurityRecord;
 import io.lograft.proto.metadata.v1.Setting;
 import io.lograft.proto.metadata.v1.SnapshotEnd;
 import io.lograft.proto.metadata.v1.SnapshotHeader;
@@ -73,9 +73,9 @@ public final class SnapshotWriter {
             partitions += topic.partitions().size();
         }
         configs(image);
- for (SecurityRecord run : image.security().records()) {
- item(SnapshotItem.newBuilder().setSecurity(run));
- }
+        for (SecurityRecord run : image.security().records()) {
+            item(SnapshotItem.newBuilder().setSecurity(run));
+        }
         item(SnapshotItem.newBuilder()
                 .setEnd(SnapshotEnd.newBuilder()
                         .setBrokers(image.brokers().size())

@@ -1,5 +1,6 @@
 package io.lograft.metadata.op;
 
+import com.google.protobuf.UnknownFieldSet;
 import io.lograft.base.Decision;
 import io.lograft.base.text.Values;
 import io.lograft.metadata.image.ClusterImage;
@@ -17,13 +18,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import com.google.protobuf.UnknownFieldSet;
 
 /** Sets and removes the limits of one quota entity. */
 @NullMarked
 public final class AlterQuota {
     private static final int QUOTAS_MAX = 20_000;
-    private static final List<String> KEYS = Arrays.stream(QuotaKey.values()).map(QuotaKey::key).toList();
+    private static final List<String> KEYS =
+            Arrays.stream(QuotaKey.values()).map(QuotaKey::key).toList();
 
     private AlterQuota() {}
 
@@ -35,15 +36,21 @@ public final class AlterQuota {
         }
         Map<QuotaEntity, QuotaRecord> quotas = image.security().quotas();
         Map<String, Double> limits = new TreeMap<>();
-        quotas.getOrDefault(request.getEntity(), QuotaRecord.getDefaultInstance()).getLimitsList().forEach(limit -> limits.put(limit.getKey(), limit.getValue()));
+        quotas.getOrDefault(request.getEntity(), QuotaRecord.getDefaultInstance())
+                .getLimitsList()
+                .forEach(limit -> limits.put(limit.getKey(), limit.getValue()));
         request.getRemoveList().forEach(limits::remove);
         limits.putAll(request.getSetMap());
         if (quotas.size() >= QUOTAS_MAX && !limits.isEmpty() && !quotas.containsKey(request.getEntity())) {
             return Decision.noChange(SecurityRecords.tooMany("quotas", quotas.size() + 1, QUOTAS_MAX));
         }
-        QuotaRecord.Builder quota = QuotaRecord.newBuilder().setEntity(request.getEntity().toBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance()));
-        limits.forEach((key, value) -> quota.addLimits(QuotaLimit.newBuilder().setKey(key).setValue(value)));
-        return request.getValidateOnly() ? Decision.noChange(Outcome.DONE) : SecurityRecords.write(SecurityRecord.newBuilder().addQuotas(quota), Outcome.DONE);
+        QuotaRecord.Builder quota = QuotaRecord.newBuilder()
+                .setEntity(request.getEntity().toBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance()));
+        limits.forEach((key, value) ->
+                quota.addLimits(QuotaLimit.newBuilder().setKey(key).setValue(value)));
+        return request.getValidateOnly()
+                ? Decision.noChange(Outcome.DONE)
+                : SecurityRecords.write(SecurityRecord.newBuilder().addQuotas(quota), Outcome.DONE);
     }
 
     private static @Nullable String problem(AlterQuotaRequest request) {
@@ -53,10 +60,12 @@ public final class AlterQuota {
         }
         for (String name : List.of(entity.getUser(), entity.getClientId())) {
             if (!name.isEmpty() && !SecurityRecords.isText(name, SecurityRecords.NAME_LENGTH_MAX)) {
-                return "the quota is for " + Values.shown(name) + "; use at most " + SecurityRecords.NAME_LENGTH_MAX + " characters without control characters";
+                return "the quota is for " + Values.shown(name) + "; use at most " + SecurityRecords.NAME_LENGTH_MAX
+                        + " characters without control characters";
             }
         }
-        for (String key : Stream.concat(request.getSetMap().keySet().stream(), request.getRemoveList().stream()).toList()) {
+        for (String key : Stream.concat(request.getSetMap().keySet().stream(), request.getRemoveList().stream())
+                .toList()) {
             if (!KEYS.contains(key)) {
                 return Values.shown(key) + " is not a quota; use " + String.join(", ", KEYS);
             }

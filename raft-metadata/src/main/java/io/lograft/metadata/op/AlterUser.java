@@ -16,6 +16,7 @@ import io.lograft.proto.v1.ScramMechanism;
 import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+
 /** Creates, changes or deletes a user. */
 @NullMarked
 public final class AlterUser {
@@ -37,30 +38,49 @@ public final class AlterUser {
             request.getRemoveList().forEach(verifiers::remove);
             change.getVerifiersList().forEach(verifier -> verifiers.put(verifier.getMechanism(), verifier));
         }
-        return SecurityRecords.write(SecurityRecord.newBuilder().addUsers(UserRecord.newBuilder().setName(request.getName()).addAllVerifiers(verifiers.values())), Outcome.DONE);
+        return SecurityRecords.write(
+                SecurityRecord.newBuilder()
+                        .addUsers(UserRecord.newBuilder()
+                                .setName(request.getName())
+                                .addAllVerifiers(verifiers.values())),
+                Outcome.DONE);
     }
 
     private static Outcome check(UserChange change, UserRecord before, int users) {
         AlterUserRequest request = change.getRequest();
         String name = request.getName();
         boolean exists = before.getVerifiersCount() > 0;
-        if (!SecurityRecords.isText(name, SecurityRecords.NAME_LENGTH_MAX) || name.contains(":") || !name.equals(name.strip())
-                || name.equals(AclTable.WILDCARD) || name.equalsIgnoreCase(Peer.ANONYMOUS)) {
-            return SecurityRecords.invalid(Values.shown(name) + " is not a user name; use 1 to " + SecurityRecords.NAME_LENGTH_MAX
-                    + " characters without colons, control characters or outer spaces, and neither * nor anonymous");
+        if (!SecurityRecords.isText(name, SecurityRecords.NAME_LENGTH_MAX)
+                || name.contains(":")
+                || !name.equals(name.strip())
+                || name.equals(AclTable.WILDCARD)
+                || name.equalsIgnoreCase(Peer.ANONYMOUS)) {
+            return SecurityRecords.invalid(
+                    Values.shown(name) + " is not a user name; use 1 to " + SecurityRecords.NAME_LENGTH_MAX
+                            + " characters without colons, control characters or outer spaces, and neither * nor anonymous");
         }
         if (request.getDelete() == (change.getVerifiersCount() + request.getRemoveCount() > 0)) {
-            return SecurityRecords.invalid("the request must either delete user " + Values.shown(name) + " or change its credentials; set a password, or delete");
+            return SecurityRecords.invalid("the request must either delete user " + Values.shown(name)
+                    + " or change its credentials; set a password, or delete");
         }
         // The same salts mean that this very request was carried out before.
         if (exists && request.getMustBeNew() && !before.getVerifiersList().containsAll(change.getVerifiersList())) {
-            return Outcome.of(ErrorCode.USER_EXISTS, "user " + Values.shown(name) + " exists; " + ErrorCode.USER_EXISTS.remedy());
+            return Outcome.of(
+                    ErrorCode.USER_EXISTS, "user " + Values.shown(name) + " exists; " + ErrorCode.USER_EXISTS.remedy());
         }
         if (!exists && (request.getDelete() || request.getMustExist())) {
-            return Outcome.of(ErrorCode.UNKNOWN_USER, "user " + Values.shown(name) + " does not exist; " + ErrorCode.UNKNOWN_USER.remedy());
+            return Outcome.of(
+                    ErrorCode.UNKNOWN_USER,
+                    "user " + Values.shown(name) + " does not exist; " + ErrorCode.UNKNOWN_USER.remedy());
         }
-        if (!before.getVerifiersList().stream().map(ScramVerifier::getMechanism).toList().containsAll(request.getRemoveList())) {
-            return Outcome.of(ErrorCode.UNKNOWN_USER, "user " + Values.shown(name) + " has no credential to remove for " + request.getRemove(0) + "; " + ErrorCode.UNKNOWN_USER.remedy());
+        if (!before.getVerifiersList().stream()
+                .map(ScramVerifier::getMechanism)
+                .toList()
+                .containsAll(request.getRemoveList())) {
+            return Outcome.of(
+                    ErrorCode.UNKNOWN_USER,
+                    "user " + Values.shown(name) + " has no credential to remove for " + request.getRemove(0) + "; "
+                            + ErrorCode.UNKNOWN_USER.remedy());
         }
         return exists || users < USERS_MAX ? Outcome.DONE : SecurityRecords.tooMany("users", users + 1, USERS_MAX);
     }

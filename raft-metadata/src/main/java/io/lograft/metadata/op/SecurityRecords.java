@@ -6,6 +6,7 @@ import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.metadata.v1.SecurityRecord;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+
 /** What the operations on users, ACLs and quotas share. Pure. */
 @NullMarked
 final class SecurityRecords {
@@ -14,7 +15,8 @@ final class SecurityRecords {
     private SecurityRecords() {}
 
     static <R> Decision<MetadataRecord, R> write(SecurityRecord.Builder record, R reply) {
-        return new Decision<>(List.of(MetadataRecord.newBuilder().setSecurity(record).build()), reply);
+        return new Decision<>(
+                List.of(MetadataRecord.newBuilder().setSecurity(record).build()), reply);
     }
 
     static Outcome invalid(String message) {
@@ -22,7 +24,10 @@ final class SecurityRecords {
     }
 
     static Outcome tooMany(String what, int count, int max) {
-        return Outcome.of(ErrorCode.REQUEST_TOO_LARGE, "the cluster would have " + count + " " + what + ", and at most " + max + " are allowed; delete unused ones");
+        return Outcome.of(
+                ErrorCode.REQUEST_TOO_LARGE,
+                "the cluster would have " + count + " " + what + ", and at most " + max
+                        + " are allowed; delete unused ones");
     }
 
     static boolean isText(String text, int lengthMax) {

@@ -1,7 +1,6 @@
 package io.lograft.metadata.ratis;
 
 import io.lograft.security.tls.NodeTls;
-import org.jspecify.annotations.Nullable;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,6 +12,7 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
@@ -28,7 +28,7 @@ import org.apache.ratis.thirdparty.io.netty.channel.socket.SocketChannel;
 import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketChannel;
 import org.apache.ratis.thirdparty.io.netty.util.concurrent.DefaultThreadFactory;
 import org.jspecify.annotations.NullMarked;
-import org.apache.ratis.thirdparty.io.grpc.Grpc;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the connections of the Raft port, and serves only the protocol between voters on it. Ratis would also accept writes and
@@ -56,9 +56,9 @@ final class RaftPortGuard extends ChannelInboundHandlerAdapter implements GrpcSe
     @Override
     public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
         if (tls != null) {
- new RaftTls(tls).install(builder);
- }
- return builder.bossEventLoopGroup(threads)
+            new RaftTls(tls).install(builder);
+        }
+        return builder.bossEventLoopGroup(threads)
                 .workerEventLoopGroup(threads)
                 .channelFactory(() -> {
                     NioServerSocketChannel channel = new NioServerSocketChannel();

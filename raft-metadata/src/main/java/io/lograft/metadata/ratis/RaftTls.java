@@ -5,8 +5,9 @@ import io.lograft.security.tls.Tls;
 import io.lograft.security.tls.TlsMode;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiator;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiators;
@@ -22,35 +23,46 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.IdentityCipherSuiteFilte
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.JdkSslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
-import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** TLS between voters. Ratis has no port that takes both TLS and plaintext, which a rolling change needs, so this one looks at the first byte. */
 @NullMarked
 final class RaftTls implements InternalProtocolNegotiator.ProtocolNegotiator {
     private final NodeTls node;
-    private final InternalProtocolNegotiator.ProtocolNegotiator plaintext = InternalProtocolNegotiators.serverPlaintext();
+    private final InternalProtocolNegotiator.ProtocolNegotiator plaintext =
+            InternalProtocolNegotiators.serverPlaintext();
     private final InternalProtocolNegotiator.ProtocolNegotiator encrypted;
 
     RaftTls(NodeTls node) {
         this.node = node;
-        this.encrypted = InternalProtocolNegotiators.serverTls(new JdkSslContext(node.tls().context(), false, node.tls().cipherSuites(), IdentityCipherSuiteFilter.INSTANCE,
-                new ApplicationProtocolConfig(ApplicationProtocolConfig.Protocol.ALPN, ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
-                        ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT, "h2"),
-                ClientAuth.REQUIRE, Tls.PROTOCOLS.toArray(String[]::new), false));
+        this.encrypted = InternalProtocolNegotiators.serverTls(new JdkSslContext(
+                node.tls().context(),
+                false,
+                node.tls().cipherSuites(),
+                IdentityCipherSuiteFilter.INSTANCE,
+                new ApplicationProtocolConfig(
+                        ApplicationProtocolConfig.Protocol.ALPN,
+                        ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                        ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                        "h2"),
+                ClientAuth.REQUIRE,
+                Tls.PROTOCOLS.toArray(String[]::new),
+                false));
     }
 
     /** Makes Ratis dial with TLS, if the mode says so. */
     static void configureDialling(NodeTls node, Parameters parameters) {
         if (node.mode() != TlsMode.ACCEPT) {
-            GrpcConfigKeys.Server.setTlsConf(parameters, GrpcTlsConfig.newBuilder()
-                    .setKeyManager(node.tls().keyManager())
-                    .setTrustManager(node.tls().trustManager())
-                    .setMutualTls(true)
-                    .setSslProvider(SslProvider.JDK)
-                    .setProtocols(Tls.PROTOCOLS)
-                    .build());
+            GrpcConfigKeys.Server.setTlsConf(
+                    parameters,
+                    GrpcTlsConfig.newBuilder()
+                            .setKeyManager(node.tls().keyManager())
+                            .setTrustManager(node.tls().trustManager())
+                            .setMutualTls(true)
+                            .setSslProvider(SslProvider.JDK)
+                            .setProtocols(Tls.PROTOCOLS)
+                            .build());
         }
     }
 

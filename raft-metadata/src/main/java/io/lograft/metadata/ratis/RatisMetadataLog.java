@@ -1,6 +1,5 @@
 package io.lograft.metadata.ratis;
 
-import io.lograft.security.tls.NodeTls;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.FatalHandler;
 import io.lograft.base.LograftException;
@@ -20,6 +19,7 @@ import io.lograft.metadata.log.MetadataLog;
 import io.lograft.metadata.log.MetadataLogListener;
 import io.lograft.metadata.log.QuorumStatus;
 import io.lograft.metadata.log.VoterChangeCallback;
+import io.lograft.security.tls.NodeTls;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -69,7 +69,7 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
     private final FollowerRepair repair = new FollowerRepair();
     private final CommitBarriers barriers = new CommitBarriers(this);
     private volatile NodeTls tls;
- private volatile RaftPortGuard port;
+    private volatile RaftPortGuard port;
 
     private volatile RaftServer server;
     private volatile RaftServer.Division division;
@@ -100,11 +100,11 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
     }
 
     /** Secures the Raft port and the connections to other voters. Before {@link #start}. */
- public void useTls(NodeTls settings) {
- tls = settings;
- }
+    public void useTls(NodeTls settings) {
+        tls = settings;
+    }
 
- /**
+    /**
      * {@inheritDoc}
      *
      * @throws LograftException the port is taken, or the state on disk cannot be read
@@ -119,9 +119,9 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
         port = new RaftPortGuard(tls);
         Parameters parameters = repair.parameters();
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, port);
- if (tls != null) {
- RaftTls.configureDialling(tls, parameters);
- }
+        if (tls != null) {
+            RaftTls.configureDialling(tls, parameters);
+        }
         try {
             RaftServer built = RaftServer.newBuilder()
                     .setServerId(self)

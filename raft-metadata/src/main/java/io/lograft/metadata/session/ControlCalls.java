@@ -1,9 +1,5 @@
 package io.lograft.metadata.session;
 
-import io.lograft.metadata.op.AlterQuota;
-import io.lograft.metadata.op.AlterUser;
-import io.lograft.metadata.op.CreateAcls;
-import io.lograft.metadata.op.DeleteAcls;
 import io.lograft.base.CallReply;
 import io.lograft.base.Clock;
 import io.lograft.base.Decision;
@@ -21,9 +17,13 @@ import io.lograft.metadata.op.AllocateProducerIds;
 import io.lograft.metadata.op.AlterConfig;
 import io.lograft.metadata.op.AlterPartition;
 import io.lograft.metadata.op.AlterPartitionReassignments;
+import io.lograft.metadata.op.AlterQuota;
+import io.lograft.metadata.op.AlterUser;
 import io.lograft.metadata.op.BrokerRequest;
+import io.lograft.metadata.op.CreateAcls;
 import io.lograft.metadata.op.CreateInternalTopic;
 import io.lograft.metadata.op.CreateTopic;
+import io.lograft.metadata.op.DeleteAcls;
 import io.lograft.metadata.op.DeleteTopic;
 import io.lograft.metadata.op.ElectLeaders;
 import io.lograft.metadata.op.Features;
@@ -202,10 +202,20 @@ final class ControlCalls {
                             (answer, result) -> error(answer, result.hasError() ? result.getError() : null)
                                     .setUnregisterBroker(result));
                 case USER_CHANGE -> run(AlterUser::decide, request.getUserChange(), ControlCalls::outcome);
-case ALTER_QUOTA -> run(AlterQuota::decide, request.getAlterQuota(), ControlCalls::outcome);
-case CREATE_ACLS -> run(CreateAcls::decide, request.getCreateAcls(), (answer, result) -> error(answer, result.hasError() ? result.getError() : null).setCreateAcls(result));
-case DELETE_ACLS -> run(DeleteAcls::decide, request.getDeleteAcls(), (answer, result) -> error(answer, result.hasError() ? result.getError() : null).setDeleteAcls(result));
-case DESCRIBE_FEATURES -> sessions.levels().ask(active.voters(), this::describeFeatures);
+                case ALTER_QUOTA -> run(AlterQuota::decide, request.getAlterQuota(), ControlCalls::outcome);
+                case CREATE_ACLS ->
+                    run(
+                            CreateAcls::decide,
+                            request.getCreateAcls(),
+                            (answer, result) -> error(answer, result.hasError() ? result.getError() : null)
+                                    .setCreateAcls(result));
+                case DELETE_ACLS ->
+                    run(
+                            DeleteAcls::decide,
+                            request.getDeleteAcls(),
+                            (answer, result) -> error(answer, result.hasError() ? result.getError() : null)
+                                    .setDeleteAcls(result));
+                case DESCRIBE_FEATURES -> sessions.levels().ask(active.voters(), this::describeFeatures);
                 case UPGRADE_FEATURES -> sessions.levels().ask(active.voters(), this::upgradeFeatures);
                 case ALTER_QUORUM -> alterQuorum(quorumChanges);
                 case REQUEST_NOT_SET ->

@@ -56,7 +56,9 @@ final class ControlClient {
                     CREATE_INTERNAL_TOPIC,
                     ALTER_CONFIG,
                     DESCRIBE_FEATURES,
-                    UPGRADE_FEATURES, CREATE_ACLS, ALTER_QUOTA,
+                    UPGRADE_FEATURES,
+                    CREATE_ACLS,
+                    ALTER_QUOTA,
                     ELECT_LEADERS -> true;
             case ALTER_PARTITION_REASSIGNMENTS ->
                 request.getAlterPartitionReassignments().getChangesList().stream()
@@ -64,7 +66,13 @@ final class ControlClient {
             case ALTER_QUORUM ->
                 !request.getAlterQuorum().hasTransfer()
                         || request.getAlterQuorum().getTransfer() >= 0;
-            case CREATE_TOPIC, DELETE_TOPIC, ADD_PARTITIONS, UNREGISTER_BROKER, USER_CHANGE, DELETE_ACLS, REQUEST_NOT_SET -> false;
+            case CREATE_TOPIC,
+                    DELETE_TOPIC,
+                    ADD_PARTITIONS,
+                    UNREGISTER_BROKER,
+                    USER_CHANGE,
+                    DELETE_ACLS,
+                    REQUEST_NOT_SET -> false;
         };
     }
 

@@ -36,7 +36,9 @@ public enum ScramHash {
 
     /** A salt in the form that Kafka's tools choose, so that salts do not tell who created a user, or whether it exists. */
     public static byte[] salt(byte[] seed) {
-        return new BigInteger(1, seed, 0, SALT_SEED_BYTES).toString(Character.MAX_RADIX).getBytes(StandardCharsets.US_ASCII);
+        return new BigInteger(1, seed, 0, SALT_SEED_BYTES)
+                .toString(Character.MAX_RADIX)
+                .getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Takes milliseconds. Like Kafka, it does not normalize the password. */

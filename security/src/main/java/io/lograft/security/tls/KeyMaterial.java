@@ -1,14 +1,21 @@
 package io.lograft.security.tls;
 
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.Signature;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +90,31 @@ public final class KeyMaterial {
         } catch (GeneralSecurityException | IOException unsupported) {
             throw new IllegalStateException("the JDK has no PKIX trust manager", unsupported);
         }
+    }
+
+    /** Throws a {@link LograftException} unless other nodes with the same CA certificates would accept this certificate. */
+    public void checkAsNode(TlsFiles files, NodeSubject subject) {
+        PeerTrust others = new PeerTrust(() -> this, String.valueOf(files.ca()), false, subject);
+        X509Certificate[] own = chain.toArray(X509Certificate[]::new);
+        try {
+            others.checkClientTrusted(own, "UNKNOWN");
+            others.checkServerTrusted(own, "UNKNOWN");
+        } catch (CertificateException refused) {
+            throw new LograftException(
+                    ErrorCode.INVALID_CONFIG, files.certificate() + ": " + refused.getMessage(), refused);
+        }
+    }
+
+    /** When the first of the own certificate's issuers expires. */
+    public Instant issuersExpiry() {
+        X509Certificate last = chain.get(chain.size() - 1);
+        Optional<Instant> root = trusted().stream()
+                .filter(ca -> ca.getSubjectX500Principal().equals(last.getIssuerX500Principal()))
+                .map(Certificates::expiry)
+                .max(Comparator.naturalOrder());
+        return Stream.concat(chain.stream().skip(1).map(Certificates::expiry), root.stream())
+                .min(Comparator.naturalOrder())
+                .orElse(Certificates.expiry(last));
     }
 
     Contents contents() {

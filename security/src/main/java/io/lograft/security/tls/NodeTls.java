@@ -4,6 +4,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
+
 /**
  * How a node secures its connections with other nodes.
  *
@@ -18,7 +19,9 @@ public record NodeTls(Tls tls, NodeSubject subject, TlsMode mode) {
      */
     public @Nullable String refusal(@Nullable SSLSession session) {
         if (session == null) {
-            return mode == TlsMode.REQUIRE ? "this port requires TLS with a node's certificate, and the connection is plaintext; give every node tls.certificate, with tls.mode=dial or require" : null;
+            return mode == TlsMode.REQUIRE
+                    ? "this port requires TLS with a node's certificate, and the connection is plaintext; give every node tls.certificate, with tls.mode=dial or require"
+                    : null;
         }
         X509Certificate peer = Certificates.ofPeer(session);
         if (peer == null) {

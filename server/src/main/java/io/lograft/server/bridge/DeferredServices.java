@@ -2,9 +2,7 @@ package io.lograft.server.bridge;
 
 import io.lograft.base.CallAcceptor;
 import io.lograft.base.CallType;
-import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
-import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.NetServer;
 import io.lograft.base.StreamAcceptor;
@@ -26,7 +24,9 @@ public final class DeferredServices implements NetServer {
     public <Q, P> void defer(NetServer nodePort, StreamType<Q, P> type) {
         nodePort.serve(type, (link, peer, loop) -> {
             StreamAcceptor<Q, P> ready = stream(type);
-            return ready == null ? refuse(link) : ready.accept(link, peer, loop);
+            return ready == null
+                    ? LinkHandler.refusing(link, ErrorCode.NOT_READY, TOO_EARLY)
+                    : ready.accept(link, peer, loop);
         });
     }
 
@@ -62,20 +62,5 @@ public final class DeferredServices implements NetServer {
     @SuppressWarnings("unchecked")
     private <Q, P> CallAcceptor<Q, P> call(CallType<Q, P> type) {
         return (CallAcceptor<Q, P>) calls.get(type.name());
-    }
-
-    private static <Q, P> LinkHandler<Q> refuse(Link<P> link) {
-        link.closeWithError(ErrorCode.NOT_READY, TOO_EARLY);
-        return new LinkHandler<>() {
-            @Override
-            public void onMessage(Q message) {
-                // The conversation is over already.
-            }
-
-            @Override
-            public void onClosed(Closed cause) {
-                // As above.
-            }
-        };
     }
 }

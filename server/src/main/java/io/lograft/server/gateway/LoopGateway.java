@@ -73,6 +73,7 @@ final class LoopGateway {
     private final PieceReader reader;
     private final Set<GatewayStream> streams = new LinkedHashSet<>();
     private ProducerCore shared;
+    private long usedMs;
 
     LoopGateway(GatewaySettings settings, Net net, EventLoop loop, Rng rng) {
         this.net = net;
@@ -163,6 +164,15 @@ final class LoopGateway {
 
     void ended(GatewayStream stream) {
         streams.remove(stream);
+        onUsed();
+    }
+
+    void onUsed() {
+        usedMs = loop.clock().monotonicMs();
+    }
+
+    boolean isIdleSince(long sinceMs) {
+        return streams.isEmpty() && usedMs < sinceMs;
     }
 
     void drain() {

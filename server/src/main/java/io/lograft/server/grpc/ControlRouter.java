@@ -1,7 +1,9 @@
 package io.lograft.server.grpc;
 
 import io.lograft.client.grpc.GrpcLimits;
+import io.lograft.client.grpc.GrpcNet;
 import io.lograft.client.grpc.NettyLoops;
+import io.lograft.security.tls.TlsMode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -11,13 +13,14 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http2.Http2CodecUtil;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Moves other nodes' control connections to the control thread, so that heartbeats do not wait for busy data loops. gRPC fixes a
- * connection's thread when it takes the connection, so the HTTP/2 preface is read here first and then replayed. Sits in the
+ * connection's thread when it takes the connection, so the HTTP/2 preface or the TLS ClientHello is read here first and then replayed. Sits in the
  * listening channel, and runs on its loop.
  */
 @NullMarked
@@ -25,6 +28,8 @@ final class ControlRouter extends ChannelInboundHandlerAdapter {
     private static final int PREFACE_BYTES = 24;
     private static final int SETTINGS_AT = PREFACE_BYTES + Http2CodecUtil.FRAME_HEADER_LENGTH;
     private static final int SETTINGS_BYTES_MAX = 256;
+    private static final int TLS_HEADER_BYTES = 5;
+    private static final int TLS_RECORD_BYTES_MAX = 16 << 10;
     private static final int TIMEOUT_S = 10;
 
     private final NettyLoops control;
@@ -61,6 +66,10 @@ final class ControlRouter extends ChannelInboundHandlerAdapter {
             if (routed || received.readableBytes() < SETTINGS_AT) {
                 return;
             }
+            if (TlsMode.startsHandshake(received.getByte(0))) {
+                routeTls(context.channel());
+                return;
+            }
             int length = received.getUnsignedMedium(PREFACE_BYTES);
             if (length > SETTINGS_BYTES_MAX) {
                 route(context.channel());
@@ -69,6 +78,17 @@ final class ControlRouter extends ChannelInboundHandlerAdapter {
                     control.claim(context.channel());
                 }
                 route(context.channel());
+            }
+        }
+
+        /** ALPN's protocol names are in clear text. */
+        private void routeTls(Channel channel) {
+            int length = Math.min(TLS_RECORD_BYTES_MAX, received.getUnsignedShort(TLS_HEADER_BYTES - Short.BYTES));
+            if (received.readableBytes() >= TLS_HEADER_BYTES + length) {
+                if (received.toString(StandardCharsets.ISO_8859_1).contains(GrpcNet.CONTROL_PROTOCOL)) {
+                    control.claim(channel);
+                }
+                route(channel);
             }
         }
 

@@ -23,6 +23,7 @@ import io.lograft.client.grpc.GrpcStreams;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.client.grpc.NettyLoops;
 import io.lograft.client.grpc.Peers;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelOption;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -67,7 +69,8 @@ public final class GrpcServer implements NetServer {
     private final Map<String, List<ServerMethodDefinition<?, ?>>> served = new TreeMap<>();
     private final List<BindableService> others = new ArrayList<>();
     private final ChannelGroup otherChannels;
-    private ServerCredentials credentials = InsecureServerCredentials.create();
+    private Function<Channel, ChannelHandler> otherProtocol;
+    private PortGuard guard;
     private Server server;
     private int port;
 
@@ -131,10 +134,16 @@ public final class GrpcServer implements NetServer {
 
     /** Gives connections that are not HTTP/2 to handlers from this factory, which is called on the connection's loop. */
     public void serveOtherProtocol(Supplier<ChannelHandler> handlers) {
-        credentials = ProtocolSwitch.credentials(channel -> {
+        otherProtocol = channel -> {
             otherChannels.add(channel);
             return handlers.get();
-        });
+        };
+    }
+
+    /** Turns on TLS, and lets only the callers in that the guard admits. */
+    public void secure(PortGuard portGuard) {
+        guard = portGuard;
+        memory.chargeForTls();
     }
 
     /** Counts and logs a connection of the other protocol that was ended for lack of memory. On its loop. */
@@ -150,6 +159,9 @@ public final class GrpcServer implements NetServer {
 
     /** Begins to listen. */
     public void start() throws PortUnavailableException {
+        ServerCredentials credentials = otherProtocol == null && guard == null
+                ? InsecureServerCredentials.create()
+                : ProtocolSwitch.credentials(otherProtocol, guard, loops);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address, credentials)
                 .bossEventLoopGroup(control.orElse(loops).group())
                 .workerEventLoopGroup(loops.group())
@@ -166,8 +178,12 @@ public final class GrpcServer implements NetServer {
                 .maxConnectionIdle(limits.connectionIdleMaxMs(), TimeUnit.MILLISECONDS)
                 .permitKeepAliveTime(KEEP_ALIVE_PERMITTED_S, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
-                .keepAliveTime(KEEP_ALIVE_TIME_S, TimeUnit.SECONDS)
-                .intercept(memory);
+                .keepAliveTime(KEEP_ALIVE_TIME_S, TimeUnit.SECONDS);
+        if (guard != null) {
+            builder.intercept(ProtocolSwitch.GUARDS);
+        }
+        // The last one runs first. It must see a call while its headers are read, and a login can take longer.
+        builder.intercept(memory);
         served.values().forEach(ofService -> builder.addService(definition(ofService)));
         others.forEach(builder::addService);
         try {

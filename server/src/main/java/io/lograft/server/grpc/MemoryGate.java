@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class MemoryGate extends ChannelInboundHandlerAdapter implements ServerInterceptor {
     private static final Logger LOG = LogManager.getLogger(MemoryGate.class);
     private static final int CONNECTION_BYTES = 8 << 10;
+    private static final int TLS_CONNECTION_BYTES = 32 << 10;
     private static final int CALL_BYTES = 4 << 10;
     private static final long WARNING_INTERVAL_MS = 60_000;
 
@@ -45,6 +46,7 @@ final class MemoryGate extends ChannelInboundHandlerAdapter implements ServerInt
     private final int messageBytesMax;
     private final Map<Socket, Channel> channels = new ConcurrentHashMap<>();
     private final LongAdder rejections = new LongAdder();
+    private volatile int connectionBytes = CONNECTION_BYTES;
     private volatile long nextWarningMs = Long.MIN_VALUE;
 
     MemoryGate(NodeMemory memory, Peers peers, NettyLoops loops, int messageBytesMax) {
@@ -52,6 +54,11 @@ final class MemoryGate extends ChannelInboundHandlerAdapter implements ServerInt
         this.peers = peers;
         this.loops = loops;
         this.messageBytesMax = messageBytesMax;
+    }
+
+    /** Connections also hold a TLS engine, and up to one unfinished record. */
+    void chargeForTls() {
+        connectionBytes = TLS_CONNECTION_BYTES;
     }
 
     /** The connections and calls that were refused or ended for lack of memory. */
@@ -63,7 +70,7 @@ final class MemoryGate extends ChannelInboundHandlerAdapter implements ServerInt
     public void channelRead(ChannelHandlerContext context, Object message) {
         Channel accepted = (Channel) message;
         Socket socket = new Socket(accepted.localAddress(), accepted.remoteAddress());
-        int bytes = peers == Peers.NODES ? 0 : CONNECTION_BYTES;
+        int bytes = peers == Peers.NODES ? 0 : connectionBytes;
         if (bytes > 0 && !memory.connections().tryTake(bytes)) {
             rejected("a connection from " + socket.remote() + ": " + memory.connectionsFull());
             // Only a registered channel completes its close future, which ConnectionGate counts on.
@@ -105,7 +112,7 @@ final class MemoryGate extends ChannelInboundHandlerAdapter implements ServerInt
         });
     }
 
-    private static <Q> ServerCall.Listener<Q> refuse(ServerCall<Q, ?> call, ErrorCode code, String why) {
+    static <Q> ServerCall.Listener<Q> refuse(ServerCall<Q, ?> call, ErrorCode code, String why) {
         call.close(GrpcStatus.toStatus(code, why), GrpcStatus.trailers(code));
         return new ServerCall.Listener<>() {};
     }

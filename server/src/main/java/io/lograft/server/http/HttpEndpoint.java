@@ -33,11 +33,18 @@ public final class HttpEndpoint {
     private final Map<String, HttpPage> pages = new TreeMap<>();
     private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
+    private HttpGuard guard;
+
     /** @param thread one loop, for this port alone */
     public HttpEndpoint(InetSocketAddress address, NettyLoops thread, String title) {
         this.address = address;
         this.thread = thread;
         add(new HttpPage("/", "this list", () -> HttpAnswer.text(200, list(title))));
+    }
+
+    /** Turns on TLS and logins, before the start. */
+    public void secure(HttpGuard portGuard) {
+        guard = portGuard;
     }
 
     /** Adds a page, before the start. */
@@ -78,8 +85,11 @@ public final class HttpEndpoint {
         ChannelPipeline pipeline = channel.pipeline();
         pipeline.addLast(new ReadTimeoutHandler(TIMEOUT_S));
         pipeline.addLast(new WriteTimeoutHandler(TIMEOUT_S));
+        if (guard != null) {
+            pipeline.addLast(guard.tls().newHandler());
+        }
         pipeline.addLast(new HttpServerCodec(LINE_BYTES_MAX, HEADER_BYTES_MAX, CHUNK_BYTES_MAX));
-        pipeline.addLast(new HttpExchange(pages));
+        pipeline.addLast(new HttpExchange(pages, guard, thread.current()));
     }
 
     /** Ends all connections and gives the port back. */

@@ -1,5 +1,6 @@
 package io.lograft.server.http;
 
+import io.lograft.base.EventLoop;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
@@ -25,10 +26,17 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
     private static final int PREPARATION_MS = 1_000;
 
     private final Map<String, HttpPage> pages;
+
+    /** Null without TLS. */
+    private final HttpGuard guard;
+
+    private final EventLoop loop;
     private boolean asked;
     private boolean answered;
 
-    HttpExchange(Map<String, HttpPage> pages) {
+    HttpExchange(Map<String, HttpPage> pages, HttpGuard guard, EventLoop loop) {
+        this.guard = guard;
+        this.loop = loop;
         this.pages = pages;
     }
 
@@ -38,7 +46,16 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
             return;
         }
         asked = true;
-        HttpPage.Content content = content(request);
+        if (guard == null) {
+            serve(context, request, content(request));
+        } else {
+            guard.check(context.channel(), request, page(request), loop)
+                    .thenAccept(
+                            refusal -> serve(context, request, refusal.isPresent() ? refusal::get : content(request)));
+        }
+    }
+
+    private void serve(ChannelHandlerContext context, HttpRequest request, HttpPage.Content content) {
         Runnable answer = () -> answer(context, content, request.method().equals(HttpMethod.HEAD));
         content.prepare(() -> {
             if (context.executor().inEventLoop()) {
@@ -59,9 +76,13 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
         if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
             return () -> HttpAnswer.text(405, "only GET and HEAD are served here\n");
         }
-        int query = request.uri().indexOf('?');
-        HttpPage page = pages.get(query < 0 ? request.uri() : request.uri().substring(0, query));
+        HttpPage page = page(request);
         return page == null ? () -> HttpAnswer.text(404, "no such page; / lists them\n") : page.content();
+    }
+
+    private HttpPage page(HttpRequest request) {
+        int query = request.uri().indexOf('?');
+        return pages.get(query < 0 ? request.uri() : request.uri().substring(0, query));
     }
 
     private void answer(ChannelHandlerContext context, HttpPage.Content content, boolean headOnly) {
@@ -92,6 +113,9 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
                 .set(HttpHeaderNames.CONTENT_TYPE, answer.contentType())
                 .set(HttpHeaderNames.CONTENT_LENGTH, length)
                 .set(HttpHeaderNames.CONNECTION, "close");
+        if (answer.status() == HttpResponseStatus.UNAUTHORIZED.code()) {
+            response.headers().set(HttpHeaderNames.WWW_AUTHENTICATE, "Basic realm=\"Lograft\", charset=\"UTF-8\"");
+        }
         context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
     }
 

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FrameReceiver {
     private static final int LOOKAHEAD_BYTES = 4 << 10;
+    private static final int TLS_RECORD_BYTES = 16 << 10;
     private static final int READ_BYTES_MAX = 256 << 10;
 
     /** A sender that trickles less than this counts as stalled. */
@@ -28,6 +29,10 @@ final class FrameReceiver {
     private final ReceiveMemory memory;
     private final EventLoop loop;
     private final Runnable onGranted;
+
+    /** TLS delivers whole records, so the last one of a frame may reach beyond the lookahead. */
+    private final int slackBytes;
+
     private ByteBuf received = Unpooled.EMPTY_BUFFER;
     private @Nullable Partial partial;
     private long excessBytes;
@@ -52,7 +57,9 @@ final class FrameReceiver {
         }
     }
 
-    FrameReceiver(ByteBufAllocator allocator, ReceiveMemory memory, EventLoop loop, Runnable onGranted) {
+    FrameReceiver(
+            ByteBufAllocator allocator, ReceiveMemory memory, EventLoop loop, boolean encrypted, Runnable onGranted) {
+        this.slackBytes = encrypted ? TLS_RECORD_BYTES : 0;
         this.allocator = allocator;
         this.memory = memory;
         this.loop = loop;
@@ -94,24 +101,29 @@ final class FrameReceiver {
             bytes.release();
             return true;
         }
-        if (!received.isReadable() && bytes.capacity() <= LOOKAHEAD_BYTES) {
+        if (!received.isReadable() && slackBytes == 0 && bytes.capacity() <= LOOKAHEAD_BYTES) {
             received.release();
             received = bytes;
             return true;
         }
         int total = received.readableBytes() + bytes.readableBytes();
         if (received.writableBytes() < bytes.readableBytes()) {
-            moveTo(total <= coveredBytes() ? coveredBytes() : 2 * total);
+            moveTo(total <= coveredBytes() + slackBytes ? coveredBytes() + slackBytes : 2 * total);
         }
         received.writeBytes(bytes);
         bytes.release();
-        // When the peer closes, Netty reads all that is left in the socket.
-        long more = total - coveredBytes() - excessBytes;
-        if (more <= 0) {
-            return true;
+        return chargeExcess();
+    }
+
+    /** When the peer closes, Netty reads all that is left in the socket; and TLS decrypts all that one read has brought. */
+    private boolean chargeExcess() {
+        long excess = Math.max(0, received.readableBytes() - coveredBytes());
+        long more = excess - excessBytes;
+        excessBytes = excess;
+        if (more < 0) {
+            memory.unreserved().release(-more);
         }
-        excessBytes += more;
-        return memory.unreserved().take(more);
+        return more <= 0 || memory.unreserved().take(more);
     }
 
     private void moveTo(int capacity) {
@@ -127,9 +139,9 @@ final class FrameReceiver {
      *
      * @throws LograftException if the frame's length is out of range
      */
-    boolean deliverNext(Consumer<Frame> receiver) {
+    boolean deliverNext(int frameBytesMax, Consumer<Frame> receiver) {
         if (partial == null && received.isReadable(Integer.BYTES)) {
-            partial = begin(received.readInt());
+            partial = begin(received.readInt(), frameBytesMax);
         }
         Partial next = partial;
         if (next == null || !next.isGranted() || !received.isReadable(next.length)) {
@@ -142,6 +154,7 @@ final class FrameReceiver {
                 || (received.capacity() > LOOKAHEAD_BYTES && received.readableBytes() <= LOOKAHEAD_BYTES)) {
             moveTo(received.readableBytes());
         }
+        var unused = chargeExcess();
         try {
             receiver.accept(new Frame(frame.nioBuffer(), next.memory));
         } finally {
@@ -150,12 +163,17 @@ final class FrameReceiver {
         return true;
     }
 
-    private Partial begin(int length) {
+    private Partial begin(int length, int frameBytesMax) {
+        if (length > frameBytesMax && frameBytesMax < Frame.BYTES_MAX) {
+            throw new LograftException(
+                    ErrorCode.UNAUTHENTICATED,
+                    "a request announces " + length + " bytes before the login; log in with SASL first");
+        }
         if (length < Frame.BYTES_MIN || length > Frame.BYTES_MAX) {
             throw new LograftException(
                     ErrorCode.REQUEST_TOO_LARGE,
                     "a request announces " + length + " bytes; allowed: " + Frame.BYTES_MIN + ".." + Frame.BYTES_MAX
-                            + "; send smaller requests, and use plaintext Kafka or gRPC on this port, not TLS or HTTP/1");
+                            + "; send smaller requests, and use Kafka's protocol or gRPC on this port, with TLS only if tls.certificate is set");
         }
         Partial next = new Partial(length, memory.messages().newReservation());
         next.memory.reserve(length, () -> loop.execute(onGranted));
@@ -184,6 +202,7 @@ final class FrameReceiver {
         received.release();
         received = Unpooled.EMPTY_BUFFER;
         memory.unreserved().release(excessBytes);
+        excessBytes = 0;
         if (partial != null) {
             partial.memory.release();
             partial = null;

@@ -4,13 +4,11 @@ import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
-import io.lograft.base.LinkHandler;
 import io.lograft.base.LograftException;
-import io.lograft.base.Peer;
-import io.lograft.base.StreamAcceptor;
+import io.lograft.broker.login.Transport;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.memory.StallTimer;
-import io.lograft.kafka.wire.Frame;
+import io.lograft.kafka.KafkaSession;
 import io.lograft.server.grpc.ReadSizes;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -22,16 +20,18 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import javax.net.ssl.SSLException;
 
 /** One Kafka connection as a {@link Link}. Owned by the connection's loop. */
 final class KafkaChannel extends ChannelInboundHandlerAdapter implements Link<List<ByteBuffer>> {
     private final Channel channel;
     private final EventLoop loop;
-    private final Peer peer;
+    private final String address;
     private final BiConsumer<ErrorCode, String> onClosed;
     private final FrameReceiver requests;
     private final ResponseSender responses;
-    private final LinkHandler<Frame> handler;
+    private final KafkaSession handler;
     private boolean reading = true;
     private boolean delivering;
     private boolean flushScheduled;
@@ -46,16 +46,20 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements Link<Li
             Channel channel,
             EventLoop loop,
             NodeMemory memory,
-            StreamAcceptor<Frame, List<ByteBuffer>> frontEnd,
+            Transport transport,
+            Function<Link<List<ByteBuffer>>, KafkaSession> frontEnd,
             BiConsumer<ErrorCode, String> onClosed) {
         this.channel = channel;
         this.loop = loop;
         this.onClosed = onClosed;
-        this.peer = new Peer(String.valueOf(channel.remoteAddress()), "anonymous");
-        this.requests = new FrameReceiver(channel.alloc(), memory.clientRequests(), loop, this::deliver);
+        this.address = transport.address();
+        this.requests =
+                new FrameReceiver(channel.alloc(), memory.clientRequests(), loop, transport.encrypted(), this::deliver);
         this.responses = new ResponseSender(channel, memory.responses(), () -> loop.execute(this::onReady));
-        this.handler = frontEnd.accept(this, peer, loop);
-        channel.config().<ReadSizes>getRecvByteBufAllocator().set(requests::nextBuffer);
+        this.handler = frontEnd.apply(this);
+        if (!transport.encrypted()) {
+            channel.config().<ReadSizes>getRecvByteBufAllocator().set(requests::nextBuffer);
+        }
     }
 
     @Override
@@ -78,7 +82,7 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements Link<Li
         try {
             boolean more = true;
             while (more && reading && !closed) {
-                more = requests.deliverNext(handler::onMessage);
+                more = requests.deliverNext(handler.frameBytesMax(), handler::onMessage);
             }
         } catch (LograftException refused) {
             fail(refused.code(), String.valueOf(refused.getMessage()));
@@ -121,7 +125,7 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements Link<Li
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        if (cause instanceof IOException) {
+        if (cause instanceof IOException || cause.getCause() instanceof SSLException) {
             closeSocket();
         } else {
             fail(ErrorCode.UNKNOWN, cause.toString());
@@ -199,7 +203,7 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements Link<Li
 
     @Override
     public void closeWithError(ErrorCode code, String why) {
-        onClosed.accept(code, "the Kafka connection from " + peer.address() + ": " + why);
+        onClosed.accept(code, "the Kafka connection from " + address + ": " + why);
         close();
     }
 }

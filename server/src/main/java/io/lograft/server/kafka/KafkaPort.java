@@ -1,16 +1,18 @@
 package io.lograft.server.kafka;
 
 import io.lograft.base.ErrorCode;
-import io.lograft.base.StreamAcceptor;
+import io.lograft.base.EventLoop;
+import io.lograft.broker.login.Logins;
+import io.lograft.broker.login.Transport;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.client.grpc.NettyLoops;
-import io.lograft.kafka.wire.Frame;
+import io.lograft.kafka.KafkaFrontEnd;
+import io.lograft.server.security.PortTls;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.handler.timeout.IdleStateHandler;
-import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -18,13 +20,16 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the handlers of one port's Kafka connections, and logs why connections were closed. Thread-safe. */
 public final class KafkaPort implements Supplier<ChannelHandler> {
     private static final Logger LOG = LogManager.getLogger(KafkaPort.class);
     private static final long WARNING_INTERVAL_MS = 60_000;
 
-    private final StreamAcceptor<Frame, List<ByteBuffer>> frontEnd;
+    private final KafkaFrontEnd frontEnd;
+    private @Nullable PortTls tls;
+    private @Nullable Logins logins;
     private final NettyLoops loops;
     private final NodeMemory memory;
     private final long idleMaxMs;
@@ -33,11 +38,7 @@ public final class KafkaPort implements Supplier<ChannelHandler> {
 
     /** {@code onRejected} is told of connections that are closed for lack of memory. */
     public KafkaPort(
-            StreamAcceptor<Frame, List<ByteBuffer>> frontEnd,
-            NettyLoops loops,
-            NodeMemory memory,
-            long idleMaxMs,
-            Consumer<String> onRejected) {
+            KafkaFrontEnd frontEnd, NettyLoops loops, NodeMemory memory, long idleMaxMs, Consumer<String> onRejected) {
         this.frontEnd = frontEnd;
         this.loops = loops;
         this.memory = memory;
@@ -45,13 +46,31 @@ public final class KafkaPort implements Supplier<ChannelHandler> {
         this.onRejected = onRejected;
     }
 
+    /** Makes clients log in. Before the port starts. */
+    public void secure(PortTls portTls, Logins nodeLogins) {
+        tls = portTls;
+        logins = nodeLogins;
+    }
+
     @Override
     public ChannelHandler get() {
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {
-                KafkaChannel handler =
-                        new KafkaChannel(channel, loops.current(), memory, frontEnd, KafkaPort.this::onClosed);
+                Transport transport = PortTls.transport(channel);
+                if (tls != null && tls.refusal(transport) != null) {
+                    // The protocol has no way to say why. The port has logged it.
+                    channel.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
+                    return;
+                }
+                EventLoop loop = loops.current();
+                KafkaChannel handler = new KafkaChannel(
+                        channel,
+                        loop,
+                        memory,
+                        transport,
+                        link -> frontEnd.accept(link, transport, logins, loop),
+                        KafkaPort.this::onClosed);
                 channel.pipeline().addLast(new IdleStateHandler(0, 0, idleMaxMs, TimeUnit.MILLISECONDS), handler);
             }
         };

@@ -171,6 +171,11 @@ public enum Metric {
             "topic",
             "partition"),
 
+    QUOTA_DELAY(
+            MetricSection.REQUESTS,
+            COUNTER,
+            "lograft_quota_delay_seconds_total",
+            "Sum of the pauses that quotas imposed on clients."),
     REQUESTS(
             MetricSection.REQUESTS,
             HISTOGRAM,
@@ -401,6 +406,30 @@ public enum Metric {
             COUNTER,
             "lograft_delivered_bytes_total",
             "Bytes of records delivered to subscribers by the gateway."),
+
+    CERTIFICATE_EXPIRY(
+            MetricSection.SECURITY,
+            GAUGE,
+            "lograft_tls_certificate_expiry_timestamp_seconds",
+            "When the node's certificate, and the first of its issuers, expire; in seconds since the Unix epoch.",
+            "certificate"),
+    CERTIFICATE_RELOAD_FAILED(
+            MetricSection.SECURITY,
+            GAUGE,
+            "lograft_tls_reload_failed",
+            "1 while the TLS files on disk cannot be used, and earlier ones still are."),
+    TLS_REFUSALS(
+            MetricSection.SECURITY,
+            COUNTER,
+            "lograft_tls_refusals_total",
+            "Connections to the client, node and HTTP ports that failed for a certificate or a protocol, plaintext included."),
+    LOGINS(MetricSection.SECURITY, COUNTER, "lograft_logins_total", "Logins.", "outcome"),
+    DENIALS(MetricSection.SECURITY, COUNTER, "lograft_acl_denials_total", "Operations that ACLs denied."),
+    AUDIT_DROPPED(
+            MetricSection.SECURITY,
+            COUNTER,
+            "lograft_audit_dropped_total",
+            "Audit events that were dropped because the log could not keep up."),
 
     RESIDENT_MEMORY(
             MetricSection.PROCESS, GAUGE, "process_resident_memory_bytes", "Resident set size, or -1 if unavailable."),

@@ -108,7 +108,8 @@ final class KafkaNames {
 
     private void translateListeners(String key, OptionSource source) {
         List<KafkaListener> all = KafkaListener.parseAll(source.text());
-        if (all.stream().anyMatch(listener -> listener.isSecured(text("listener.security.protocol.map", "")))) {
+        if (!hasTls()
+                && all.stream().anyMatch(listener -> listener.isSecured(text("listener.security.protocol.map", "")))) {
             throw unprotected();
         }
         List<KafkaListener> clients = forClients(all);
@@ -154,7 +155,7 @@ final class KafkaNames {
         }
         if (!listener.host().isEmpty()) {
             set("bind.address", listener.host(), source);
-        } else if (text("allow.plaintext", "").equalsIgnoreCase("true")) {
+        } else if (text("allow.plaintext", "").equalsIgnoreCase("true") || hasTls()) {
             setDefault("bind.address", "0.0.0.0", source);
         } else if (!written.containsKey("bind.address")) {
             remarks.add("A listener without a host listens on loopback only, unless allow.plaintext=true.");
@@ -234,9 +235,13 @@ final class KafkaNames {
         return written.containsKey(key) ? written.get(key).text() : absent;
     }
 
+    private boolean hasTls() {
+        return written.containsKey("tls.certificate");
+    }
+
     private static IllegalArgumentException unprotected() {
         return new IllegalArgumentException(
-                "Lograft has no TLS, SASL or ACLs yet; remove the setting if the network is trusted");
+                "Kafka's TLS, SASL and ACL settings are not read; use tls.certificate, tls.ca, acl.enable and the oauth options (docs/security.md)");
     }
 
     /** Lists the keys without effect. */

@@ -25,7 +25,7 @@ public final class NetworkOptions {
             OptionTypes.host(),
             "127.0.0.1",
             "The address that all ports listen on; 0.0.0.0 for all interfaces. A non-loopback address "
-                    + "requires allow.plaintext=true.");
+                    + "requires TLS or allow.plaintext=true.");
     public static final Option<Boolean> ALLOW_PLAINTEXT = fixed(
             "allow.plaintext",
             OptionTypes.bool(),

@@ -19,6 +19,7 @@ public final class NodeOptions {
     public static final OptionTable TABLE = new OptionTable(List.of(
             IdentityOptions.SECTION,
             NetworkOptions.SECTION,
+            SecurityOptions.SECTION,
             ReplicationOptions.SECTION,
             LimitOptions.SECTION,
             TopicOptions.SECTION,
@@ -64,6 +65,7 @@ public final class NodeOptions {
         List<String> problems = new ArrayList<>();
         options.checkPorts(problems);
         options.checkPlaintext(problems);
+        SecurityOptions.check(options, problems);
         options.checkVoters(problems);
         options.checkTimes(problems);
         if (options.isBroker()) {
@@ -99,15 +101,19 @@ public final class NodeOptions {
 
     private void checkPlaintext(List<String> problems) {
         for (NamedListener listener : namedListeners()) {
-            if (!KafkaListener.isLoopback(listener.bind().host()) && !values.get(NetworkOptions.ALLOW_PLAINTEXT)) {
+            if (!KafkaListener.isLoopback(listener.bind().host())
+                    && SecurityOptions.takesPlaintext(this, listener.name())
+                    && !values.get(NetworkOptions.ALLOW_PLAINTEXT)) {
                 problems.add(
                         "listeners: " + listener.name() + " listens on " + listener.bind()
                                 + " without encryption or authentication; set allow.plaintext=true if the network is trusted, or bind to 127.0.0.1");
             }
         }
-        if (!isLoopback() && !values.get(NetworkOptions.ALLOW_PLAINTEXT)) {
+        if (!isLoopback()
+                && SecurityOptions.takesPlaintext(this, SecurityOptions.CLIENT_PORT)
+                && !values.get(NetworkOptions.ALLOW_PLAINTEXT)) {
             problems.add("bind.address=" + bindAddress() + " listens beyond loopback, where traffic is neither"
-                    + " encrypted nor authenticated; set allow.plaintext=true if the network is trusted, or bind to"
+                    + " encrypted nor authenticated; set up TLS (`lograft tls init`), set allow.plaintext=true if the network is trusted, or bind to"
                     + " 127.0.0.1");
         }
     }
@@ -169,6 +175,16 @@ public final class NodeOptions {
         return memory.bytes(option)
                 .map(bytes -> option.type().parse(bytes.toString()))
                 .orElseGet(() -> values.get(option));
+    }
+
+    /** The value of an option whose default follows from others; empty if it is not set. */
+    public <T> Optional<T> find(Option<T> option) {
+        return values.find(option);
+    }
+
+    /** As {@link #find}, as an absolute path. */
+    public Optional<Path> file(Option<Path> option) {
+        return values.find(option).map(this::inHome);
     }
 
     /** Names the keys of a Kafka configuration that have no effect, if there are any. */
@@ -246,7 +262,7 @@ public final class NodeOptions {
 
     /** The client listeners beside the default one. */
     public List<NamedListener> namedListeners() {
-        boolean allInterfaces = values.get(NetworkOptions.ALLOW_PLAINTEXT)
+        boolean allInterfaces = (values.get(NetworkOptions.ALLOW_PLAINTEXT) || SecurityOptions.requiresTls(this))
                 && !values.kafkaNames().setsBindAddress();
         return values.kafkaNames().listeners().named(allInterfaces ? "0.0.0.0" : bindAddress(), advertisedHost);
     }

@@ -14,9 +14,11 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The types that options have. */
 public final class OptionTypes {
@@ -92,6 +94,24 @@ public final class OptionTypes {
         return of("path", "a directory", "", OptionTypes::path);
     }
 
+    /** A file, with ~/ as for a directory. */
+    static OptionType<Path> file() {
+        return of("path", "a file", "", OptionTypes::path);
+    }
+
+    /** One of the constants, in any case. */
+    static <E extends Enum<E>> OptionType<E> choice(Class<E> type) {
+        List<E> all = List.of(type.getEnumConstants());
+        return of(
+                "choice",
+                all.stream().map(one -> one.name().toLowerCase(Locale.ROOT)).collect(Collectors.joining(", ")),
+                "",
+                text -> all.stream()
+                        .filter(one -> one.name().equalsIgnoreCase(Values.keyword(text)))
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalArgumentException("is not known")));
+    }
+
     /** Directories, separated by commas. */
     public static OptionType<List<Path>> directories() {
         return of("paths", "directories, separated by commas", "", text -> {
@@ -138,7 +158,7 @@ public final class OptionTypes {
         });
     }
 
-    private static <T> OptionType<T> of(String name, String range, String unit, Function<String, T> parser) {
+    static <T> OptionType<T> of(String name, String range, String unit, Function<String, T> parser) {
         return new Described<>(name, range, unit, parser);
     }
 

@@ -1,13 +1,13 @@
 package io.lograft.server.service;
 
-import io.lograft.broker.request.Refusal;
-import io.lograft.broker.request.Resource;
 import com.google.protobuf.ByteString;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.partition.PartitionApi;
 import io.lograft.broker.request.Hints;
 import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.Request;
+import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.api.FetchSubscription;
 import io.lograft.proto.Payloads;
 import io.lograft.proto.v1.FetchData;
@@ -77,7 +77,13 @@ final class FetchPosition {
     void checkAccess() {
         Refusal denied = fetch.denial(new Resource.TopicById(id.topicId()));
         if (denied != null && !closed) {
-            stream.onEnded(this, FetchData.newBuilder().setSubscriptionId(subscriptionId()).setError(Messages.error(denied.code(), denied.message())).setDivergedEndOffset(-1).build());
+            stream.onEnded(
+                    this,
+                    FetchData.newBuilder()
+                            .setSubscriptionId(subscriptionId())
+                            .setError(Messages.error(denied.code(), denied.message()))
+                            .setDivergedEndOffset(-1)
+                            .build());
         }
     }
 

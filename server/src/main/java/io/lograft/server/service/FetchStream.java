@@ -1,18 +1,18 @@
 package io.lograft.server.service;
 
-import io.lograft.base.Timer;
-import io.lograft.broker.request.Quotas;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
+import io.lograft.base.Timer;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.BrokerApi;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.partition.PartitionApi;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.Quotas;
 import io.lograft.proto.v1.FetchData;
 import io.lograft.proto.v1.FetchRequest;
 import io.lograft.proto.v1.FetchResponse;
@@ -65,8 +65,8 @@ final class FetchStream implements LinkHandler<FetchRequest> {
     private FetchPosition waiting;
 
     private boolean reading = true;
- private final Quotas quotas;
- private final Timer accessChanges;
+    private final Quotas quotas;
+    private final Timer accessChanges;
     private boolean closed;
 
     FetchStream(BrokerApi broker, Caller caller, FetchScheduler scheduler, Link<FetchResponse> link, EventLoop loop) {
@@ -113,7 +113,7 @@ final class FetchStream implements LinkHandler<FetchRequest> {
         }
         closed = true;
         scheduler.onClosed(this);
- accessChanges.cancel();
+        accessChanges.cancel();
         releaseResponse();
         memory.connections().release((long) SUBSCRIPTION_BYTES * positions.size());
         positions.values().forEach(FetchPosition::close);
@@ -225,7 +225,7 @@ final class FetchStream implements LinkHandler<FetchRequest> {
     /** An equal part of half the pool, so that consumers that stop reading cannot fill it. */
     private long shareBytes() {
         long share = memory.responses().limitBytes() / 2 / Math.max(1, scheduler.openStreams());
- share = Math.min(share, quotas.fetchBytesMax(caller));
+        share = Math.min(share, quotas.fetchBytesMax(caller));
         return Math.max(READ_BYTES_MIN, Math.min(WINDOW_BYTES_MAX, share));
     }
 

@@ -3,11 +3,16 @@ package io.lograft.server.service;
 import com.google.protobuf.Message;
 import io.lograft.base.CallAcceptor;
 import io.lograft.base.CallType;
+import io.lograft.base.EventLoop;
+import io.lograft.base.Link;
+import io.lograft.base.LinkHandler;
 import io.lograft.base.NetServer;
 import io.lograft.base.Peer;
+import io.lograft.base.StreamType;
 import io.lograft.broker.BrokerApi;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Listener;
+import io.lograft.broker.request.Pacer;
 import io.lograft.proto.Rpc;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -46,23 +51,44 @@ public final class GrpcFrontEnd {
     }
 
     public <Q extends Message, P extends Message> CallAcceptor<Q, P> acceptor(CallType<Q, P> type) {
-        return (message, peer, loop, reply) -> broker.call(caller(peer), type, message, loop, reply);
+        return (message, peer, loop, reply) -> {
+            PacedReply<P> paced = new PacedReply<>(reply, loop);
+            broker.call(caller(peer, paced), type, message, loop, paced);
+        };
+    }
+
+    /** The port, for the gateway to register with. */
+    public NetServer withQuotas(NetServer port) {
+        return new GatewayQuotas(broker, listener, port);
     }
 
     private void serve(NetServer port, List<CallType<? extends Message, ? extends Message>> calls) {
         calls.forEach(type -> serveCall(port, type));
         FetchService fetches = new FetchService(broker);
-        port.serve(Rpc.PRODUCE, (link, peer, loop) -> new ProduceStream(broker.partitions(), caller(peer), link, loop));
-        port.serve(Rpc.FETCH, (link, peer, loop) -> fetches.accept(link, caller(peer), loop));
-        port.serve(Rpc.JOIN_GROUP, (link, peer, loop) -> new JoinStream(broker.groups(), caller(peer), link, loop));
-        port.serve(Rpc.WATCH_METADATA, (link, peer, loop) -> new MetadataWatchStream(broker, caller(peer), link, loop));
+        serveStream(
+                port, Rpc.PRODUCE, (link, caller, loop) -> new ProduceStream(broker.partitions(), caller, link, loop));
+        serveStream(port, Rpc.FETCH, fetches::accept);
+        serveStream(port, Rpc.JOIN_GROUP, (link, caller, loop) -> new JoinStream(broker.groups(), caller, link, loop));
+        serveStream(
+                port, Rpc.WATCH_METADATA, (link, caller, loop) -> new MetadataWatchStream(broker, caller, link, loop));
+    }
+
+    private interface Streams<Q, P> {
+        LinkHandler<Q> open(Link<P> link, Caller caller, EventLoop loop);
+    }
+
+    private <Q, P> void serveStream(NetServer port, StreamType<Q, P> type, Streams<Q, P> streams) {
+        port.serve(type, (link, peer, loop) -> {
+            PacedLink<P> paced = new PacedLink<>(link, loop);
+            return paced.serve(streams.open(paced, caller(peer, paced), loop));
+        });
     }
 
     private <Q extends Message, P extends Message> void serveCall(NetServer port, CallType<Q, P> type) {
         port.serve(type, acceptor(type));
     }
 
-    private Caller caller(Peer peer) {
-        return new Caller(peer, listener, "");
+    private Caller caller(Peer peer, Pacer pacer) {
+        return new Caller(peer, listener, peer.clientId(), pacer);
     }
 }

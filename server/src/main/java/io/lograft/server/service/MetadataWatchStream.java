@@ -1,14 +1,11 @@
 package io.lograft.server.service;
 
-import io.lograft.base.Timer;
-import io.lograft.broker.request.RequestKind;
-import io.lograft.broker.request.Resource;
-import java.util.List;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
+import io.lograft.base.Timer;
 import io.lograft.base.TopicId;
 import io.lograft.broker.BrokerApi;
 import io.lograft.broker.memory.NodeMemory;
@@ -18,11 +15,15 @@ import io.lograft.broker.metadata.MetadataWatcher;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Refusal;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.Resource;
+import io.lograft.metadata.image.AclTable;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.ImageDelta;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.v1.WatchMetadataRequest;
 import io.lograft.proto.v1.WatchMetadataResponse;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -48,7 +49,8 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
     private Set<String> names = Set.of();
     private boolean allTopics;
     private boolean watching;
- private Timer accessChanges = () -> {};
+    private AclTable sentAcls = AclTable.EMPTY;
+    private Timer accessChanges = () -> {};
     private boolean closed;
     /** Whether the next answer must be complete. */
     private boolean complete;
@@ -92,7 +94,7 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
         complete = true;
         if (!watching) {
             watching = true;
- accessChanges = broker.onAccessChange(loop, this::onAccessChange);
+            accessChanges = broker.onAccessChange(loop, this::onAccessChange);
             view.watch(this, from -> loop.execute(() -> advance(null, from)));
         } else {
             sendNews(null);
@@ -101,9 +103,13 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
         link.setReading(!complete);
     }
 
+    private boolean aclsChanged() {
+        return broker.enforcesAcls() && sentAcls != view.image().security().acls();
+    }
+
     /** The next answer is complete, so that topics appear and disappear as the caller's rights do. */
     private void onAccessChange() {
-        if (broker.enforcesAcls()) {
+        if (aclsChanged()) {
             complete = true;
             sendNews(null);
         }
@@ -118,7 +124,7 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
     public void onClosed(Closed cause) {
         closed = true;
         view.unwatch(this);
- accessChanges.cancel();
+        accessChanges.cancel();
         releaseNames();
     }
 
@@ -159,13 +165,11 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
                     : ImageDelta.between(sent, newest);
             WatchMetadataResponse.Builder changes = changes(delta);
             if (changes != null) {
-                link.send(changes.build());
+                link.send(aclsChanged() ? everything() : changes.build());
             }
         }
         sent = newest;
     }
-
-    
 
     private boolean mayDescribe(String topic) {
         return broker.allows(caller, RequestKind.WATCH_METADATA, new Resource.Topic(topic));
@@ -179,11 +183,14 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
     }
 
     private WatchMetadataResponse everything() {
+        sentAcls = view.image().security().acls();
         WatchMetadataResponse.Builder response = begin().setComplete(true)
                 .setBrokersChanged(true)
                 .addAllBrokers(ClusterMessages.brokers(newest, caller.listener()));
         if (allTopics) {
-            newest.topics().stream().filter(this::wants).forEach(topic -> response.addTopics(ClusterMessages.topic(topic)));
+            newest.topics().stream()
+                    .filter(this::wants)
+                    .forEach(topic -> response.addTopics(ClusterMessages.topic(topic)));
             return response.build();
         }
         for (String name : names) {

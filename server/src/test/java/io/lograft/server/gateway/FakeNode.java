@@ -84,10 +84,11 @@ final class FakeNode implements RequestListener {
         gateway = new Gateway(
                 new GatewaySettings(
                         List.of(nodePort), gatewayBytesMax, responses, RecordDecompressor.DEFAULT_LIMIT_BYTES),
-                principal -> {
+                (principal, host) -> {
                     principals.add(principal);
                     return bench.network.net(node);
                 },
+                false,
                 node.rng("gateway"),
                 this);
         SimNetServer outside = bench.network.server(node, clientPort, List.of(loop));

@@ -1,0 +1,175 @@
+package io.lograft.server.security;
+
+import com.google.protobuf.Message;
+import io.lograft.base.Clock;
+import io.lograft.base.ErrorCode;
+import io.lograft.base.Peer;
+import io.lograft.broker.access.AclAuthorizer;
+import io.lograft.broker.access.NamedResource;
+import io.lograft.broker.login.Logins;
+import io.lograft.broker.request.Audit;
+import io.lograft.broker.request.Authorizer;
+import io.lograft.broker.request.Caller;
+import io.lograft.broker.request.Listener;
+import io.lograft.broker.request.Refusal;
+import io.lograft.broker.request.Request;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.Resource;
+import io.lograft.metadata.image.AclTable;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.proto.v1.AclOperation;
+import io.lograft.proto.v1.AclResourceType;
+import io.lograft.security.ClientSecurity;
+import io.lograft.security.tls.NodeSubject;
+import io.lograft.security.tls.NodeTls;
+import io.lograft.security.tls.TlsMode;
+import io.lograft.server.metrics.Metric;
+import io.lograft.server.metrics.NodeMetrics;
+import io.lograft.server.options.NodeOptions;
+import io.lograft.server.options.SecurityOptions;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The security parts of a node that has {@code tls.certificate}. Thread-safe. */
+public final class NodeSecurity {
+    private static final int WAITING_MAX = 4_096;
+
+    private final NodeOptions options;
+    private final Clock clock;
+    private final NodeCertificates certificates;
+    private final NodeTls nodes;
+    private final Authorizer authorizer;
+    private final AuditWriter auditWriter;
+    private final AuditLog audit;
+    private final Logins logins;
+    private final LongAdder refusedConnections = new LongAdder();
+
+    // Separate, so that neither clients nor a slow identity provider hold up the connections between nodes.
+    private final BoundedWorkers nodeHandshakes = new BoundedWorkers("tls-nodes", 2, WAITING_MAX);
+    private final BoundedWorkers clientHandshakes;
+    private final BoundedWorkers hashing;
+    private final BoundedWorkers tokens;
+
+    /** Reads the TLS files; a {@link LograftException} names one that cannot be used. Starts no thread. */
+    public NodeSecurity(NodeOptions options, Supplier<ClusterImage> images, Clock clock) {
+        this.options = options;
+        this.clock = clock;
+        this.certificates = new NodeCertificates(options);
+        NodeSubject subject = options.get(SecurityOptions.NODE_SUBJECT);
+        this.nodes = new NodeTls(certificates.tls().requiring(subject), subject, options.get(SecurityOptions.MODE));
+        this.authorizer = SecurityOptions.enforcesAcls(options)
+                ? new AclAuthorizer(
+                        images, options.find(SecurityOptions.SUPER_USERS).orElse(Set.of()))
+                : Authorizer.ALLOW_ALL;
+        this.auditWriter = new AuditWriter(options.nodeId().value(), clock);
+        this.audit = new AuditLog(auditWriter, images, clock);
+        int threads = Math.max(1, options.dataLoops() / 2);
+        this.clientHandshakes = new BoundedWorkers("tls-clients", threads, WAITING_MAX);
+        this.hashing = new BoundedWorkers("login", threads, WAITING_MAX / 4);
+        this.tokens = new BoundedWorkers("token", threads + 1, WAITING_MAX / 16);
+        this.logins = new Logins(
+                images,
+                options.get(SecurityOptions.ALLOW_ANONYMOUS),
+                options.find(SecurityOptions.JWKS_URL)
+                        .map(url -> new JwtVerifier(options, url, tokens, clock))
+                        .orElse(null),
+                hashing,
+                audit);
+    }
+
+    public void start(NodeMetrics metrics) {
+        certificates.start(metrics);
+        audit.bindTo(metrics);
+        metrics.bind(Metric.TLS_REFUSALS, refusedConnections::sum);
+    }
+
+    public NodeTls nodes() {
+        return nodes;
+    }
+
+    /** How this node dials the others. */
+    public ClientSecurity dialling() {
+        return nodes.mode() == TlsMode.ACCEPT ? ClientSecurity.PLAINTEXT : new ClientSecurity(nodes.tls(), null);
+    }
+
+    public PortTls nodePort() {
+        return new PortTls(
+                "node port",
+                PortTls.Kind.NODES,
+                nodes.tls(),
+                nodes.mode() != TlsMode.REQUIRE,
+                nodeHandshakes,
+                clock,
+                refusedConnections);
+    }
+
+    public PortTls clientPort(Listener listener) {
+        return port(
+                listener.equals(Listener.DEFAULT) ? "client port" : "listener " + listener.name(),
+                PortTls.Kind.CLIENTS,
+                listener.name());
+    }
+
+    public PortTls httpPort() {
+        return port("HTTP port", PortTls.Kind.HTTP, SecurityOptions.HTTP_PORT);
+    }
+
+    private PortTls port(String name, PortTls.Kind kind, String listener) {
+        return new PortTls(
+                name,
+                kind,
+                certificates.tls(),
+                SecurityOptions.takesPlaintext(options, listener),
+                clientHandshakes,
+                clock,
+                refusedConnections);
+    }
+
+    public Logins logins() {
+        return logins;
+    }
+
+    public Authorizer authorizer() {
+        return authorizer;
+    }
+
+    /** The audit log; changes also go to {@code nodeLog}. */
+    public Audit audit(Audit nodeLog) {
+        return new Audit() {
+            @Override
+            public void onDenied(Caller caller, RequestKind kind, Resource resource) {
+                audit.onDenied(caller, kind, resource);
+            }
+
+            @Override
+            public void onAnswered(Request request, Message message, Message response, ErrorCode outcome) {
+                audit.onAnswered(request, message, response, outcome);
+                nodeLog.onAnswered(request, message, response, outcome);
+            }
+        };
+    }
+
+    /** Why a user may not read the HTTP page at this path; null if it may. A denial is audited. */
+    public @Nullable Refusal authorizePage(Peer peer, String path) {
+        Caller caller = new Caller(peer, new Listener(SecurityOptions.HTTP_PORT), "");
+        Resource cluster = new Resource.Cluster();
+        if (authorizer.allows(caller, RequestKind.DESCRIBE_CLUSTER, cluster)) {
+            return null;
+        }
+        audit.onDenied(
+                peer,
+                "GET " + path,
+                AclOperation.ACL_OPERATION_DESCRIBE,
+                new NamedResource(AclResourceType.ACL_RESOURCE_TYPE_CLUSTER, AclTable.CLUSTER_NAME));
+        return authorizer.refusal(caller, RequestKind.DESCRIBE_CLUSTER, cluster);
+    }
+
+    public void close() {
+        certificates.close();
+        List.of(nodeHandshakes, clientHandshakes, hashing, tokens).forEach(BoundedWorkers::shutdown);
+        auditWriter.close();
+    }
+}

@@ -1,0 +1,149 @@
+package io.lograft.server.security;
+
+import io.lograft.base.Clock;
+import io.lograft.broker.login.Transport;
+import io.lograft.security.tls.Certificates;
+import io.lograft.security.tls.Tls;
+import io.lograft.security.tls.TlsErrors;
+import io.lograft.security.tls.TlsMode;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.SslHandler;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSession;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+import org.jspecify.annotations.Nullable;
+
+/** TLS on one port. It looks at a connection's first byte, so that it can take plaintext too, or tell a plaintext client why not. Thread-safe. */
+public final class PortTls {
+    private static final Logger LOG = LogManager.getLogger(PortTls.class);
+    private static final int HANDSHAKE_TIMEOUT_MS = 10_000;
+    private static final String GRPC = "h2";
+
+    /** What a port serves. */
+    enum Kind {
+        CLIENTS,
+        NODES,
+        HTTP
+    }
+
+    private final String name;
+    private final Kind kind;
+    private final Tls tls;
+    private final String[] cipherSuites;
+    private final boolean takesPlaintext;
+    private final Executor handshakes;
+    private final Clock clock;
+    private final ThrottledWarning warning;
+    private final LongAdder failures;
+
+    PortTls(
+            String name,
+            Kind kind,
+            Tls tls,
+            boolean takesPlaintext,
+            Executor handshakes,
+            Clock clock,
+            LongAdder failures) {
+        this.name = name;
+        this.kind = kind;
+        this.tls = tls;
+        this.cipherSuites = tls.cipherSuites().toArray(String[]::new);
+        this.takesPlaintext = takesPlaintext;
+        this.handshakes = handshakes;
+        this.clock = clock;
+        this.warning = new ThrottledWarning(LOG, clock);
+        this.failures = failures;
+    }
+
+    /** The first handler of a new connection. The handlers behind it see decrypted bytes. */
+    public ChannelHandler newHandler() {
+        return new ByteToMessageDecoder() {
+            @Override
+            protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+                if (TlsMode.startsHandshake(in.getByte(in.readerIndex()))) {
+                    context.pipeline().addAfter(context.name(), null, encrypt(context.channel()));
+                } else if (!takesPlaintext) {
+                    refused(
+                            context.channel(),
+                            "it is plaintext, and the port requires TLS; configure the client for TLS");
+                }
+                context.pipeline().remove(this);
+            }
+        };
+    }
+
+    private SslHandler encrypt(Channel channel) {
+        SSLEngine engine = tls.context().createSSLEngine();
+        engine.setUseClientMode(false);
+        engine.setEnabledProtocols(Tls.PROTOCOLS.toArray(String[]::new));
+        engine.setEnabledCipherSuites(cipherSuites);
+        if (kind == Kind.NODES) {
+            engine.setNeedClientAuth(true);
+        } else {
+            engine.setWantClientAuth(true);
+        }
+        // Kafka's clients offer no protocol. An empty choice goes on without one.
+        engine.setHandshakeApplicationProtocolSelector(
+                (own, offered) -> kind != Kind.HTTP && offered.contains(GRPC) ? GRPC : "");
+        SslHandler handler = new SslHandler(engine, handshakes);
+        handler.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT_MS);
+        var unused = handler.handshakeFuture().addListener(done -> {
+            if (done.isSuccess()) {
+                closeAtExpiry(channel, Certificates.ofPeer(engine.getSession()));
+            } else {
+                TlsErrors.explain(done.cause()).ifPresent(why -> refused(channel, why));
+            }
+        });
+        return handler;
+    }
+
+    /** Nodes keep their connections: losing them all at once would be a failover. */
+    private void closeAtExpiry(Channel channel, @Nullable X509Certificate peer) {
+        if (peer != null && kind != Kind.NODES) {
+            long leftMs = Certificates.expiry(peer).toEpochMilli() - clock.wallMs();
+            Future<?> timer = channel.eventLoop()
+                    .schedule(() -> channel.pipeline().firstContext().close(), leftMs, TimeUnit.MILLISECONDS);
+            var unused = channel.closeFuture().addListener(closed -> timer.cancel(false));
+        }
+    }
+
+    private void refused(Channel channel, String why) {
+        failures.increment();
+        warning.warn("The " + name + " refused a connection from " + channel.remoteAddress() + ": " + why);
+    }
+
+    /** Once the handshake is over; null for plaintext. */
+    public static @Nullable SSLSession session(Channel channel) {
+        SslHandler handler = channel.pipeline().get(SslHandler.class);
+        return handler == null ? null : handler.engine().getSession();
+    }
+
+    /** Once the connection's first decrypted bytes have arrived. */
+    public static Transport transport(Channel channel) {
+        SSLSession session = session(channel);
+        X509Certificate peer = session == null ? null : Certificates.ofPeer(session);
+        return new Transport(
+                String.valueOf(channel.remoteAddress()),
+                session != null,
+                peer == null ? null : Certificates.user(peer));
+    }
+
+    /** Why the port does not serve this connection; null if it does. */
+    public @Nullable String refusal(Transport transport) {
+        return transport.encrypted() || takesPlaintext
+                ? null
+                : "the " + name
+                        + " requires TLS, and this connection is plaintext; connect with TLS and the cluster's CA certificate";
+    }
+}

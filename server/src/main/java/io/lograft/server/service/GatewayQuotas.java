@@ -1,0 +1,96 @@
+package io.lograft.server.service;
+
+import com.google.protobuf.MessageLite;
+import io.lograft.base.CallAcceptor;
+import io.lograft.base.CallType;
+import io.lograft.base.Closed;
+import io.lograft.base.Link;
+import io.lograft.base.LinkHandler;
+import io.lograft.base.NetServer;
+import io.lograft.base.StreamAcceptor;
+import io.lograft.base.StreamType;
+import io.lograft.broker.BrokerApi;
+import io.lograft.broker.request.Caller;
+import io.lograft.broker.request.Listener;
+import io.lograft.broker.request.Refusal;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.proto.Rpc;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** A port for the gateway's services that counts their messages against the caller's quota, on the node where they enter. */
+@NullMarked
+record GatewayQuotas(BrokerApi broker, Listener listener, NetServer port) implements NetServer {
+    @Override
+    public <Q, P> void serve(CallType<Q, P> type, CallAcceptor<Q, P> acceptor) {
+        boolean publishes =
+                type.name().equals(Rpc.PUBLISH.name()) || type.name().equals(Rpc.PUBLISH_TRANSACTION.name());
+        port.serve(type, (message, peer, loop, reply) -> {
+            PacedReply<P> paced = new PacedReply<>(reply, loop);
+            Refusal refusal = broker.admitToGateway(
+                    new Caller(peer, listener, peer.clientId(), paced),
+                    publishes ? RequestKind.PUBLISH : RequestKind.OPEN_PRODUCER,
+                    publishes ? size(message) : 0,
+                    loop);
+            if (refusal == null) {
+                acceptor.accept(message, peer, loop, paced);
+            } else {
+                paced.fail(refusal.code(), refusal.message());
+            }
+        });
+    }
+
+    @Override
+    public <Q, P> void serve(StreamType<Q, P> type, StreamAcceptor<Q, P> acceptor) {
+        boolean subscribes = type.name().equals(Rpc.SUBSCRIBE.name());
+        port.serve(type, (link, peer, loop) -> {
+            PacedLink<P> paced = new PacedLink<>(link, loop);
+            Caller caller = new Caller(peer, listener, peer.clientId(), paced);
+            if (subscribes) {
+                paced.onSent(message -> broker.quotas().onFetched(caller, size(message)));
+            }
+            return new Counted<>(
+                    paced.serve(acceptor.accept(paced, peer, loop)),
+                    link,
+                    message -> broker.admitToGateway(
+                            caller,
+                            subscribes ? RequestKind.SUBSCRIBE : RequestKind.PUBLISH_STREAM,
+                            subscribes ? 0 : size(message),
+                            loop));
+        });
+    }
+
+    private static int size(Object message) {
+        return ((MessageLite) message).getSerializedSize();
+    }
+
+    private record Counted<Q>(LinkHandler<Q> handler, Link<?> link, Function<Q, @Nullable Refusal> admit)
+            implements LinkHandler<Q> {
+        @Override
+        public void onMessage(Q message) {
+            Refusal refusal = admit.apply(message);
+            if (refusal == null) {
+                handler.onMessage(message);
+            } else {
+                link.closeWithError(refusal.code(), refusal.message());
+                handler.onClosed(new Closed(refusal.code(), false, refusal.message()));
+            }
+        }
+
+        @Override
+        public void onReady() {
+            handler.onReady();
+        }
+
+        @Override
+        public boolean onHalfClosed() {
+            return handler.onHalfClosed();
+        }
+
+        @Override
+        public void onClosed(Closed cause) {
+            handler.onClosed(cause);
+        }
+    }
+}

@@ -22,7 +22,8 @@ final class LoginCall<Q, P> extends SimpleForwardingServerCall<Q, P> {
     private Attributes attributes;
     private ServerCall.@Nullable Listener<Q> handler;
     private Runnable onOver = () -> {};
-    private boolean halfClosed;
+    private int earlyDemand;
+ private boolean halfClosed;
     private boolean closed;
     private boolean over;
 
@@ -41,6 +42,8 @@ final class LoginCall<Q, P> extends SimpleForwardingServerCall<Q, P> {
         handler = started;
         if (halfClosed) {
             started.onHalfClose();
+        } else if (earlyDemand > 0) {
+            super.request(earlyDemand);
         }
         return !over;
     }
@@ -74,6 +77,16 @@ final class LoginCall<Q, P> extends SimpleForwardingServerCall<Q, P> {
     @Override
     public Attributes getAttributes() {
         return attributes;
+    }
+
+    /** A request that has already arrived would be delivered at once, before the handler has returned its listener. */
+    @Override
+    public void request(int count) {
+        if (handler == null) {
+            earlyDemand += count;
+        } else {
+            super.request(count);
+        }
     }
 
     @Override

@@ -22,8 +22,8 @@ x-options: &options
   LOGRAFT_NODE_PORT: "9093"
   LOGRAFT_RAFT_PORT: "9094"
   LOGRAFT_HTTP_PORT: "9095"
-  # There is no TLS yet. What the nodes say to each other stays in the network of this file, and the ports below are open to this
-  # machine only: keep it so.
+  # Without compose-secure.yaml there is no TLS. What the nodes say to each other stays in the network of this file, and the ports
+  # below are open to this machine only: keep it so.
   LOGRAFT_ALLOW_PLAINTEXT: "true"
 
 services:

@@ -13,8 +13,8 @@ data:
     quorum.voters=0@lograft-0.lograft-nodes:9094,1@lograft-1.lograft-nodes:9094,2@lograft-2.lograft-nodes:9094
     data.dir=/var/lib/lograft
     bind.address=0.0.0.0
-    # There is no TLS yet. The NetworkPolicy below keeps the ports between nodes to the nodes; whoever reaches the client port reads
-    # and writes everything.
+    # Without kustomization.yaml there is no TLS. The NetworkPolicy below keeps the ports between nodes to the nodes; whoever reaches
+    # the client port reads and writes everything.
     allow.plaintext=true
 ---
 # Gives each pod its name, also before it is ready: nodes need each other to become ready.

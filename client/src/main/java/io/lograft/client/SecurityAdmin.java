@@ -73,7 +73,8 @@ public final class SecurityAdmin {
                 });
     }
 
-    private CompletableFuture<Void> alterUser(AlterUserRequest request) {
+    /** Sets or removes the credentials of single mechanisms. */
+    public CompletableFuture<Void> alterUser(AlterUserRequest request) {
         return call(Rpc.ALTER_USER, request, AlterUserResponse::getError, true).thenAccept(done -> {});
     }
 

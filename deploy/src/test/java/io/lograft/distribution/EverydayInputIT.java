@@ -131,7 +131,8 @@ final class EverydayInputIT {
     void noConnectionSettingIsIgnoredSilently() throws Exception {
         Files.writeString(directory.resolve("ssl"), "\uFEFFsecurity_protocol=SSL\r\n");
         assertSays(
-                run("lograft-topics.sh --list --command-config ssl").expect(1), "ssl, line 1: security_protocol is not a client property");
+                run("lograft-topics.sh --list --command-config ssl").expect(1),
+                "ssl, line 1: security_protocol is not a client property");
         assertSays(
                 run("lograft-topics.sh --list --command-config <(echo sasl.mechanism=PLAIN)")
                         .expect(0),

@@ -60,16 +60,21 @@ final class HostsIT {
         List<String> steps = MarkdownPage.read(PAGE).blocks("sh").stream()
                 .filter(step -> !step.equals(CLASS_ARCHIVE))
                 .toList();
-        assertEquals(3, steps.size(), "install, configure and start, look at it");
+        assertEquals(4, steps.size(), "install, create certificates, configure and start, look at it");
         hosts = TestHosts.start(
                 shell, directory.resolve("hosts"), List.of(NODES.get(0), NODES.get(1), NODES.get(2), CLIENT));
-        for (int i = 0; i < NODES.size(); i++) {
-            String own = steps.get(1).replace("id=1 name=" + NODES.get(0), "id=" + (i + 1) + " name=" + NODES.get(i));
-            hosts.on(NODES.get(i), steps.get(0) + "\n" + own).expect(0);
-        }
-        hosts.on(CLIENT, "ln -s '" + System.getProperty("lograft.distribution") + "' /opt/lograft")
+        hosts.on(CLIENT, "ln -s '" + System.getProperty("lograft.distribution") + "' /opt/lograft\n" + steps.get(1))
                 .expect(0);
-        lookAtIt = steps.get(2);
+        for (int i = 0; i < NODES.size(); i++) {
+            String name = NODES.get(i);
+            String files = hosts.on(CLIENT, "tar c -C tls ca.pem -C nodes " + name + ".pem | base64 -w0")
+                    .expect(0)
+                    .out();
+            String own = steps.get(2).replace("id=1 name=" + NODES.get(0), "id=" + (i + 1) + " name=" + name);
+            hosts.on(name, steps.get(0) + "\nbase64 -d <<<" + files + " | tar x\n" + own)
+                    .expect(0);
+        }
+        lookAtIt = steps.get(3);
         for (String node : NODES) {
             awaitReady(node);
         }
@@ -85,14 +90,14 @@ final class HostsIT {
     private void awaitReady(String node) {
         Awaitility.await(node)
                 .atMost(LIMIT)
-                .untilAsserted(() -> hosts.on(node, "curl -fsS http://localhost:9095/health/ready")
+                .untilAsserted(() -> hosts.on(
+                                node,
+                                "curl -fsS --cacert /etc/lograft/tls/ca.pem https://" + node + ":9095/health/ready")
                         .expect(0));
     }
 
     private Result lograft(String arguments) throws IOException, InterruptedException {
-        return hosts.on(
-                        CLIENT,
-                        "/opt/lograft/bin/lograft " + arguments + " --bootstrap-server " + NODES.get(0) + ":9092")
+        return hosts.on(CLIENT, "/opt/lograft/bin/lograft " + arguments + " --profile prod")
                 .expect(0);
     }
 
@@ -122,7 +127,7 @@ final class HostsIT {
         Running produce = hosts.startOn(
                 CLIENT,
                 "for i in $(seq " + RECORDS + "); do echo $i; sleep 0.003; done"
-                        + " | /opt/lograft/bin/lograft produce orders --bootstrap-server "
+                        + " | /opt/lograft/bin/lograft produce orders --profile prod --bootstrap-server "
                         + String.join(":9092,", NODES) + ":9092");
         awaitEnd("orders", 100);
         String killed = NODES.get(0);
@@ -143,7 +148,7 @@ final class HostsIT {
                 expected,
                 hosts.on(
                                 CLIENT,
-                                "/opt/lograft/bin/lograft consume orders --from-beginning --exit-at-end --bootstrap-server "
+                                "/opt/lograft/bin/lograft consume orders --from-beginning --exit-at-end --profile prod --bootstrap-server "
                                         + NODES.get(2) + ":9092 | sort -n")
                         .expect(0)
                         .out(),

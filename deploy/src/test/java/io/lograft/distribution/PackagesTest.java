@@ -21,6 +21,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** The files for systemd, Docker and Kubernetes configure nodes that start, and name the ports that these have. */
@@ -29,7 +31,6 @@ final class PackagesTest {
     private static final Path DOCKERFILE = DISTRIBUTION.resolve("docker/Dockerfile");
     private static final Path COMPOSE = DISTRIBUTION.resolve("docker/compose.yaml");
     private static final Path MANIFESTS = DISTRIBUTION.resolve("kubernetes/lograft.yaml");
-    private static final Path SERVICE_MONITOR = DISTRIBUTION.resolve("kubernetes/servicemonitor.yaml");
     private static final List<String> NODES = List.of("lograft-1", "lograft-2", "lograft-3");
 
     @TempDir
@@ -59,6 +60,78 @@ final class PackagesTest {
         NodeOptions options = options(DISTRIBUTION.resolve("systemd/node.properties"), Map.of());
         assertEquals(3, options.voters().ids().size());
         assertEquals(Path.of("/var/lib/lograft"), options.dataDir(), "the unit's StateDirectory");
+    }
+
+    @Test
+    void systemdsSecureNodeStarts() throws OptionsException {
+        NodeOptions options = options(DISTRIBUTION.resolve("systemd/node-secure.properties"), Map.of());
+        assertEquals(3, options.voters().ids().size());
+        assertEquals(Path.of("/var/lib/lograft"), options.dataDir());
+    }
+
+    @Test
+    void composesSecureNodesStartWithMountedCertificates() throws IOException, OptionsException {
+        Map<?, ?> plain = new Yaml().load(Files.readString(COMPOSE));
+        Map<?, ?> secure = new Yaml().load(Files.readString(COMPOSE.resolveSibling("compose-secure.yaml")));
+        for (String name : NODES) {
+            Map<String, String> environment = ofImage();
+            environment.putAll(at(plain, "services", name, "environment"));
+            environment.putAll(at(secure, "services", name, "environment"));
+            assertEquals(
+                    "0.0.0.0",
+                    options(null, environment).namedListeners().get(0).bind().host());
+            assertEquals("false", environment.get("LOGRAFT_ALLOW_PLAINTEXT"));
+            assertEquals("../tls/ca.pem", mounted(secure, name, environment.get("LOGRAFT_TLS_CA")));
+            assertEquals(
+                    "../tls/nodes/" + name + ".pem", mounted(secure, name, environment.get("LOGRAFT_TLS_CERTIFICATE")));
+        }
+        Path config = COMPOSE.resolveSibling(mounted(secure, "prometheus", "/etc/prometheus/prometheus.yml"));
+        List<Map<?, ?>> jobs = at(new Yaml().load(Files.readString(config)), "scrape_configs");
+        assertEquals("https", jobs.get(0).get("scheme"));
+        assertEquals("../tls/ca.pem", mounted(secure, "prometheus", at(jobs.get(0), "tls_config", "ca_file")));
+        assertEquals(
+                "../tls/clients/prometheus.pem",
+                mounted(secure, "prometheus", at(jobs.get(0), "tls_config", "cert_file")));
+    }
+
+    /** The host's path of a file in a service's container. */
+    private static String mounted(Map<?, ?> compose, String service, String file) {
+        List<String> volumes = at(compose, "services", service, "volumes");
+        return volumes.stream()
+                .map(volume -> volume.split(":", -1))
+                .filter(parts -> file.startsWith(parts[1]))
+                .map(parts -> parts[0] + file.substring(parts[1].length()))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(file + " is not mounted in " + service));
+    }
+
+    @Test
+    void aSecurePodStartsWithItsSecretAndIsProbedOverHttps()
+            throws IOException, OptionsException, ReflectiveOperationException {
+        List<Map<?, ?>> patches =
+                at(new Yaml().load(Files.readString(MANIFESTS.resolveSibling("kustomization.yaml"))), "patches");
+        Map<?, ?> patch = new Yaml().load((String) patches.get(0).get("patch"));
+        assertEquals("lograft", at(patch, "metadata", "name"));
+        Map<?, ?> pod = at(patch, "spec", "template", "spec");
+        validate("PodSpec", Map.of("containers", List.of(), "volumes", pod.get("volumes")));
+        Map<?, ?> patched = PackagesTest.<List<Map<?, ?>>>at(pod, "containers").get(0);
+        assertEquals(container().get("name"), patched.get("name"));
+        for (Object field : container().keySet()) {
+            if (field.toString().endsWith("Probe")) {
+                assertEquals("HTTPS", at(patched, field.toString(), "httpGet", "scheme"));
+            }
+        }
+        Map<String, String> environment = ofImage();
+        environment.putAll(ofPod(0));
+        PackagesTest.<List<Map<String, String>>>at(patched, "env")
+                .forEach(variable -> environment.put(variable.get("name"), variable.get("value")));
+        Path config = directory.resolve("node.properties");
+        Files.writeString(config, at(manifest("ConfigMap", "lograft"), "data", "node.properties"));
+        assertEquals(containerPorts(), ports(options(config, environment)));
+        Object mount =
+                PackagesTest.<List<Map<?, ?>>>at(patched, "volumeMounts").get(0).get("mountPath");
+        assertEquals(mount + "/node.pem", environment.get("LOGRAFT_TLS_CERTIFICATE"));
+        assertEquals(mount + "/ca.pem", environment.get("LOGRAFT_TLS_CA"));
     }
 
     @Test
@@ -99,14 +172,17 @@ final class PackagesTest {
     @Test
     void kubernetesKnowsEveryFieldOfTheManifests() throws IOException, ReflectiveOperationException {
         for (Map<?, ?> manifest : manifests()) {
-            JsonElement json = new Gson().toJsonTree(manifest);
-            try {
-                Class.forName("io.kubernetes.client.openapi.models.V1" + manifest.get("kind"))
-                        .getMethod("validateJsonElement", JsonElement.class)
-                        .invoke(null, json);
-            } catch (InvocationTargetException refused) {
-                throw new AssertionError(manifest.get("kind") + ": " + refused.getCause(), refused);
-            }
+            validate((String) manifest.get("kind"), manifest);
+        }
+    }
+
+    private static void validate(String kind, Map<?, ?> object) throws ReflectiveOperationException {
+        try {
+            Class.forName("io.kubernetes.client.openapi.models.V1" + kind)
+                    .getMethod("validateJsonElement", JsonElement.class)
+                    .invoke(null, new Gson().toJsonTree(object));
+        } catch (InvocationTargetException refused) {
+            throw new AssertionError(kind + ": " + refused.getCause(), refused);
         }
     }
 
@@ -192,9 +268,10 @@ final class PackagesTest {
                 "for clients, for nodes, for Prometheus");
     }
 
-    @Test
-    void prometheusOperatorFindsThePodsPages() throws IOException {
-        Map<?, ?> monitor = new Yaml().load(Files.readString(SERVICE_MONITOR));
+    @ParameterizedTest
+    @ValueSource(strings = {"servicemonitor.yaml", "servicemonitor-secure.yaml"})
+    void prometheusOperatorFindsThePodsPages(String file) throws IOException {
+        Map<?, ?> monitor = new Yaml().load(Files.readString(MANIFESTS.resolveSibling(file)));
         Map<?, ?> selected = at(monitor, "spec", "selector", "matchLabels");
         Map<?, ?> labels = at(manifest("Service", "lograft-nodes"), "metadata", "labels");
         assertEquals(selected, labels);

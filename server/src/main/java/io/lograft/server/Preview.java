@@ -1,9 +1,14 @@
 package io.lograft.server;
 
+import io.lograft.base.LograftException;
+import io.lograft.security.tls.Certificates;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.OptionsException;
 import io.lograft.server.options.ReplicationOptions;
+import io.lograft.server.options.SecurityOptions;
+import io.lograft.server.security.NodeSecurity;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +22,7 @@ public final class Preview {
     /**
      * Where the node would listen, how others would reach it, and where it would write: {@code advertised}, {@code bind},
      * {@code ports}, {@code voters}, {@code directories}, {@code disk.reserve.bytes}, {@code memory}, and {@code notice} if there is one.
+     * With TLS also {@code certificate.hosts} and {@code certificate.expiry}, or else {@code certificate.problem}.
      *
      * @throws OptionsException with every mistake in the file or the environment
      */
@@ -48,6 +54,16 @@ public final class Preview {
                 options.get(ReplicationOptions.DISK_RESERVE).toString());
         preview.put("memory", options.memory().toString());
         options.notice().ifPresent(notice -> preview.put("notice", notice));
+        if (SecurityOptions.isOn(options)) {
+            try {
+                X509Certificate certificate = NodeSecurity.certificate(options);
+                preview.put("certificate.hosts", String.join(",", Certificates.hosts(certificate)));
+                preview.put(
+                        "certificate.expiry", Certificates.expiry(certificate).toString());
+            } catch (LograftException unusable) {
+                preview.put("certificate.problem", unusable.getMessage());
+            }
+        }
         return preview;
     }
 }

@@ -1,5 +1,10 @@
 package io.lograft.cli.command;
 
+import io.lograft.cli.acl.AclCheck;
+import io.lograft.cli.acl.AclCommand;
+import io.lograft.cli.acl.AclGrant;
+import io.lograft.cli.acl.AclList;
+import io.lograft.cli.acl.AclRevoke;
 import io.lograft.cli.broker.BrokerCommand;
 import io.lograft.cli.broker.BrokerDecommission;
 import io.lograft.cli.broker.BrokerDisks;
@@ -69,10 +74,17 @@ import io.lograft.cli.perf.PerfConsume;
 import io.lograft.cli.perf.PerfEndToEnd;
 import io.lograft.cli.perf.PerfProduce;
 import io.lograft.cli.produce.Produce;
+import io.lograft.cli.quota.QuotaCommand;
+import io.lograft.cli.quota.QuotaDelete;
+import io.lograft.cli.quota.QuotaList;
+import io.lograft.cli.quota.QuotaSet;
 import io.lograft.cli.reassign.TopicReassign;
 import io.lograft.cli.shell.ShellCommand;
 import io.lograft.cli.sql.SqlCommand;
 import io.lograft.cli.sql.SqlServer;
+import io.lograft.cli.tls.TlsCommand;
+import io.lograft.cli.tls.TlsInit;
+import io.lograft.cli.tls.TlsIssue;
 import io.lograft.cli.topic.TopicAddPartitions;
 import io.lograft.cli.topic.TopicCommand;
 import io.lograft.cli.topic.TopicCreate;
@@ -85,6 +97,11 @@ import io.lograft.cli.transaction.TransactionAbort;
 import io.lograft.cli.transaction.TransactionCommand;
 import io.lograft.cli.transaction.TransactionDescribe;
 import io.lograft.cli.transaction.TransactionList;
+import io.lograft.cli.user.UserCommand;
+import io.lograft.cli.user.UserCreate;
+import io.lograft.cli.user.UserDelete;
+import io.lograft.cli.user.UserList;
+import io.lograft.cli.user.UserPassword;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
@@ -162,6 +179,10 @@ public final class CommandTree {
                         "sql",
                         "perf",
                         "config",
+                        "user",
+                        "acl",
+                        "quota",
+                        "tls",
                         "cluster",
                         "feature",
                         "quorum",
@@ -206,6 +227,10 @@ public final class CommandTree {
             case "connect plugin" -> List.of("install", "list");
             case "sql" -> List.of("server");
             case "perf" -> List.of("produce", "consume", "e2e");
+            case "user" -> List.of("create", "password", "list", "delete");
+            case "acl" -> List.of("grant", "revoke", "list", "check");
+            case "quota" -> List.of("set", "list", "delete");
+            case "tls" -> List.of("init", "issue");
             case "cluster" -> List.of("describe", "health", "balance");
             case "feature" -> List.of("describe", "upgrade");
             case "quorum" -> List.of("describe", "add", "remove", "transfer");
@@ -276,6 +301,23 @@ public final class CommandTree {
             case "config get" -> new ConfigGet();
             case "config set" -> new ConfigSet();
             case "config delete" -> new ConfigDelete();
+            case "user" -> new UserCommand();
+            case "user create" -> new UserCreate();
+            case "user password" -> new UserPassword();
+            case "user list" -> new UserList();
+            case "user delete" -> new UserDelete();
+            case "acl" -> new AclCommand();
+            case "acl grant" -> new AclGrant();
+            case "acl revoke" -> new AclRevoke();
+            case "acl list" -> new AclList();
+            case "acl check" -> new AclCheck();
+            case "quota" -> new QuotaCommand();
+            case "quota set" -> new QuotaSet();
+            case "quota list" -> new QuotaList();
+            case "quota delete" -> new QuotaDelete();
+            case "tls" -> new TlsCommand();
+            case "tls init" -> new TlsInit();
+            case "tls issue" -> new TlsIssue();
             case "cluster" -> new ClusterCommand();
             case "cluster describe" -> new ClusterDescribe();
             case "cluster health" -> new ClusterHealth();

@@ -40,7 +40,11 @@ final class ProfileList implements Callable<Integer> {
                             + "; create one: lograft profile set NAME --bootstrap-server HOST:PORT,...");
         } else {
             Table table = new Table("PROFILE", "BOOTSTRAP-SERVER", "COMMAND-CONFIG");
-            profiles.all().forEach(profile -> table.row(profile.name(), profile.bootstrapServer(), profile.commandConfig() == null ? "-" : profile.commandConfig()));
+            profiles.all()
+                    .forEach(profile -> table.row(
+                            profile.name(),
+                            profile.bootstrapServer(),
+                            profile.commandConfig() == null ? "-" : profile.commandConfig()));
             table.print(System.out);
         }
         return ExitCode.DONE;

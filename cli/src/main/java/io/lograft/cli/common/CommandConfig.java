@@ -85,7 +85,9 @@ public final class CommandConfig {
 
     /** The properties {@code security.protocol}, {@code ssl.*} and {@code sasl.*}; empty for plaintext. */
     public Map<String, String> securityProperties() {
-        return settings.getOrDefault(PROTOCOL, PLAINTEXT).toUpperCase(Locale.ROOT).equals(PLAINTEXT)
+        return settings.getOrDefault(PROTOCOL, PLAINTEXT)
+                        .toUpperCase(Locale.ROOT)
+                        .equals(PLAINTEXT)
                 ? Map.of()
                 : Collections.unmodifiableMap(settings);
     }

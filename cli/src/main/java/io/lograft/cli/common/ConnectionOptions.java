@@ -19,8 +19,9 @@ public final class ConnectionOptions {
     @Option(
             names = {"-b", "--bootstrap-server"},
             paramLabel = "HOST:PORT,...",
-            description = "Bootstrap servers. Default, in order: --profile, --command-config, $LOGRAFT_BOOTSTRAP_SERVER, "
-                    + "the profile $LOGRAFT_PROFILE, the cluster started by `lograft up`, localhost:9092.")
+            description =
+                    "Bootstrap servers. Default, in order: --profile, --command-config, $LOGRAFT_BOOTSTRAP_SERVER, "
+                            + "the profile $LOGRAFT_PROFILE, the cluster started by `lograft up`, localhost:9092.")
     private String servers;
 
     @Option(
@@ -46,7 +47,8 @@ public final class ConnectionOptions {
     public Target resolved() throws IOException {
         if (target == null) {
             try {
-                target = Target.resolve(servers, profile, commandConfig == null ? null : CommandConfig.read(commandConfig));
+                target = Target.resolve(
+                        servers, profile, commandConfig == null ? null : CommandConfig.read(commandConfig));
             } catch (IllegalArgumentException invalid) {
                 throw new ParameterException(command.commandLine(), invalid.getMessage());
             }

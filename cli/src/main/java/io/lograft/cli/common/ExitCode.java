@@ -17,7 +17,12 @@ public final class ExitCode {
         return switch (code) {
             case UNREACHABLE -> CANNOT_CONNECT;
             case NOT_ALLOWED, UNAUTHENTICATED -> NOT_ALLOWED;
-            case UNKNOWN_TOPIC, UNKNOWN_PARTITION, UNKNOWN_BROKER, UNKNOWN_GROUP, UNKNOWN_TRANSACTIONAL_ID, UNKNOWN_USER -> NOT_FOUND;
+            case UNKNOWN_TOPIC,
+                    UNKNOWN_PARTITION,
+                    UNKNOWN_BROKER,
+                    UNKNOWN_GROUP,
+                    UNKNOWN_TRANSACTIONAL_ID,
+                    UNKNOWN_USER -> NOT_FOUND;
             default -> FAILED;
         };
     }

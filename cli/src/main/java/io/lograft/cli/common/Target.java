@@ -1,6 +1,7 @@
 package io.lograft.cli.common;
 
 import io.lograft.base.Address;
+import io.lograft.cli.credentials.CertificateDirectory;
 import io.lograft.cli.local.LocalCluster;
 import io.lograft.cli.profile.Profile;
 import io.lograft.cli.profile.Profiles;
@@ -22,6 +23,13 @@ public record Target(List<Address> addresses, CommandConfig config) {
     /** A local cluster, as its administrator. */
     public static Target of(LocalCluster cluster) throws IOException {
         return new Target(cluster.clientAddresses(), adminConfig(cluster));
+    }
+
+    /** As {@link #of}, but by certificate, which works before the password user exists. */
+    public static Target byCertificate(LocalCluster cluster) throws IOException {
+        Path config = cluster.security().certificates().clientConfig(CertificateDirectory.ADMIN);
+        return new Target(
+                cluster.clientAddresses(), cluster.isSecure() ? CommandConfig.read(config) : CommandConfig.NONE);
     }
 
     /**
@@ -66,8 +74,9 @@ public record Target(List<Address> addresses, CommandConfig config) {
     }
 
     private static @Nullable CommandConfig configOf(@Nullable Profile profile) throws IOException {
-        String file =
-                profile != null && profile.commandConfig() != null ? profile.commandConfig() : variable(CONFIG_VARIABLE);
+        String file = profile != null && profile.commandConfig() != null
+                ? profile.commandConfig()
+                : variable(CONFIG_VARIABLE);
         return file == null ? null : CommandConfig.read(Path.of(file));
     }
 
@@ -98,7 +107,8 @@ public record Target(List<Address> addresses, CommandConfig config) {
             return list == null ? null : ConnectionOptions.addresses(list);
         } catch (IllegalArgumentException malformed) {
             throw new IllegalArgumentException(
-                    origin + ": " + malformed.getMessage() + "; give host:port, several separated by commas", malformed);
+                    origin + ": " + malformed.getMessage() + "; give host:port, several separated by commas",
+                    malformed);
         }
     }
 }

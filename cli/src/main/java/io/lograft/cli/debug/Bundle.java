@@ -44,7 +44,7 @@ public final class Bundle implements AutoCloseable {
 
     /** Adds a file of options without its secrets. */
     public void addOptions(String name, Path file) throws IOException {
-        add(name, () -> Secrets.removed(TextFiles.readConfig(file).text()));
+        add(name, () -> Secrets.removed(onlyText(TextFiles.readConfig(file).text())));
     }
 
     /** Adds the end of a log, without what looks like a secret. */
@@ -59,9 +59,14 @@ public final class Bundle implements AutoCloseable {
             missing.add(name + ": " + failure);
             return;
         }
-        write(
-                name,
-                Secrets.removedFromLog(new String(tail, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8));
+        add(name, () -> Secrets.removedFromLog(onlyText(new String(tail, StandardCharsets.UTF_8))));
+    }
+
+    private static String onlyText(String content) throws IOException {
+        if (Secrets.isBinary(content)) {
+            throw new IOException("not a text file; left out because it may contain secrets");
+        }
+        return content;
     }
 
     private void write(String name, byte[] text) throws IOException {

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Write a zip file with cluster metadata and each reachable node's metrics, thread dump and "
                     + "versions. For a local cluster, also include options (without secrets) and recent logs.",
-            "The bundle contains topic, group and host names, but no records. Its missing.txt lists "
+            "The bundle contains topic, group and host names, but no records, passwords or keys. Its missing.txt lists "
                     + "anything that could not be collected."
         },
         footerHeading = "%nExamples:%n",
@@ -122,7 +122,6 @@ public final class DebugBundle implements Callable<Integer> {
     private void addCluster(Bundle bundle, List<LocalNode> local) throws IOException {
         Map<Integer, Callable<Address>> pages = new TreeMap<>();
         local.forEach(node -> pages.put(node.id(), node::httpAddress));
-        List<Address> addresses = target.addresses();
         bundle.add("cluster/description.txt", () -> {
             try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
                 Admin admin = connection.admin().within(PATIENCE);
@@ -143,12 +142,9 @@ public final class DebugBundle implements Callable<Integer> {
         }
     }
 
-    private static String page(Address node, String path) throws IOException {
-        NodePage page = NodePage.get(node, path, Bundle.TEXT_BYTES_MAX, PAGE_MS);
-        if (!page.isOk()) {
-            throw new IOException("http://" + node + path + " answers " + page.status());
-        }
-        return page.text();
+    private String page(Address node, String path) throws IOException {
+        return NodePage.get(node, target.security(), path, Bundle.TEXT_BYTES_MAX, PAGE_MS)
+                .textIfOk();
     }
 
     private static String topics(Admin admin) throws IOException {

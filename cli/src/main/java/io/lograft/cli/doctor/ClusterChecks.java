@@ -6,7 +6,10 @@ import io.lograft.base.Version;
 import io.lograft.base.real.AddressProbe;
 import io.lograft.cli.local.NodePage;
 import io.lograft.client.BrokerDescription;
+import io.lograft.security.ClientSecurity;
+import io.lograft.security.tls.TlsErrors;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,9 +25,11 @@ public final class ClusterChecks {
     private static final int RESOLVE_MS = 1_000;
 
     private final Clock clock;
+    private final ClientSecurity security;
     private final List<Finding> findings = new ArrayList<>();
 
-    public ClusterChecks(Clock clock) {
+    public ClusterChecks(Clock clock, ClientSecurity security) {
+        this.security = security;
         this.clock = clock;
     }
 
@@ -43,6 +48,8 @@ public final class ClusterChecks {
             List<BrokerDescription> brokers, List<Address> asked, Function<BrokerDescription, Address> http) {
         boolean fromAfar = asked.stream()
                 .noneMatch(address -> AddressProbe.of(address, RESOLVE_MS).isLoopback());
+        TlsChecks tls =
+                security.tls() == null ? null : new TlsChecks(security.tls(), Instant.ofEpochMilli(clock.wallMs()));
         for (BrokerDescription broker : brokers) {
             String node = "node " + broker.id();
             if (broker.fenced()) {
@@ -51,7 +58,13 @@ public final class ClusterChecks {
                 continue;
             }
             findings.add(AddressCheck.advertised(node + " address", broker.address(), fromAfar));
+            if (tls != null) {
+                findings.add(tls.node(node + " certificate", broker.address()));
+            }
             about(node, http.apply(broker));
+        }
+        if (tls != null) {
+            findings.addAll(tls.clientAndCas());
         }
         return findings;
     }
@@ -59,7 +72,7 @@ public final class ClusterChecks {
     private void about(String node, Address http) {
         try {
             long askedMs = clock.wallMs();
-            NodePage page = NodePage.get(http, "/about", PAGE_BYTES_MAX, PAGE_MS);
+            NodePage page = NodePage.get(http, security, "/about", PAGE_BYTES_MAX, PAGE_MS);
             long middleMs = (askedMs + clock.wallMs()) / 2;
             Map<String, String> about = lines(page);
             if (!about.containsKey("clock.ms")) {
@@ -72,13 +85,15 @@ public final class ClusterChecks {
             }
             findings.addAll(DiskFigures.judged(
                     node,
-                    NodePage.get(http, "/metrics", METRICS_BYTES_MAX, PAGE_MS).text()));
+                    NodePage.get(http, security, "/metrics", METRICS_BYTES_MAX, PAGE_MS)
+                            .textIfOk()));
         } catch (IOException | NumberFormatException unknown) {
             findings.add(Finding.warn(
                     node + " http",
-                    http + " tells nothing (" + unknown.getMessage()
+                    http + " tells nothing (" + TlsErrors.explain(unknown).orElse(unknown.getMessage())
                             + "), so version, clock, limits and disks are not known",
-                    "run this on the node's machine, or name its HTTP port: --http-port"));
+                    "run this on the node's machine, or name its HTTP port: --http-port"
+                            + (security.tls() == null ? "" : "; the user needs describe on the cluster")));
         }
     }
 
@@ -102,9 +117,9 @@ public final class ClusterChecks {
                         "synchronise the clocks, for example with chrony or systemd-timesyncd");
     }
 
-    private static Map<String, String> lines(NodePage page) {
+    private static Map<String, String> lines(NodePage page) throws IOException {
         Map<String, String> lines = new HashMap<>();
-        page.text().lines().filter(line -> line.indexOf('=') > 0).forEach(line -> {
+        page.textIfOk().lines().filter(line -> line.indexOf('=') > 0).forEach(line -> {
             int equals = line.indexOf('=');
             lines.put(line.substring(0, equals), line.substring(equals + 1));
         });

@@ -3,6 +3,7 @@ package io.lograft.cli.doctor;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lograft.base.Address;
 import io.lograft.base.Clock;
+import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.real.SystemClock;
 import io.lograft.cli.common.Connection;
@@ -13,6 +14,12 @@ import io.lograft.cli.common.NodeClasses;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.output.Json;
 import io.lograft.cli.output.Terminal;
+import io.lograft.proto.v1.AccessReason;
+import io.lograft.proto.v1.AclOperation;
+import io.lograft.proto.v1.AclResourceType;
+import io.lograft.proto.v1.CheckAccessRequest;
+import io.lograft.proto.v1.CheckAccessResponse;
+import io.lograft.security.ClientSecurity;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -28,9 +35,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "doctor",
         description = {
-            "Check advertised addresses, host names, clocks, versions, limits and disks, and suggest fixes.",
+            "Check advertised addresses, host names, certificates, the login, clocks, versions, limits and disks, and suggest fixes.",
             "With --config, checks this machine and the file before the node starts: options, ports, host"
-                    + " names, disks and fsync latency.",
+                    + " names, the certificate, disks and fsync latency.",
             "Exits with 1 if a check fails."
         },
         footerHeading = "%nExamples:%n",
@@ -81,21 +88,59 @@ public final class Doctor implements Callable<Integer> {
     }
 
     private List<Finding> cluster() throws IOException {
-        List<Address> addresses = target.addresses();
-        ClusterChecks checks = new ClusterChecks(clock);
-        List<Finding> findings = new ArrayList<>(checks.bootstrap(addresses));
-        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
-            findings.addAll(
-                    checks.brokers(connection.admin().describeCluster().join().brokers(), addresses, http::of));
+        List<Finding> findings = new ArrayList<>();
+        try {
+            checkCluster(findings);
         } catch (LograftException | CompletionException refused) {
-            findings.add(new Finding(
-                    "cluster",
-                    Verdict.FAIL,
-                    (refused instanceof CompletionException ? refused.getCause() : refused).getMessage(),
-                    "start a node, or name a running one with -b HOST:PORT; lograft doctor --config FILE checks a"
-                            + " node that does not start"));
+            String found = (refused instanceof CompletionException ? refused.getCause() : refused).getMessage();
+            findings.add(
+                    switch (Connection.refusal(refused).orElse(ErrorCode.UNREACHABLE)) {
+                        case INVALID_CONFIG -> Finding.fail("command config", found, "correct the file");
+                        case UNAUTHENTICATED, THROTTLED ->
+                            Finding.fail(
+                                    "login",
+                                    found,
+                                    "give the cluster's CA and valid credentials in --command-config FILE");
+                        default ->
+                            Finding.fail(
+                                    "cluster",
+                                    found,
+                                    "start a node, or name a running one with -b HOST:PORT; lograft doctor --config FILE checks a"
+                                            + " node that does not start");
+                    });
         }
         return findings;
+    }
+
+    private void checkCluster(List<Finding> findings) throws IOException {
+        List<Address> addresses = target.addresses();
+        ClientSecurity security = target.security();
+        ClusterChecks checks = new ClusterChecks(clock, security);
+        findings.addAll(checks.bootstrap(addresses));
+        try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
+            if (security.tls() != null) {
+                findings.add(login(connection));
+            }
+            findings.addAll(
+                    checks.brokers(connection.admin().describeCluster().join().brokers(), addresses, http::of));
+        }
+    }
+
+    private static Finding login(Connection connection) {
+        CheckAccessResponse access = connection
+                .admin()
+                .security()
+                .checkAccess(CheckAccessRequest.newBuilder()
+                        .setResourceType(AclResourceType.ACL_RESOURCE_TYPE_CLUSTER)
+                        .setOperation(AclOperation.ACL_OPERATION_DESCRIBE)
+                        .build())
+                .join();
+        return access.getReason() == AccessReason.ACCESS_REASON_ACLS_DISABLED
+                ? Finding.warn(
+                        "login",
+                        access.getPrincipal() + ", but ACLs are not enforced",
+                        "set acl.enable=true on all nodes")
+                : Finding.pass("login", access.getPrincipal());
     }
 
     private static void print(PrintStream out, Finding finding) {

@@ -12,6 +12,7 @@ import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,9 @@ public final class MachineChecks {
         if (node.containsKey("notice")) {
             findings.add(Finding.warn("options", node.get("notice"), "remove these keys"));
         }
-        advertised(Address.parse(node.get("advertised")));
+        Address advertised = Address.parse(node.get("advertised"));
+        advertised(advertised);
+        findings.addAll(TlsChecks.ofPreview(node, advertised.host(), Instant.ofEpochMilli(clock.wallMs())));
         for (String port : node.get("ports").split(",")) {
             port(Integer.parseInt(port));
         }
@@ -68,10 +71,11 @@ public final class MachineChecks {
             if (resolved.isLoopbackAddress() && isOpen) {
                 findings.add(Finding.fail(check, found + ", which is their own machine", fix));
             } else if (!resolved.isLoopbackAddress() && !isOpen) {
-                findings.add(Finding.fail(
-                        check,
-                        found + ", but the node listens on " + node.get("bind") + " only",
-                        "set bind.address=0.0.0.0 (and allow.plaintext=true in a network that you trust)"));
+                findings.add(
+                        Finding.fail(
+                                check,
+                                found + ", but the node listens on " + node.get("bind") + " only",
+                                "set bind.address=0.0.0.0, with tls.certificate or, in a trusted network, allow.plaintext=true"));
             } else if (NetworkInterface.getByInetAddress(resolved) == null && !resolved.isLoopbackAddress()) {
                 findings.add(Finding.warn(
                         check,

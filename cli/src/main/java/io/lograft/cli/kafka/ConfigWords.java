@@ -14,8 +14,8 @@ public final class ConfigWords {
         StringBuilder part = new StringBuilder();
         boolean inside = false;
         for (char next : text.toCharArray()) {
-            if (next == '[' || next == ']') {
-                inside = next == '[';
+            if (next == (inside ? ']' : '[')) {
+                inside = !inside;
             } else if (next == ',' && !inside) {
                 parts.add(part.toString().strip());
                 part.setLength(0);
@@ -24,10 +24,14 @@ public final class ConfigWords {
             }
         }
         if (inside) {
-            throw new IllegalArgumentException("'" + text + "' has a [ without its ]");
+            throw new IllegalArgumentException(
+                    "'" + text.replaceFirst("(?is)(password=).*", "$1...") + "' has a [ without its ]");
         }
         parts.add(part.toString().strip());
         parts.removeIf(String::isEmpty);
+        if (text.contains("password=") && parts.stream().anyMatch(word -> word.indexOf('=') < 1)) {
+            throw new IllegalArgumentException("a password contains a comma; write SCRAM-SHA-512=[password=...]");
+        }
         return ClientProperties.pairs(parts);
     }
 }

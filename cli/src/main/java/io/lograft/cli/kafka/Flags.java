@@ -47,6 +47,12 @@ public final class Flags {
         return given.containsKey(name);
     }
 
+    /** Whether both options were given, and this one first. */
+    boolean isBefore(String name, String other) {
+        List<String> order = List.copyOf(given.keySet());
+        return has(name) && order.indexOf(name) < order.indexOf(other);
+    }
+
     /** The last value, or null without the option. */
     public String get(String name) {
         List<String> values = all(name);

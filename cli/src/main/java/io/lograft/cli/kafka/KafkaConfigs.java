@@ -17,27 +17,30 @@ import java.util.Map;
 /** {@code kafka-configs}. */
 final class KafkaConfigs implements KafkaDoors.Door {
     private static final String LOGGERS = "broker-loggers";
-    private static final List<String> ABSENT = List.of(
-            "user", "client", "ip", "client-metrics", "group", "user-defaults", "client-defaults", "ip-defaults");
+    private static final List<String> ABSENT = List.of("ip", "client-metrics", "group", "ip-defaults");
 
     @Override
     public FlagTable flags() {
-        FlagTable table = KafkaTarget.flags("Show or change topic and broker settings.")
+        FlagTable table = KafkaTarget.flags("Show or change topic and broker settings, quotas and SCRAM credentials.")
                 .flag("describe", "Show overridden settings.")
                 .flag("all", "With --describe: include defaults.")
                 .flag("alter", "Change settings.")
                 .value("add-config", "K1=V1,K2=[V2,V3]", "Settings to set. Put values that contain commas in brackets.")
                 .value("add-config-file", "FILE", "Properties file with settings to set.")
                 .value("delete-config", "K1,K2", "Settings to reset to their defaults.")
-                .value("entity-type", "TYPE", "topics, brokers or broker-loggers.")
-                .value("entity-name", "NAME", "The topic name or broker ID.")
-                .flag("entity-default", "Select the defaults for all brokers.")
+                .value("entity-type", "TYPE", "topics, brokers, broker-loggers, users or clients.")
+                .value("entity-name", "NAME", "The topic name, broker ID, user name or client ID.")
+                .flag("entity-default", "Select the defaults for all brokers, users or clients.")
                 .value("topic", "NAME", "The same as --entity-type topics --entity-name NAME.")
                 .value("broker", "ID", "The same as --entity-type brokers --entity-name ID.")
                 .value("broker-logger", "ID", "The same as --entity-type broker-loggers --entity-name ID.")
                 .flag("broker-defaults", "The same as --entity-type brokers --entity-default.")
+                .value("user", "NAME", "The same as --entity-type users --entity-name NAME.")
+                .value("client", "ID", "The same as --entity-type clients --entity-name ID.")
+                .flag("user-defaults", "The same as --entity-type users --entity-default.")
+                .flag("client-defaults", "The same as --entity-type clients --entity-default.")
                 .flag("force", "Ignored.");
-        ABSENT.forEach(name -> table.optional(name, "NAME", "", "Not supported: Lograft has no quotas yet."));
+        ABSENT.forEach(name -> table.optional(name, "NAME", "", "Not supported."));
         return table;
     }
 
@@ -45,7 +48,11 @@ final class KafkaConfigs implements KafkaDoors.Door {
     public void open(Flags flags) throws Exception {
         String action = flags.action("describe", "alter");
         for (String absent : ABSENT) {
-            refuseQuotas(flags.has(absent), "--" + absent);
+            refuseType(flags.has(absent), "--" + absent);
+        }
+        if (KafkaUserConfigs.isMeant(flags)) {
+            openUsers(action, flags);
+            return;
         }
         String type = type(flags);
         try (Connection connection = KafkaTarget.connect(flags, Terminal.standard())) {
@@ -70,6 +77,18 @@ final class KafkaConfigs implements KafkaDoors.Door {
         }
     }
 
+    private static void openUsers(String action, Flags flags) throws IOException {
+        KafkaUserConfigs configs = new KafkaUserConfigs(flags);
+        try (Connection connection = KafkaTarget.connect(flags, Terminal.standard())) {
+            if (action.equals("describe")) {
+                configs.describe(connection.admin().security());
+            } else {
+                Map<String, String> set = added(flags);
+                configs.alter(connection.admin().security(), set, removed(flags, set));
+            }
+        }
+    }
+
     private static String type(Flags flags) {
         if (flags.has("topic")) {
             return "topics";
@@ -84,14 +103,14 @@ final class KafkaConfigs implements KafkaDoors.Door {
             throw new IllegalArgumentException("At least one entity type must be specified");
         }
         String type = flags.get("entity-type");
-        refuseQuotas(!List.of("topics", "brokers", LOGGERS).contains(type), "--entity-type " + type);
+        refuseType(!List.of("topics", "brokers", LOGGERS).contains(type), "--entity-type " + type);
         return type;
     }
 
-    private static void refuseQuotas(boolean asked, String what) {
+    private static void refuseType(boolean asked, String what) {
         if (asked) {
             throw new IllegalArgumentException(
-                    what + " has no settings in Lograft, which has no quotas yet; there are topics and brokers");
+                    what + " has no settings in Lograft; there are topics, brokers, broker-loggers, users and clients");
         }
     }
 
@@ -159,8 +178,7 @@ final class KafkaConfigs implements KafkaDoors.Door {
         }
     }
 
-    private static void alter(Connection connection, ConfigOwner owner, Flags flags) throws Exception {
-        Map<String, String> set = added(flags);
+    private static List<String> removed(Flags flags, Map<String, String> set) {
         List<String> removed = new ArrayList<>();
         for (String names : flags.all("delete-config")) {
             removed.addAll(List.of(names.strip().split("\\s*,\\s*")));
@@ -169,6 +187,12 @@ final class KafkaConfigs implements KafkaDoors.Door {
             throw new IllegalArgumentException(
                     "At least one of --add-config, --add-config-file, or --delete-config must be specified with --alter");
         }
+        return removed;
+    }
+
+    private static void alter(Connection connection, ConfigOwner owner, Flags flags) throws Exception {
+        Map<String, String> set = added(flags);
+        List<String> removed = removed(flags, set);
         connection.about(
                 owner.name(),
                 () -> owner.settings()

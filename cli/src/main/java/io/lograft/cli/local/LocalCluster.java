@@ -1,6 +1,7 @@
 package io.lograft.cli.local;
 
 import io.lograft.base.Address;
+import io.lograft.cli.credentials.CertificateDirectory;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
@@ -90,8 +91,8 @@ public final class LocalCluster {
         }
         String format = properties.getProperty("format");
         if (!FORMAT.equals(format) && !SECURE_FORMAT.equals(format)) {
-            throw new IOException(file + " has format " + format + ", this version reads " + FORMAT + " and " + SECURE_FORMAT
-                    + "; use the version that made it, or another --data directory");
+            throw new IOException(file + " has format " + format + ", this version reads " + FORMAT + " and "
+                    + SECURE_FORMAT + "; use the version that made it, or another --data directory");
         }
         try {
             return Optional.of(new LocalCluster(
@@ -127,6 +128,9 @@ public final class LocalCluster {
     /** Records the cluster in its directory and writes its nodes' configuration files. */
     public void record() throws IOException {
         Files.createDirectories(directory);
+        if (isSecure) {
+            security().create();
+        }
         for (LocalNode node : nodes) {
             Files.createDirectories(node.directory());
             Files.writeString(node.configFile(), configuration(node));
@@ -158,6 +162,15 @@ public final class LocalCluster {
                 "raft.port=" + node.raftAddress().port(),
                 "http.port=" + node.httpAddress().port(),
                 "data.dir=" + escape(node.dataDirectory().toString()),
+                isSecure ? securityOptions(node) : "");
+    }
+
+    private String securityOptions(LocalNode node) {
+        return String.join(
+                "\n",
+                "tls.certificate=" + escape(security().certificateFile(node).toString()),
+                "tls.ca=" + escape(security().caFile().toString()),
+                "super.users=" + CertificateDirectory.ADMIN,
                 "");
     }
 
@@ -205,6 +218,9 @@ public final class LocalCluster {
             new LocalService(this, service).wipe();
         }
         new PrometheusSetup(this).wipe();
+        if (isSecure) {
+            security().wipe();
+        }
         Files.deleteIfExists(directory.resolve(FILE));
         if (isCurrent()) {
             Files.delete(home().resolve(CURRENT));

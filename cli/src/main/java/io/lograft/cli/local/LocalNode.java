@@ -45,6 +45,11 @@ public record LocalNode(int id, Path directory, int firstPort) {
         return directory.resolve("node.log");
     }
 
+    /** Exists in a secure cluster only. */
+    public Path auditFile() {
+        return directory.resolve("audit.log");
+    }
+
     Path processFile() {
         return directory.resolve("process");
     }

@@ -87,7 +87,7 @@ public final class NodeProcess {
      *
      * @param launcher the distribution's {@code bin/lograft}
      */
-    public static NodeProcess start(Path launcher, LocalNode node) throws IOException {
+    public static NodeProcess start(Path launcher, LocalNode node, boolean isAudited) throws IOException {
         Files.createDirectories(node.directory());
         return start(
                 List.of(
@@ -97,11 +97,18 @@ public final class NodeProcess {
                         node.configFile().toString()),
                 node.directory(),
                 node.logFile(),
-                node.processFile());
+                node.processFile(),
+                // Relative to the node's directory, because the launcher splits these options at blanks.
+                isAudited ? "-Dlograft.audit.file=" + node.auditFile().getFileName() : "");
     }
 
     /** Starts the launcher, which is the first argument, detached in the same way. */
     static NodeProcess start(List<String> arguments, Path directory, Path log, Path processFile) throws IOException {
+        return start(arguments, directory, log, processFile, "");
+    }
+
+    private static NodeProcess start(
+            List<String> arguments, Path directory, Path log, Path processFile, String jvmOption) throws IOException {
         // Without "call", cmd.exe strips the first and the last quote of a line that has several quoted arguments.
         List<String> command =
                 new ArrayList<>(WINDOWS ? List.of("cmd.exe", "/c", "call") : List.of("/bin/sh", "-c", DETACH));
@@ -113,6 +120,9 @@ public final class NodeProcess {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().keySet().removeIf(name -> name.startsWith("LOGRAFT_") && !JVM_VARIABLES.contains(name));
         builder.environment().put("lograft_size", "small");
+        if (!jvmOption.isEmpty()) {
+            builder.environment().merge("LOGRAFT_JVM_OPTS", jvmOption, (given, own) -> own + " " + given);
+        }
         Process process = builder.start();
         remember(process.toHandle(), processFile);
         return new NodeProcess(process.toHandle());

@@ -1,6 +1,7 @@
 package io.lograft.cli.local;
 
 import io.lograft.base.Clock;
+import io.lograft.security.ClientSecurity;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,11 +25,22 @@ public final class NodeStarter {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final Duration GRACE = Duration.ofSeconds(5);
 
+    private final Optional<Path> caFile;
     private final Path launcher;
     private final Clock clock;
 
     /** @param launcher the distribution's {@code bin/lograft} */
     public NodeStarter(Path launcher, Clock clock) {
+        this(Optional.empty(), launcher, clock);
+    }
+
+    /** For the nodes of this cluster, which may be secure. */
+    public NodeStarter(LocalCluster cluster, Path launcher, Clock clock) {
+        this(cluster.isSecure() ? Optional.of(cluster.security().caFile()) : Optional.empty(), launcher, clock);
+    }
+
+    private NodeStarter(Optional<Path> caFile, Path launcher, Clock clock) {
+        this.caFile = caFile;
         this.launcher = launcher;
         this.clock = clock;
     }
@@ -83,7 +95,7 @@ public final class NodeStarter {
         try {
             for (LocalNode node : stopped) {
                 LogTail log = LogTail.startingNow(node.logFile());
-                started.put(node, new Started(NodeProcess.start(launcher, node), log));
+                started.put(node, new Started(NodeProcess.start(launcher, node, caFile.isPresent()), log));
             }
             awaitReady(nodes, started, limitMs, progress);
             ready = true;
@@ -110,10 +122,11 @@ public final class NodeStarter {
             List<LocalNode> nodes, Map<LocalNode, Started> started, long limitMs, Consumer<String> progress)
             throws IOException {
         long deadline = clock.monotonicMs() + limitMs;
+        ClientSecurity security = caFile.map(ClientSecurity::tls).orElse(ClientSecurity.PLAINTEXT);
         Deque<LocalNode> waiting = new ArrayDeque<>(nodes);
         while (!waiting.isEmpty()) {
             LocalNode first = waiting.peek();
-            Optional<String> obstacle = Readiness.obstacle(first);
+            Optional<String> obstacle = Readiness.obstacle(first, security);
             if (obstacle.isEmpty()) {
                 waiting.remove();
                 continue;

@@ -1,5 +1,6 @@
 package io.lograft.cli.local;
 
+import io.lograft.cli.credentials.CertificateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,10 +40,22 @@ public final class PrometheusSetup {
                 "rule_files:",
                 "  - " + quoted(rules.toString()),
                 "scrape_configs:",
-                "  - job_name: lograft",
+                "  - job_name: lograft" + tls(),
                 "    static_configs:",
                 "      - targets: " + targets.stream().collect(Collectors.joining(", ", "[", "]")),
                 LocalService.enabled(cluster).stream().map(PrometheusSetup::job).collect(Collectors.joining()));
+    }
+
+    private String tls() {
+        if (!cluster.isSecure()) {
+            return "";
+        }
+        CertificateDirectory certificates = cluster.security().certificates();
+        String admin =
+                quoted(certificates.clientFile(CertificateDirectory.ADMIN).toString());
+        return "\n    scheme: https\n    tls_config:\n      ca_file: "
+                + quoted(certificates.caFile().toString()) + "\n      cert_file: " + admin + "\n      key_file: "
+                + admin;
     }
 
     private static String job(LocalService local) {

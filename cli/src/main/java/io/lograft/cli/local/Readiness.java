@@ -1,5 +1,7 @@
 package io.lograft.cli.local;
 
+import io.lograft.security.ClientSecurity;
+import io.lograft.security.tls.TlsErrors;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -11,16 +13,16 @@ final class Readiness {
     private Readiness() {}
 
     /** Empty if the node is ready, else why not, in one line. */
-    static Optional<String> obstacle(LocalNode node) {
+    static Optional<String> obstacle(LocalNode node, ClientSecurity security) {
         try {
-            NodePage page = NodePage.get(node.httpAddress(), "/health/ready", REASON_BYTES_MAX, LIMIT_MS);
+            NodePage page = NodePage.get(node.httpAddress(), security, "/health/ready", REASON_BYTES_MAX, LIMIT_MS);
             if (page.isOk()) {
                 return Optional.empty();
             }
             String reason = page.text().isEmpty() ? "HTTP " + page.status() : page.text();
             return Optional.of(reason.strip().replace('\n', ' '));
         } catch (IOException notYet) {
-            return Optional.of("does not answer on " + node.httpAddress());
+            return Optional.of(TlsErrors.explain(notYet).orElse("does not answer on " + node.httpAddress()));
         }
     }
 }

@@ -23,6 +23,14 @@ final class ClusterReport {
         } else if (cluster.isPresent()) {
             table(cluster.get()).print(System.out);
             printServices(LocalService.enabled(cluster.get()));
+            if (cluster.get().isSecure()) {
+                System.out.println();
+                new Table("CA-FILE", "ADMIN-CONFIG")
+                        .row(
+                                cluster.get().security().caFile(),
+                                cluster.get().security().adminConfig())
+                        .print(System.out);
+            }
         }
     }
 
@@ -79,6 +87,13 @@ final class ClusterReport {
             json.writeEndObject();
         }
         json.writeEndArray();
+        if (cluster.isPresent() && cluster.get().isSecure()) {
+            json.writeObjectFieldStart("security");
+            json.writeStringField("caFile", cluster.get().security().caFile().toString());
+            json.writeStringField(
+                    "adminConfig", cluster.get().security().adminConfig().toString());
+            json.writeEndObject();
+        }
         json.writeEndObject();
     }
 

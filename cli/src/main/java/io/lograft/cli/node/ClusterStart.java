@@ -3,12 +3,14 @@ package io.lograft.cli.node;
 import io.lograft.base.Clock;
 import io.lograft.cli.common.Connection;
 import io.lograft.cli.common.Target;
+import io.lograft.cli.credentials.CertificateDirectory;
 import io.lograft.cli.local.LocalCluster;
 import io.lograft.cli.local.LocalNode;
 import io.lograft.cli.local.NodeStarter;
 import io.lograft.cli.local.PartitionWait;
 import io.lograft.cli.output.Durations;
 import io.lograft.cli.output.Terminal;
+import io.lograft.client.SecurityAdmin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,12 +22,12 @@ final class ClusterStart {
 
     private final Clock clock;
     private final Terminal terminal;
-    private final NodeStarter starter;
+    private final Path launcher;
 
     ClusterStart(Path launcher, Clock clock, Terminal terminal) {
         this.clock = clock;
         this.terminal = terminal;
-        this.starter = new NodeStarter(launcher, clock);
+        this.launcher = launcher;
     }
 
     /** Records the cluster, makes it current, starts what is stopped, and waits for nodes and partitions. */
@@ -39,13 +41,25 @@ final class ClusterStart {
             terminal.say("starting " + nodes(stopped.size()) + " in " + cluster.directory() + " ...");
         }
         long started = clock.monotonicMs();
-        int count = starter.bringUp(cluster.nodes(), NODES_LIMIT_MS, terminal::progress);
+        int count =
+                new NodeStarter(cluster, launcher, clock).bringUp(cluster.nodes(), NODES_LIMIT_MS, terminal::progress);
         cluster.makeCurrent();
         terminal.progress("nodes are ready; waiting for the partitions' leaders and replicas");
-        try (Connection connection = Connection.open(Target.of(cluster), terminal)) {
+        try (Connection connection = Connection.open(Target.byCertificate(cluster), terminal)) {
             new PartitionWait(connection.admin(), clock, terminal::progress).awaitMinIsr(PARTITIONS_LIMIT_MS);
+            if (cluster.isSecure()) {
+                createAdmin(connection.admin().security(), cluster);
+            }
         }
         terminal.say(describe(cluster, count, clock.monotonicMs() - started));
+    }
+
+    private static void createAdmin(SecurityAdmin security, LocalCluster cluster) throws IOException {
+        if (security.listUsers().join().stream()
+                .noneMatch(user -> user.getName().equals(CertificateDirectory.ADMIN))) {
+            security.createUser(CertificateDirectory.ADMIN, cluster.security().adminPassword())
+                    .join();
+        }
     }
 
     private static String describe(LocalCluster cluster, int count, long tookMs) {

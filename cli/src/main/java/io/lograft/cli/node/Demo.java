@@ -70,7 +70,7 @@ public final class Demo implements Callable<Integer> {
         ClusterLock lock = ClusterLock.take(cluster.directory());
         try {
             new ClusterStart(launcher, clock, terminal).bringUp(cluster);
-            boolean good = run(cluster, new NodeStarter(launcher, clock), clock, terminal);
+            boolean good = run(cluster, new NodeStarter(cluster, launcher, clock), clock, terminal);
             terminal.clear();
             NextSteps.print(System.out, cluster, TOPIC);
             return good ? ExitCode.DONE : ExitCode.FAILED;
@@ -94,7 +94,7 @@ public final class Demo implements Callable<Integer> {
     private static boolean run(LocalCluster cluster, NodeStarter starter, Clock clock, Terminal terminal)
             throws IOException, CommandFailure {
         Stage stage = new TerminalStage(terminal);
-        try (Connection connection = Connection.open(Target.of(cluster), terminal)) {
+        try (Connection connection = Connection.open(Target.byCertificate(cluster), terminal)) {
             TopicDescription topic = topic(connection.admin());
             new PartitionWait(connection.admin(), clock, terminal::progress).awaitFullIsr(TOPIC, IN_SYNC_LIMIT_MS);
             stage.tell("topic " + TOPIC + ": " + TopicReport.size(topic));

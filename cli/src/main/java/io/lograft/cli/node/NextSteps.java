@@ -4,9 +4,21 @@ import io.lograft.cli.common.Launcher;
 import io.lograft.cli.local.LocalCluster;
 import java.io.PrintStream;
 
-/** What to try after the demonstration, ready to be copied. */
+/** What to try after the demonstration or {@code up --secure}, ready to be copied. */
 final class NextSteps {
     private NextSteps() {}
+
+    static String ofSecure(LocalCluster cluster) {
+        return """
+
+                The cluster requires TLS and a login. Commands without -b log in as admin; Kafka's tools need
+                  --command-config %2$s
+                Add a user who may use one topic:
+                  %1$s topic create orders
+                  %1$s user create alice --save-config alice.properties
+                  %1$s acl grant --user alice --topic orders --operation read,write
+                  %1$s produce orders --command-config alice.properties""".formatted(Launcher.command(), cluster.security().adminConfig());
+    }
 
     static void print(PrintStream out, LocalCluster cluster, String topic) {
         String lograft = Launcher.command();

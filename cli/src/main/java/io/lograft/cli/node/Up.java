@@ -2,6 +2,7 @@ package io.lograft.cli.node;
 
 import io.lograft.base.Clock;
 import io.lograft.base.real.SystemClock;
+import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.common.DryRunOption;
 import io.lograft.cli.common.ExitCode;
 import io.lograft.cli.common.Launcher;
@@ -14,6 +15,7 @@ import io.lograft.cli.local.NodeStarter;
 import io.lograft.cli.local.PrometheusSetup;
 import io.lograft.cli.local.Service;
 import io.lograft.cli.output.Terminal;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +36,7 @@ import picocli.CommandLine.Option;
         footerHeading = "%nExamples:%n",
         footer = {
             "  lograft up",
+            "  lograft up --secure",
             "  lograft up --nodes 5",
             "  lograft up --with connect,sql",
             "  lograft up --data /tmp/lab --base-port 19092 --nodes 1"
@@ -58,11 +61,18 @@ public final class Up implements Callable<Integer> {
             description = "Also start these services: ${COMPLETION-CANDIDATES}.")
     private List<Service> with = new ArrayList<>();
 
+    @Option(
+            names = "--secure",
+            description =
+                    "Create the cluster with TLS, logins, ACLs and an audit log; it stays secure at later starts. "
+                            + "Other commands then log in as its user admin.")
+    private boolean secure;
+
     @Override
     public Integer call() throws Exception {
         Terminal terminal = Terminal.standard();
         Clock clock = new SystemClock();
-        LocalCluster cluster = shape.in(data.directory());
+        LocalCluster cluster = cluster();
         List<LocalService> services = LocalService.enabledOr(cluster, with);
         for (LocalService local : services) {
             local.service().requireIn(Launcher.home());
@@ -73,7 +83,8 @@ public final class Up implements Callable<Integer> {
             NodeStarter.refuseTakenPorts(stopped);
             terminal.say(dryRun.told(
                     "",
-                    "start " + stopped.size() + " of " + cluster.nodes().size() + " nodes in " + cluster.directory()
+                    "start " + stopped.size() + " of " + cluster.nodes().size() + (cluster.isSecure() ? " secure" : "")
+                            + " nodes in " + cluster.directory()
                             + ", for clients on " + cluster.bootstrapServer()
                             + (with.isEmpty() ? "" : ", with " + with)));
             return ExitCode.DONE;
@@ -92,6 +103,23 @@ public final class Up implements Callable<Integer> {
             lock.close();
         }
         ClusterReport.print(Optional.of(cluster), output);
+        if (cluster.isSecure()) {
+            terminal.say(NextSteps.ofSecure(cluster));
+        }
         return ExitCode.DONE;
+    }
+
+    private LocalCluster cluster() throws IOException, CommandFailure {
+        LocalCluster cluster = shape.in(data.directory());
+        if (!secure || cluster.isSecure()) {
+            return cluster;
+        }
+        if (cluster.isRecorded()) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "the local cluster in " + cluster.directory() + " was created without --secure; delete it with its"
+                            + " data (lograft down --wipe), or give the secure one its own --data and --base-port");
+        }
+        return cluster.secured();
     }
 }

@@ -194,15 +194,22 @@ public final class Profiles {
     private void setting(String profile, String line, int lineNumber) throws IOException {
         Property property = Property.parse(line(lineNumber - 1)).orElse(null);
         if (profile == null) {
-            throw refusal(lineNumber, "'" + withoutSecret(line, property) + "' belongs to no profile; a profile begins with [NAME]");
+            throw refusal(
+                    lineNumber,
+                    "'" + withoutSecret(line, property) + "' belongs to no profile; a profile begins with [NAME]");
         }
         Profile before = byName.get(profile);
-        byName.put(profile, switch (property == null ? "" : property.key()) {
-            case SERVER_KEY -> new Profile(profile, property.value(), before.commandConfig());
-            case CONFIG_KEY -> new Profile(profile, before.bootstrapServer(), configPath(property.value()));
-            default -> throw refusal(
-                    lineNumber, "'" + withoutSecret(line, property) + "' is not understood; a profile has " + SERVER_KEY + " = HOST:PORT,... and " + CONFIG_KEY + " = FILE");
-        });
+        byName.put(
+                profile,
+                switch (property == null ? "" : property.key()) {
+                    case SERVER_KEY -> new Profile(profile, property.value(), before.commandConfig());
+                    case CONFIG_KEY -> new Profile(profile, before.bootstrapServer(), configPath(property.value()));
+                    default ->
+                        throw refusal(
+                                lineNumber,
+                                "'" + withoutSecret(line, property) + "' is not understood; a profile has " + SERVER_KEY
+                                        + " = HOST:PORT,... and " + CONFIG_KEY + " = FILE");
+                });
     }
 
     /** Relative to the profiles file, so that a profile works in any working directory. */
@@ -211,7 +218,9 @@ public final class Profiles {
     }
 
     private static String withoutSecret(String line, Property property) {
-        return property != null && property.key().matches(".*(password|secret|token|sasl|ssl).*") ? property.name() : line;
+        return property != null && property.key().matches(".*(password|secret|token|sasl|ssl).*")
+                ? property.name()
+                : line;
     }
 
     private void refuseIncomplete(String name) throws IOException {

@@ -1,6 +1,7 @@
 package io.lograft.cli.debug;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
@@ -15,6 +16,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class BundleTest {
     @TempDir
@@ -47,6 +50,28 @@ final class BundleTest {
         assertTrue(texts.get("missing.txt").contains("absent.log"));
         assertEquals("login with password=(removed) failed\n", texts.get("talkative"));
         assertEquals(4, texts.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "# sasl.jaas.config=Module required username=\"a\" user_a=\"hunter2\";",
+                "ssl.keystore.key=-----BEGIN PRIVATE KEY-----\\n\\\n  hunter2\\n\\\n  -----END PRIVATE KEY-----",
+                "-----BEGIN EC PRIVATE KEY-----\nhunter2\n-----END EC PRIVATE KEY-----",
+                "login password=\"two \\\" words hunter2\";",
+                "sent Authorization: Basic hunter2",
+                "url=https://alice:hunter2@example.org/",
+                "\b\1\22\5alice\32\7hunter2"
+            })
+    void noFormOfASecretIsIncluded(String text) throws IOException {
+        Path file = Files.writeString(directory.resolve("file"), text + "\n");
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (Bundle bundle = new Bundle(out)) {
+            bundle.addOptions("options", file);
+            bundle.addTail("log", file);
+        }
+        String all = read(out.toByteArray()).toString();
+        assertFalse(all.contains("hunter2"), all);
     }
 
     private static Map<String, String> read(byte[] bytes) throws IOException {

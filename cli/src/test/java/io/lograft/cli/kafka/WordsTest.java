@@ -37,7 +37,9 @@ final class WordsTest {
     @Test
     void propertiesWithoutEffectAreNamed() throws IOException {
         List<String> notices = new ArrayList<>();
-        ClientProperties properties = ClientProperties.read(null, List.of("linger.ms=3", "retries=5", "client.id=x", "security.protocol=SSL", "ssl.truststore.type=PEM"));
+        ClientProperties properties = ClientProperties.read(
+                null,
+                List.of("linger.ms=3", "retries=5", "client.id=x", "security.protocol=SSL", "ssl.truststore.type=PEM"));
         assertEquals(Map.of("linger.ms", "3"), properties.known("linger.ms"::equals, notices::add));
         assertEquals(1, notices.size());
         assertTrue(notices.get(0).endsWith(" retries"), notices::toString);

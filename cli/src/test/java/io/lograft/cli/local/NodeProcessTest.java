@@ -26,7 +26,7 @@ final class NodeProcessTest {
     @Test
     void aNodeIsFoundUntilItEndsAndNoOtherProcessIsTakenForIt() throws IOException {
         LocalNode node = LocalNode.of(directory, 1, 23_000);
-        NodeProcess process = NodeProcess.start(launcher(), node);
+        NodeProcess process = NodeProcess.start(launcher(), node, false);
         try {
             assertEquals(Optional.of(process.pid()), NodeProcess.of(node).map(NodeProcess::pid));
             List<String> recorded = Files.readAllLines(node.processFile());
@@ -45,7 +45,7 @@ final class NodeProcessTest {
     @DisabledOnOs(value = OS.MAC, disabledReason = "it tells only the time of day")
     void whatIsRecordedOfTheStartDoesNotMoveWithTheClock() throws IOException {
         LocalNode node = LocalNode.of(directory, 1, 23_000);
-        NodeProcess process = NodeProcess.start(launcher(), node);
+        NodeProcess process = NodeProcess.start(launcher(), node, false);
         try {
             String stat = Files.readString(Path.of("/proc", Long.toString(process.pid()), "stat"));
             assertEquals(

@@ -65,6 +65,23 @@ final class ProfilesTest {
     }
 
     @Test
+    void aProfileNamesItsCredentialsAndNeverQuotesASecret() throws IOException {
+        Profile secure =
+                new Profile("prod", "a:1", directory.resolve("my #1.properties").toString());
+        assertEquals(
+                List.of(secure, new Profile("test", "c:3")),
+                of("[prod]\nbootstrap-server = a:1\n\n# theirs\n[test]\nbootstrap-server = c:3\n")
+                        .with(secure)
+                        .all());
+        assertEquals(
+                directory.resolve("admin.properties").toString(),
+                of("[a]\ncommand-config = admin.properties\nbootstrap-server = a:1\n")
+                        .find("a")
+                        .commandConfig());
+        assertTrue(refusal("[a]\nsasl.password = hunter2\n").contains("'sasl.password' is not understood"));
+    }
+
+    @Test
     void mistakesAreNamedWithTheirLine() {
         assertTrue(refusal("bootstrap-server = a:1\n").contains("line 1"));
         assertTrue(refusal("[a]\nbootstrap-servers = a:1\n").contains("line 2"));

@@ -23,7 +23,7 @@ final class LoginCall<Q, P> extends SimpleForwardingServerCall<Q, P> {
     private ServerCall.@Nullable Listener<Q> handler;
     private Runnable onOver = () -> {};
     private int earlyDemand;
- private boolean halfClosed;
+    private boolean halfClosed;
     private boolean closed;
     private boolean over;
 

@@ -27,6 +27,7 @@ import io.lograft.server.metrics.Metric;
 import io.lograft.server.metrics.NodeMetrics;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.SecurityOptions;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
@@ -171,5 +172,12 @@ public final class NodeSecurity {
         certificates.close();
         List.of(nodeHandshakes, clientHandshakes, hashing, tokens).forEach(BoundedWorkers::shutdown);
         auditWriter.close();
+    }
+
+    /** The certificate that a node with these options would use. Fails as the constructor does. */
+    public static X509Certificate certificate(NodeOptions options) {
+        NodeCertificates loaded = new NodeCertificates(options);
+        loaded.close();
+        return loaded.tls().material().chain().get(0);
     }
 }

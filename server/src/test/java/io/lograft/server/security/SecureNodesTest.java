@@ -1,10 +1,31 @@
 package io.lograft.server.security;
 
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.ECKey;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.PlainJWT;
+import com.nimbusds.jwt.SignedJWT;
 import io.lograft.base.Address;
 import io.lograft.base.CallHandler;
 import io.lograft.base.Closed;
+import io.lograft.base.real.FreePorts;
 import io.lograft.base.real.SystemClock;
 import io.lograft.client.LograftClient;
+import io.lograft.client.NewTopic;
+import io.lograft.client.Producer;
+import io.lograft.client.ProducerRecord;
 import io.lograft.client.grpc.GrpcNet;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.client.grpc.NettyLoops;
@@ -25,9 +46,15 @@ import io.lograft.security.tls.TlsFiles;
 import io.lograft.server.EmbeddedNode;
 import io.lograft.server.NodeFailure;
 import io.lograft.server.metrics.Metric;
+import io.lograft.server.metrics.MetricSection;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,6 +76,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.apache.kafka.clients.admin.AdminClient;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -56,36 +87,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import com.nimbusds.jose.JWSAlgorithm;
-import com.nimbusds.jose.JWSHeader;
-import com.nimbusds.jose.crypto.ECDSASigner;
-import com.nimbusds.jose.jwk.Curve;
-import com.nimbusds.jose.jwk.ECKey;
-import com.nimbusds.jose.jwk.JWKSet;
-import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
-import com.nimbusds.jwt.JWTClaimsSet;
-import com.nimbusds.jwt.PlainJWT;
-import com.nimbusds.jwt.SignedJWT;
-import io.lograft.base.real.FreePorts;
-import io.lograft.client.NewTopic;
-import io.lograft.client.ProducerRecord;
-import io.lograft.client.Producer;
-import java.io.DataInputStream;
-import io.lograft.server.metrics.MetricSection;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
-import java.io.DataOutputStream;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import org.apache.kafka.clients.admin.AdminClient;
-import org.apache.kafka.common.errors.SaslAuthenticationException;
-import static org.awaitility.Awaitility.await;
 
 /** Three nodes with TLS, logins and ACLs, seen from their ports. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -116,14 +117,18 @@ class SecureNodesTest {
             ca.issueNode("node-" + id, List.of(HOST), DAY).write(certificate(id));
             nodes.add(EmbeddedNode.of(options(id)));
         }
-        List<CompletableFuture<Void>> starts = nodes.stream().map(node -> CompletableFuture.runAsync(() -> {
-            try {
-                node.start();
-                node.awaitService(PATIENCE);
-            } catch (NodeFailure failed) {
-                throw new CompletionException(failed);
-            }
-        }, task -> new Thread(task).start())).toList();
+        List<CompletableFuture<Void>> starts = nodes.stream()
+                .map(node -> CompletableFuture.runAsync(
+                        () -> {
+                            try {
+                                node.start();
+                                node.awaitService(PATIENCE);
+                            } catch (NodeFailure failed) {
+                                throw new CompletionException(failed);
+                            }
+                        },
+                        task -> new Thread(task).start()))
+                .toList();
         starts.forEach(CompletableFuture::join);
         admin = connect(asCertificate(ca.issueClient("admin", DAY)));
         admin.admin().createTopic(new NewTopic("orders", 3, 3)).join();
@@ -147,11 +152,40 @@ class SecureNodesTest {
     }
 
     private Map<String, String> options(int id) {
-        Map<String, String> options = new HashMap<>(Map.of("node.id", "" + id, "data.dir", directory.resolve("data-" + id).toString(), "data.loops", "1", "disk.reserve.bytes", "0",
-                "client.port", "" + port(id, CLIENT), "node.port", "" + port(id, NODE), "raft.port", "" + port(id, RAFT), "http.port", "" + port(id, HTTP),
-                "quorum.voters", IntStream.rangeClosed(1, 3).mapToObj(n -> n + "@" + HOST + ":" + port(n, RAFT) + "/" + port(n, NODE)).collect(Collectors.joining(","))));
-        options.putAll(Map.of("tls.certificate", certificate(id).toString(), "tls.ca", caFile.toString(), "super.users", "admin",
-                "oauth.jwks.url", directory.resolve("jwks.json").toUri().toString(), "oauth.issuer", "https://id.example", "oauth.audience", "lograft"));
+        Map<String, String> options = new HashMap<>(Map.of(
+                "node.id",
+                "" + id,
+                "data.dir",
+                directory.resolve("data-" + id).toString(),
+                "data.loops",
+                "1",
+                "disk.reserve.bytes",
+                "0",
+                "client.port",
+                "" + port(id, CLIENT),
+                "node.port",
+                "" + port(id, NODE),
+                "raft.port",
+                "" + port(id, RAFT),
+                "http.port",
+                "" + port(id, HTTP),
+                "quorum.voters",
+                IntStream.rangeClosed(1, 3)
+                        .mapToObj(n -> n + "@" + HOST + ":" + port(n, RAFT) + "/" + port(n, NODE))
+                        .collect(Collectors.joining(","))));
+        options.putAll(Map.of(
+                "tls.certificate",
+                certificate(id).toString(),
+                "tls.ca",
+                caFile.toString(),
+                "super.users",
+                "admin",
+                "oauth.jwks.url",
+                directory.resolve("jwks.json").toUri().toString(),
+                "oauth.issuer",
+                "https://id.example",
+                "oauth.audience",
+                "lograft"));
         return options;
     }
 
@@ -161,17 +195,28 @@ class SecureNodesTest {
     }
 
     private LograftClient connect(ClientSecurity security) {
-        return LograftClient.builder().bootstrapServers(HOST + ":" + port(1, CLIENT)).security(security).connect(PATIENCE);
+        return LograftClient.builder()
+                .bootstrapServers(HOST + ":" + port(1, CLIENT))
+                .security(security)
+                .connect(PATIENCE);
     }
 
     /** One call without retries. Returns the caller's principal, or why the call failed. */
     private String whoAmI(String host, int port, ClientSecurity security) {
         CompletableFuture<String> result = new CompletableFuture<>();
-        try (NettyLoops loops = new NettyLoops("test", 1, new SystemClock(), (what, why) -> result.completeExceptionally(why));
+        try (NettyLoops loops =
+                        new NettyLoops("test", 1, new SystemClock(), (what, why) -> result.completeExceptionally(why));
                 GrpcNet net = new GrpcNet(loops, MethodTable.ofPublicApi(), "test", security)) {
-            net.call(new Address(host, port), Rpc.CHECK_ACCESS,
-                    CheckAccessRequest.newBuilder().setResourceType(AclResourceType.ACL_RESOURCE_TYPE_CLUSTER).setOperation(AclOperation.ACL_OPERATION_DESCRIBE).build(),
-                    PATIENCE.toMillis(), loops.all().get(0), new CallHandler<>() {
+            net.call(
+                    new Address(host, port),
+                    Rpc.CHECK_ACCESS,
+                    CheckAccessRequest.newBuilder()
+                            .setResourceType(AclResourceType.ACL_RESOURCE_TYPE_CLUSTER)
+                            .setOperation(AclOperation.ACL_OPERATION_DESCRIBE)
+                            .build(),
+                    PATIENCE.toMillis(),
+                    loops.all().get(0),
+                    new CallHandler<>() {
                         @Override
                         public void onReply(CheckAccessResponse reply) {
                             result.complete(reply.getPrincipal());
@@ -197,7 +242,8 @@ class SecureNodesTest {
     @Test
     void eachMistakeInAConnectionIsNamed() throws Exception {
         CertificateAuthority other = CertificateAuthority.create(DAY);
-        Path otherCa = Files.writeString(directory.resolve("other.pem"), other.own().certificatePem());
+        Path otherCa =
+                Files.writeString(directory.resolve("other.pem"), other.own().certificatePem());
         ClientSecurity tls = ClientSecurity.tls(caFile);
 
         assertEquals("User:alice", whoAmI(tls.withPassword("alice", "s3cret-ä")));
@@ -219,20 +265,28 @@ class SecureNodesTest {
                 CertificateAuthority.create(DAY).issueNode("n", List.of(HOST), DAY), "not a trusted CA");
         for (var problem : problems.entrySet()) {
             Map<String, String> options = options(1);
-            options.put("tls.certificate", problem.getKey().write(directory.resolve("bad.pem")).toString());
-            assertContains(problem.getValue(), assertThrows(NodeFailure.class, () -> EmbeddedNode.of(options)).getMessage());
+            options.put(
+                    "tls.certificate",
+                    problem.getKey().write(directory.resolve("bad.pem")).toString());
+            assertContains(
+                    problem.getValue(),
+                    assertThrows(NodeFailure.class, () -> EmbeddedNode.of(options))
+                            .getMessage());
         }
     }
 
     /** Whether the port answers HTTP/2's preface. */
     private boolean speaksTo(int port, ClientSecurity security) throws IOException {
-        try (SSLSocket socket = (SSLSocket) security.tls().context().getSocketFactory().createSocket(HOST, port)) {
+        try (SSLSocket socket =
+                (SSLSocket) security.tls().context().getSocketFactory().createSocket(HOST, port)) {
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setApplicationProtocols(new String[] {"h2"});
             socket.setSSLParameters(parameters);
             socket.setSoTimeout((int) PATIENCE.toMillis());
             try {
-                socket.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0".getBytes(StandardCharsets.US_ASCII));
+                socket.getOutputStream()
+                        .write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0"
+                                .getBytes(StandardCharsets.US_ASCII));
                 return socket.getInputStream().read() >= 0;
             } catch (IOException refused) {
                 return false;
@@ -251,29 +305,43 @@ class SecureNodesTest {
     @Test
     void theNodePortBelievesNoPlaintextCaller() {
         CompletableFuture<Closed> result = new CompletableFuture<>();
-        try (NettyLoops loops = new NettyLoops("test", 1, new SystemClock(), (what, why) -> result.completeExceptionally(why));
+        try (NettyLoops loops =
+                        new NettyLoops("test", 1, new SystemClock(), (what, why) -> result.completeExceptionally(why));
                 GrpcNet net = new GrpcNet(loops, MethodTable.ofPublicApi())) {
-            net.onBehalfOf("admin").call(new Address(HOST, port(1, NODE)), Rpc.INIT_PRODUCER, InitProducerRequest.getDefaultInstance(), PATIENCE.toMillis(), loops.all().get(0), new CallHandler<>() {
-                @Override
-                public void onReply(InitProducerResponse reply) {
-                    result.complete(Closed.normally());
-                }
+            net.onBehalfOf("admin")
+                    .call(
+                            new Address(HOST, port(1, NODE)),
+                            Rpc.INIT_PRODUCER,
+                            InitProducerRequest.getDefaultInstance(),
+                            PATIENCE.toMillis(),
+                            loops.all().get(0),
+                            new CallHandler<>() {
+                                @Override
+                                public void onReply(InitProducerResponse reply) {
+                                    result.complete(Closed.normally());
+                                }
 
-                @Override
-                public void onFailure(Closed cause) {
-                    result.complete(cause);
-                }
-            });
-            assertContains("requires TLS with a node's certificate", result.join().message());
+                                @Override
+                                public void onFailure(Closed cause) {
+                                    result.complete(cause);
+                                }
+                            });
+            assertContains(
+                    "requires TLS with a node's certificate", result.join().message());
         }
     }
 
     private JWTClaimsSet.Builder claims() {
-        return new JWTClaimsSet.Builder().subject("robot").issuer("https://id.example").audience("lograft").expirationTime(Date.from(Instant.now().plus(DAY)));
+        return new JWTClaimsSet.Builder()
+                .subject("robot")
+                .issuer("https://id.example")
+                .audience("lograft")
+                .expirationTime(Date.from(Instant.now().plus(DAY)));
     }
 
     private ClientSecurity asToken(JWTClaimsSet.Builder claims, ECKey key) throws Exception {
-        SignedJWT token = new SignedJWT(new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("k").build(), claims.build());
+        SignedJWT token = new SignedJWT(
+                new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("k").build(), claims.build());
         token.sign(new ECDSASigner(key));
         return ClientSecurity.tls(caFile).withCredentials(Credentials.token(token::serialize));
     }
@@ -285,16 +353,25 @@ class SecureNodesTest {
         assertContains("iss", whoAmI(asToken(claims().issuer("https://other.example"), tokenKey)));
         assertContains("aud", whoAmI(asToken(claims().audience("other"), tokenKey)));
         assertContains("exp", whoAmI(asToken(claims().expirationTime(null), tokenKey)));
-        assertContains("expired", whoAmI(asToken(claims().expirationTime(Date.from(Instant.now().minusSeconds(2))), tokenKey)));
-        assertContains("UNAUTHENTICATED", whoAmI(ClientSecurity.tls(caFile).withCredentials(Credentials.token(new PlainJWT(claims().build())::serialize))));
+        assertContains(
+                "expired",
+                whoAmI(asToken(claims().expirationTime(Date.from(Instant.now().minusSeconds(2))), tokenKey)));
+        assertContains(
+                "UNAUTHENTICATED",
+                whoAmI(ClientSecurity.tls(caFile)
+                        .withCredentials(Credentials.token(new PlainJWT(claims().build())::serialize))));
     }
 
     private HttpResponse<String> get(String scheme, String path, ClientSecurity security) throws Exception {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(scheme + "://" + HOST + ":" + port(1, HTTP) + path));
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create(scheme + "://" + HOST + ":" + port(1, HTTP) + path));
         if (security.credentials() != null) {
             request.header("Authorization", security.credentials().authorization());
         }
-        return HttpClient.newBuilder().sslContext(security.tls().context()).build().send(request.build(), HttpResponse.BodyHandlers.ofString());
+        return HttpClient.newBuilder()
+                .sslContext(security.tls().context())
+                .build()
+                .send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 
     @Test
@@ -303,9 +380,14 @@ class SecureNodesTest {
         assertEquals(200, get("https", "/health/live", tls).statusCode());
         assertContains("requires TLS", get("http", "/health/live", tls).body());
         assertEquals(401, get("https", "/metrics", tls).statusCode());
-        assertEquals(403, get("https", "/metrics", tls.withPassword("alice", "s3cret-ä")).statusCode());
-        String page = get("https", "/metrics", asCertificate(ca.issueClient("admin", DAY))).body();
-        Arrays.stream(Metric.values()).filter(metric -> metric.section() == MetricSection.SECURITY).forEach(metric -> assertContains("\n" + metric.fullName(), page));
+        assertEquals(
+                403,
+                get("https", "/metrics", tls.withPassword("alice", "s3cret-ä")).statusCode());
+        String page = get("https", "/metrics", asCertificate(ca.issueClient("admin", DAY)))
+                .body();
+        Arrays.stream(Metric.values())
+                .filter(metric -> metric.section() == MetricSection.SECURITY)
+                .forEach(metric -> assertContains("\n" + metric.fullName(), page));
     }
 
     @Test
@@ -314,7 +396,11 @@ class SecureNodesTest {
         renewed.write(certificate(2));
 
         await().atMost(PATIENCE).until(() -> {
-            try (SSLSocket socket = (SSLSocket) ClientSecurity.tls(caFile).tls().context().getSocketFactory().createSocket(HOST, port(2, CLIENT))) {
+            try (SSLSocket socket = (SSLSocket) ClientSecurity.tls(caFile)
+                    .tls()
+                    .context()
+                    .getSocketFactory()
+                    .createSocket(HOST, port(2, CLIENT))) {
                 return renewed.certificate().equals(Certificates.ofPeer(socket.getSession()));
             }
         });
@@ -322,8 +408,20 @@ class SecureNodesTest {
 
     private Map<String, Object> kafka(String mechanism, String user, String password) {
         String module = mechanism.equals("PLAIN") ? "plain.PlainLoginModule" : "scram.ScramLoginModule";
-        return new HashMap<>(Map.of("bootstrap.servers", HOST + ":" + port(1, CLIENT), "security.protocol", "SASL_SSL", "ssl.truststore.type", "PEM", "ssl.truststore.location", caFile.toString(),
-                "sasl.mechanism", mechanism, "sasl.jaas.config", "org.apache.kafka.common.security." + module + " required username=\"" + user + "\" password=\"" + password + "\";"));
+        return new HashMap<>(Map.of(
+                "bootstrap.servers",
+                HOST + ":" + port(1, CLIENT),
+                "security.protocol",
+                "SASL_SSL",
+                "ssl.truststore.type",
+                "PEM",
+                "ssl.truststore.location",
+                caFile.toString(),
+                "sasl.mechanism",
+                mechanism,
+                "sasl.jaas.config",
+                "org.apache.kafka.common.security." + module + " required username=\"" + user + "\" password=\""
+                        + password + "\";"));
     }
 
     @ParameterizedTest
@@ -332,15 +430,21 @@ class SecureNodesTest {
         try (AdminClient alice = AdminClient.create(kafka(mechanism, "alice", "s3cret-ä"));
                 AdminClient stranger = AdminClient.create(kafka(mechanism, "stranger-" + mechanism, "wrong"))) {
             assertEquals(Set.of(), alice.listTopics().names().get());
-            Throwable refusal = assertThrows(ExecutionException.class, () -> stranger.listTopics().names().get()).getCause();
-            assertContains("wrong user name or password", assertInstanceOf(SaslAuthenticationException.class, refusal).getMessage());
+            Throwable refusal = assertThrows(
+                            ExecutionException.class,
+                            () -> stranger.listTopics().names().get())
+                    .getCause();
+            assertContains(
+                    "wrong user name or password",
+                    assertInstanceOf(SaslAuthenticationException.class, refusal).getMessage());
         }
     }
 
     @Test
     void anOldSaslClientLogsInWithBareFramesAndIsCutOffWhenItsUserIsDeleted() throws Exception {
         admin.admin().security().createUser("legacy", "password").join();
-        try (Socket socket = ClientSecurity.tls(caFile).tls().context().getSocketFactory().createSocket(HOST, port(1, CLIENT))) {
+        try (Socket socket =
+                ClientSecurity.tls(caFile).tls().context().getSocketFactory().createSocket(HOST, port(1, CLIENT))) {
             socket.setSoTimeout(20_000);
             DataInputStream in = new DataInputStream(socket.getInputStream());
             DataOutputStream out = new DataOutputStream(socket.getOutputStream());
@@ -361,22 +465,33 @@ class SecureNodesTest {
     void largeBatchesOfBothProtocolsAreReplicatedOverTls() throws Exception {
         admin.admin().security().createUser("writer", "password").join();
         admin.admin().createTopic(new NewTopic("bulk", 1, 3)).join();
-        admin.admin().security().createAcls(List.of(Acl.newBuilder().setPrincipal("User:writer").setHost(HOST).setResourceType(AclResourceType.ACL_RESOURCE_TYPE_TOPIC)
-                .setResourceName("bulk").setOperation(AclOperation.ACL_OPERATION_WRITE).build())).join();
+        admin.admin()
+                .security()
+                .createAcls(List.of(Acl.newBuilder()
+                        .setPrincipal("User:writer")
+                        .setHost(HOST)
+                        .setResourceType(AclResourceType.ACL_RESOURCE_TYPE_TOPIC)
+                        .setResourceName("bulk")
+                        .setOperation(AclOperation.ACL_OPERATION_WRITE)
+                        .build()))
+                .join();
         for (int id = 1; id <= 3; id++) {
             int port = port(id, CLIENT);
-            await().atMost(PATIENCE).until(() -> whoAmI(HOST, port, ClientSecurity.tls(caFile).withPassword("writer", "password")).equals("User:writer"));
+            await().atMost(PATIENCE)
+                    .until(() -> whoAmI(HOST, port, ClientSecurity.tls(caFile).withPassword("writer", "password"))
+                            .equals("User:writer"));
         }
         byte[] value = new byte[700_000];
         try (LograftClient client = connect(ClientSecurity.tls(caFile).withPassword("writer", "password"));
                 Producer producer = client.producer();
-                var kafka = new KafkaProducer<>(kafka("PLAIN", "writer", "password"),
-                        new ByteArraySerializer(), new ByteArraySerializer())) {
+                var kafka = new KafkaProducer<>(
+                        kafka("PLAIN", "writer", "password"), new ByteArraySerializer(), new ByteArraySerializer())) {
             for (int i = 0; i < 20; i++) {
                 var unused = kafka.send(new org.apache.kafka.clients.producer.ProducerRecord<>("bulk", value));
             }
             kafka.flush();
-            assertEquals(20, producer.send(new ProducerRecord("bulk", value)).join().offset());
+            assertEquals(
+                    20, producer.send(new ProducerRecord("bulk", value)).join().offset());
         }
     }
 }

@@ -1,0 +1,43 @@
+package io.lograft.cli.quota;
+
+import io.lograft.base.ByteCount;
+import java.math.BigDecimal;
+
+/** The limits of a quota. */
+enum Limit {
+    PRODUCE("producer_byte_rate", "produceRate"),
+    FETCH("consumer_byte_rate", "fetchRate"),
+    REQUESTS("request_rate", "requestRate"),
+    /** Set by Kafka's tools. */
+    PERCENTAGE("request_percentage", "requestPercentage");
+
+    private final String key;
+    private final String field;
+
+    Limit(String key, String field) {
+        this.key = key;
+        this.field = field;
+    }
+
+    /** Its name in the API. */
+    String key() {
+        return key;
+    }
+
+    /** Its name in JSON. */
+    String field() {
+        return field;
+    }
+
+    static String number(double value) {
+        return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
+    }
+
+    String text(double value) {
+        return switch (this) {
+            case PRODUCE, FETCH -> ByteCount.text((long) value) + "/s";
+            case REQUESTS -> number(value) + "/s";
+            case PERCENTAGE -> number(value) + "%";
+        };
+    }
+}

@@ -1,0 +1,5 @@
+/** The {@code lograft tls} commands. */
+@NullMarked
+package io.lograft.cli.tls;
+
+import org.jspecify.annotations.NullMarked;

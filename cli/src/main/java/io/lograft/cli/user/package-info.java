@@ -1,0 +1,5 @@
+/** The {@code lograft user} commands. */
+@NullMarked
+package io.lograft.cli.user;
+
+import org.jspecify.annotations.NullMarked;

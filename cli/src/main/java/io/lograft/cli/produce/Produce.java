@@ -1,6 +1,7 @@
 package io.lograft.cli.produce;
 
 import io.lograft.base.Clock;
+import io.lograft.base.ErrorCode;
 import io.lograft.base.real.SystemClock;
 import io.lograft.cli.common.Connection;
 import io.lograft.cli.common.ConnectionOptions;
@@ -29,6 +30,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -150,13 +152,26 @@ public final class Produce implements Callable<Integer> {
 
     /** What the topic takes; fails where the topic is unknown, before anything is read. */
     public static int largestRecord(Admin admin, String topic) {
-        long limit = admin.describeConfig(ConfigTarget.topic(topic)).join().stream()
+        long limit = visibleSettings(admin, topic).stream()
                 .filter(setting -> setting.name().equals(MAX_MESSAGE_BYTES))
                 .map(ConfigSetting::value)
                 .mapToLong(Long::parseLong)
                 .findFirst()
                 .orElse(REQUEST_BYTES_MAX);
         return (int) Math.min(limit, REQUEST_BYTES_MAX);
+    }
+
+    /** None for a user who may write but not read settings; the broker then refuses a record that is too large. */
+    private static List<ConfigSetting> visibleSettings(Admin admin, String topic) {
+        try {
+            return admin.describeConfig(ConfigTarget.topic(topic)).join();
+        } catch (CompletionException failure) {
+            if (!Connection.isRefusal(failure, ErrorCode.NOT_ALLOWED)) {
+                throw failure;
+            }
+            var unused = admin.describeTopic(topic).join();
+            return List.of();
+        }
     }
 
     /** The longest line that, as a record without key in a batch of its own, stays within this size. */

@@ -90,7 +90,7 @@ final class SecurityIT {
                 "one\ntwo\n",
                 "by the ACL: allow User:alice read on topic prefix 'ord'");
         assertSays(run("echo three | lograft produce orders" + ALICE, 4), "NOT_ALLOWED");
-        assertSays(run("LOGRAFT_COMMAND_CONFIG=alice.properties lograft user list", 4), "NOT_ALLOWED");
+        assertSays(run("LOGRAFT_COMMAND_CONFIG=alice.properties lograft cluster health", 4), "NOT_ALLOWED");
         String denied = run("lograft acl check --user alice --topic orders --operation write -o json", 4)
                 .out();
         assertEquals(false, JsonDocument.object(denied).get("allowed"));

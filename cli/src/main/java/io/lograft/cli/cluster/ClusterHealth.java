@@ -53,7 +53,7 @@ public final class ClusterHealth implements Callable<Integer> {
         try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
             Admin admin = connection.admin();
             watch.print(out -> {
-                ClusterDescription cluster = admin.describeCluster().join();
+                ClusterDescription cluster = connection.describeWithQuorum();
                 List<TopicDescription> topics = admin.describeTopics().join();
                 Health health = Health.of(cluster, topics)
                         .with(TransactionCheck.run(admin, topics, new SystemClock().wallMs()));

@@ -43,7 +43,7 @@ public final class QuorumDescribe implements Callable<Integer> {
     public Integer call() throws Exception {
         ClusterDescription cluster;
         try (Connection connection = Connection.open(target.resolved(), Terminal.standard())) {
-            cluster = connection.admin().describeCluster().join();
+            cluster = connection.describeWithQuorum();
         }
         QuorumDescription quorum = cluster.quorum()
                 .orElseThrow(() -> new CommandFailure(

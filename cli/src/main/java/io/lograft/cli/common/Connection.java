@@ -6,6 +6,7 @@ import io.lograft.base.real.SystemClock;
 import io.lograft.cli.output.Terminal;
 import io.lograft.cli.output.WaitNotices;
 import io.lograft.client.Admin;
+import io.lograft.client.ClusterDescription;
 import io.lograft.client.GroupSummary;
 import io.lograft.client.LograftClient;
 import io.lograft.client.TopicSummary;
@@ -49,6 +50,22 @@ public final class Connection implements AutoCloseable {
 
     public Admin admin() {
         return client.admin();
+    }
+
+    /** The cluster, for callers that judge its quorum. Fails if the quorum is missing only because the user may not see it. */
+    public ClusterDescription describeWithQuorum() {
+        ClusterDescription cluster = admin().describeCluster().join();
+        if (cluster.quorum().isEmpty()) {
+            try {
+                // Needs the same right, and is refused without it.
+                var unused = admin().within(HINT_LIMIT).security().listUsers().join();
+            } catch (CompletionException failure) {
+                if (isRefusal(failure, ErrorCode.NOT_ALLOWED)) {
+                    throw failure;
+                }
+            }
+        }
+        return cluster;
     }
 
     /**

@@ -99,7 +99,6 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
             case UNKNOWN_TOPIC -> err.println("  `lograft topic list` shows the topics that exist.");
             case UNKNOWN_BROKER -> err.println("  `lograft cluster describe` shows the brokers.");
             case UNKNOWN_GROUP -> err.println("  `lograft group list` shows the groups that exist.");
-            case UNKNOWN_USER -> err.println("  `lograft user list` shows the users that exist.");
             case UNAUTHENTICATED ->
                 err.println("  --command-config FILE gives the TLS and login settings; `lograft doctor` checks them.");
             default -> {

@@ -10,21 +10,25 @@ final class Secrets {
             "(?im)^([\\s#!]*[\\w.-]*(?:password|passphrase|secret|token|credential|jaas|private|[._]key|user\\.info)[\\w.-]*\\s*[=: \\t])"
                     + "(?:.*\\\\\\r?\\n)*.*$");
 
+    private static final Pattern PRIVATE_KEY =
+            Pattern.compile("(?s)(-----BEGIN [A-Z ]*PRIVATE KEY-----).*?(?:-----END [A-Z ]*-----|\\z)");
+
     /** In each, what follows the first group is the secret. */
     private static final List<Pattern> WITHIN_TEXT = List.of(
-            Pattern.compile("(?s)(-----BEGIN [A-Z ]*PRIVATE KEY-----).*?(?:-----END [A-Z ]*-----|\\z)"),
+            PRIVATE_KEY,
             Pattern.compile(
                     "(?i)((?:password|passphrase|secret|token|credentials?|(?:stored|server)_?key)[\"']?\\s*[=:]\\s*)"
                             + "(?:\"(?:\\\\.|[^\"\\\\\\n])*\"|'[^'\\n]*'|\\S+)"),
             Pattern.compile("(?i)(authorization[\"']?\\s*[=:]\\s*[\"']?(?:basic|bearer) )\\S+"),
-            Pattern.compile("(?i)(jaas[._]config\\s*[=:]).*"),
+            Pattern.compile("(?i)(jaas[._]config\\s*[=:][ \\t]*)(?:.*\\\\\\r?\\n)*.*"),
             Pattern.compile("(://[^\\s/:@]+:)[^\\s/]+@"));
 
     private Secrets() {}
 
     /** The same lines; those that may hold a secret say so instead. */
     static String removed(String options) {
-        return OPTION.matcher(removedFromLog(options)).replaceAll("$1 (removed)");
+        String withoutKeys = PRIVATE_KEY.matcher(options).replaceAll("$1(removed)");
+        return removedFromLog(OPTION.matcher(withoutKeys).replaceAll("$1 (removed)"));
     }
 
     /** The same text without what looks like a secret's value. */

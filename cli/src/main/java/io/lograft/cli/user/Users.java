@@ -34,8 +34,11 @@ public final class Users {
                 != security.listUsers().join().stream()
                         .anyMatch(user -> user.getName().equals(name))) {
             throw exists
-                    ? new LograftException(ErrorCode.UNKNOWN_USER, "there is no user " + Values.shown(name))
-                    : new LograftException(ErrorCode.USER_EXISTS, "the user " + Values.shown(name) + " exists");
+                    ? new LograftException(
+                            ErrorCode.UNKNOWN_USER,
+                            "user " + Values.shown(name) + " does not exist; `lograft user list` shows the users")
+                    : new LograftException(
+                            ErrorCode.USER_EXISTS, "user " + Values.shown(name) + " exists; choose another name");
         }
     }
 }

@@ -43,9 +43,9 @@ final class LocalClusterTest {
 
     @Test
     void anUnknownFormatIsRefused() throws IOException {
-        Files.writeString(directory.resolve("cluster.properties"), "format=2\nnodes=3\nbase.port=9092\n");
+        Files.writeString(directory.resolve("cluster.properties"), "format=3\nnodes=3\nbase.port=9092\n");
         IOException refused = assertThrows(IOException.class, () -> LocalCluster.load(directory));
-        assertTrue(refused.getMessage().contains("format 2"), refused.getMessage());
+        assertTrue(refused.getMessage().contains("format 3"), refused.getMessage());
     }
 
     @Test

@@ -32,6 +32,9 @@ public final class AdminCalls {
     private static final long SLOW_ATTEMPT_MS = 20_000;
     private static final long PATIENT_ATTEMPT_MS = 60_000;
 
+    /** One node's certificate may be bad, so a call tries others. */
+    private static final int REJECTIONS_MAX = 5;
+
     /**
      * An answer.
      *
@@ -168,6 +171,7 @@ public final class AdminCalls {
         private final CompletableFuture<Answer<P>> result = new CompletableFuture<>();
         private boolean doubted;
         private int failures;
+        private int rejections;
         private String lastFailure = "no answer yet";
 
         private Attempts(
@@ -236,13 +240,19 @@ public final class AdminCalls {
 
         private void failed(Address node, Closed cause) {
             metadata.onUnusable(node, cause);
+            boolean rejected = cause.code() == ErrorCode.UNAUTHENTICATED;
             if (cause.code() == ErrorCode.UNSUPPORTED_VERSION
                     || cause.code() == ErrorCode.NOT_ALLOWED
-                    || cause.code() == ErrorCode.UNAUTHENTICATED) {
+                    || (rejected && ++rejections == REJECTIONS_MAX)) {
                 result.completeExceptionally(Failures.of(cause));
                 return;
             }
-            doubted |= !cause.refused();
+            doubted |= !cause.refused() && !rejected;
+            LograftException login = metadata.loginFailure();
+            if (login != null && (rejected || cause.code() == ErrorCode.THROTTLED)) {
+                result.completeExceptionally(login);
+                return;
+            }
             lastFailure = node + ": " + cause.code() + " " + cause.message();
             again();
         }

@@ -1,5 +1,7 @@
 package io.lograft.client.core;
 
+import io.lograft.base.Closed;
+import io.lograft.base.ErrorCode;
 import io.lograft.base.Rng;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,6 +13,7 @@ final class BrokerPauses {
     private final Backoff backoff;
     private final Rng rng;
     private final Map<Integer, Pause> pauses = new HashMap<>();
+    private final Map<Integer, String> rejections = new HashMap<>();
 
     BrokerPauses(Backoff backoff, Rng rng) {
         this.backoff = backoff;
@@ -32,8 +35,25 @@ final class BrokerPauses {
         pauses.put(broker, new Pause(failures, nowMs + backoff.delayMs(failures, rng), epoch(broker, view)));
     }
 
+    /** As above, and remembers a failure of TLS or the login for {@link #unreachable}. */
+    void failed(int broker, Closed cause, ClusterView view, long nowMs) {
+        failed(broker, view, nowMs);
+        if (cause.code() == ErrorCode.UNAUTHENTICATED) {
+            rejections.put(broker, cause.message());
+        } else {
+            rejections.remove(broker);
+        }
+    }
+
+    /** Why a partition that this broker leads has to wait. */
+    String unreachable(int broker) {
+        String rejection = rejections.get(broker);
+        return "its leader, broker " + broker + ", cannot be reached" + (rejection == null ? "" : ": " + rejection);
+    }
+
     void answered(int broker) {
         pauses.remove(broker);
+        rejections.remove(broker);
     }
 
     private static long epoch(int broker, ClusterView view) {

@@ -30,8 +30,14 @@ public final class ClusterView {
     private final Map<String, TopicView> topics;
     private final Map<TopicId, TopicView> topicsById;
 
-    /** Topics that do not exist, with the version that said so. */
-    private final Map<String, Long> unknownTopics;
+    /** Topics that do not exist or that the client may not describe. */
+    private final Map<String, Absence> unknownTopics;
+
+    private record Absence(long version, boolean denied) {
+        Absence orNewer(Absence other) {
+            return other.version >= version ? other : this;
+        }
+    }
 
     private ClusterView(
             String clusterId,
@@ -40,7 +46,7 @@ public final class ClusterView {
             long controllerEpoch,
             Map<Integer, BrokerView> brokers,
             Map<String, TopicView> topics,
-            Map<String, Long> unknownTopics) {
+            Map<String, Absence> unknownTopics) {
         this.clusterId = clusterId;
         this.version = version;
         this.controllerId = controllerId;
@@ -93,6 +99,12 @@ public final class ClusterView {
         return unknownTopics.containsKey(name);
     }
 
+    /** Whether the topic is unknown because the client may not describe it. */
+    public boolean isDenied(String name) {
+        Absence absence = unknownTopics.get(name);
+        return absence != null && absence.denied();
+    }
+
     /** Null if topic or partition is unknown. */
     public PartitionView partition(TopicIdPartition id) {
         TopicView topic = topicsById.get(id.topicId());
@@ -112,7 +124,7 @@ public final class ClusterView {
         boolean newer = message.getMetadataVersion() >= version;
         boolean hasBrokers = message.getComplete() || message.getBrokersChanged();
         Map<String, TopicView> newTopics = new HashMap<>(topics);
-        Map<String, Long> newUnknown = new HashMap<>(unknownTopics);
+        Map<String, Absence> newUnknown = new HashMap<>(unknownTopics);
         applyTopics(message, newTopics, newUnknown);
         boolean hasController = newer && message.hasController();
         return new ClusterView(
@@ -150,7 +162,7 @@ public final class ClusterView {
     ClusterView retain(Set<String> names) {
         Map<String, TopicView> kept = new HashMap<>(topics);
         kept.keySet().retainAll(names);
-        Map<String, Long> keptUnknown = new HashMap<>(unknownTopics);
+        Map<String, Absence> keptUnknown = new HashMap<>(unknownTopics);
         keptUnknown.keySet().retainAll(names);
         return new ClusterView(clusterId, version, controllerId, controllerEpoch, brokers, kept, keptUnknown);
     }
@@ -159,30 +171,31 @@ public final class ClusterView {
         return new Address(message.getHost(), message.getPort());
     }
 
-    private void applyTopics(WatchMetadataResponse message, Map<String, TopicView> into, Map<String, Long> unknown) {
+    private void applyTopics(WatchMetadataResponse message, Map<String, TopicView> into, Map<String, Absence> unknown) {
         long at = message.getMetadataVersion();
         message.getDeletedTopicsList().forEach(id -> {
             TopicView deleted = topicsById.get(TopicId.fromBytes(id.toByteArray()));
             if (deleted != null) {
                 into.remove(deleted.name());
-                unknown.merge(deleted.name(), at, Math::max);
+                unknown.merge(deleted.name(), new Absence(at, false), Absence::orNewer);
             }
         });
+        Set<String> denied = Set.copyOf(message.getDeniedTopicsList());
         for (String name : message.getUnknownTopicsList()) {
             TopicView known = into.get(name);
             if (known == null || known.version() < at) {
                 into.remove(name);
-                unknown.merge(name, at, Math::max);
+                unknown.merge(name, new Absence(at, denied.contains(name)), Absence::orNewer);
             }
         }
         for (Topic topic : message.getTopicsList()) {
             TopicView known = into.get(topic.getName());
-            Long unknownAt = unknown.get(topic.getName());
+            Absence unknownAt = unknown.get(topic.getName());
             if (known == null && !message.getComplete() && unknownAt == null) {
                 // Some partitions of a topic that is not asked for any more, or whose whole is on its way.
                 continue;
             }
-            if (unknownAt != null && at < unknownAt) {
+            if (unknownAt != null && at < unknownAt.version()) {
                 // Deleted since. Taken for alive, it would be written to from sequence 0 on, and a leader that has not
                 // heard
                 // of its end either would acknowledge that as what it has.

@@ -41,6 +41,7 @@ public final class ConsumerCore implements MetadataListener {
     private static final long CREDIT_BYTES_MAX = 1 << 30;
     private static final long TICK_MS = 250;
     private static final long REPORT_MS = 2_000;
+    private static final long DENIED_PAUSE_MS = 1_000;
 
     private final ConsumerSettings settings;
     private final Net net;
@@ -224,6 +225,14 @@ public final class ConsumerCore implements MetadataListener {
         if (closed || fetches.get(fetch.partition()) != fetch) {
             return;
         }
+        // A group takes away the topics that its member may not describe.
+        LograftException refusal = fetch.isIdentified()
+                ? metadata.loginFailure()
+                : metadata.accessFailure(fetch.partition().topic());
+        if (refusal != null && fetch.id() != null && fetch.state() != PartitionFetch.State.STOPPED) {
+            deny(fetch, refusal);
+            return;
+        }
         if (fetch.id() != null && isGone(fetch)) {
             endSubscription(fetch);
             if (fetch.isIdentified()) {
@@ -243,6 +252,22 @@ public final class ConsumerCore implements MetadataListener {
                 return;
             }
         }
+    }
+
+    /** Tells the application once. A partition that has a position continues from it when access is back. */
+    private void deny(PartitionFetch fetch, LograftException why) {
+        if (fetch.offset() < 0) {
+            fail(fetch, why);
+            return;
+        }
+        if (fetch.state() == PartitionFetch.State.SUBSCRIBED) {
+            endSubscription(fetch);
+            fetch.unsubscribed(DENIED_PAUSE_MS, loop.clock().monotonicMs());
+        }
+        if (!fetch.setDenied(true)) {
+            queue.add(Fetched.failure(fetch.partition(), fetch.generation(), why));
+        }
+        tickLater();
     }
 
     private boolean isGone(PartitionFetch fetch) {
@@ -419,6 +444,7 @@ public final class ConsumerCore implements MetadataListener {
             onRefused(fetch, data);
             return;
         }
+        fetch.setDenied(false);
         if (settings.readCommitted() && !data.hasLastStableOffset()) {
             onIsolationIgnored(connection, fetch, data.getBatches().size());
             return;
@@ -497,6 +523,10 @@ public final class ConsumerCore implements MetadataListener {
             onPositionGone(fetch, data, code, nowMs);
             return;
         }
+        if (code == ErrorCode.NOT_ALLOWED) {
+            deny(fetch, Failures.of(data.getError()));
+            return;
+        }
         boolean notYetKnown = code == ErrorCode.UNKNOWN_TOPIC || code == ErrorCode.UNKNOWN_PARTITION;
         if (!code.retriable() && !notYetKnown) {
             fail(fetch, Failures.of(data.getError()));
@@ -552,7 +582,7 @@ public final class ConsumerCore implements MetadataListener {
             return;
         }
         counters.streamBroke();
-        pauses.failed(connection.broker(), metadata.view(), nowMs);
+        pauses.failed(connection.broker(), cause, metadata.view(), nowMs);
         metadata.hedge();
         connection.fetches().forEach(fetch -> fetch.unsubscribed(0, nowMs));
         pumpAll();
@@ -595,13 +625,11 @@ public final class ConsumerCore implements MetadataListener {
     private String whyItWaits(PartitionFetch fetch) {
         if (fetch.state() == PartitionFetch.State.WAITING && !fetch.isPaused()) {
             PartitionView partition = metadata.view().partition(fetch.id());
-            return partition == null || !partition.hasLeader()
-                    ? "no leader"
-                    : "its leader, broker " + partition.leader() + ", cannot be reached";
+            return partition == null || !partition.hasLeader() ? "no leader" : pauses.unreachable(partition.leader());
         }
         boolean connecting = fetch.state() == PartitionFetch.State.SUBSCRIBED
                 && !fetch.connection().isConnected();
-        return connecting ? "its leader, broker " + fetch.connection().broker() + ", cannot be reached" : null;
+        return connecting ? pauses.unreachable(fetch.connection().broker()) : null;
     }
 
     private void closeIdle() {

@@ -3,6 +3,7 @@ package io.lograft.client.core;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.TopicPartition;
 import io.lograft.proto.v1.Error;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -44,6 +45,14 @@ public final class Failures {
             return why;
         }
         throw new IllegalStateException(failed);
+    }
+
+    /** A batch cannot be sent again, and an earlier attempt may have written it. */
+    static LograftException unknownAfter(TopicPartition partition, LograftException refusal) {
+        return new LograftException(
+                ErrorCode.UNKNOWN_OUTCOME,
+                "an attempt for " + partition + " got no answer and may be in the log; its retry was refused: "
+                        + refusal.getMessage());
     }
 
     /** After the application closed what it uses. */

@@ -25,6 +25,7 @@ final class MetadataWaiters {
         private final CompletableFuture<TopicView> result;
         private boolean graceOver;
         private boolean graceBegun;
+        private boolean denied;
 
         private ForTopic(String name, CompletableFuture<TopicView> result) {
             this.name = name;
@@ -102,6 +103,15 @@ final class MetadataWaiters {
 
     /** A node could not be used: if none can, whoever waits for the first answer need not wait longer. */
     void onFailure(ClusterView view) {
+        if (!listening.getAsBoolean() && nodes.mostRejected(view)) {
+            List<CompletableFuture<?>> results = new ArrayList<>();
+            connections.forEach(waiter -> results.add(waiter.result()));
+            topics.forEach(waiter -> results.add(waiter.result));
+            connections.clear();
+            topics.clear();
+            results.forEach(result -> result.completeExceptionally(rejected()));
+            return;
+        }
         if (view.version() >= 0 || !nodes.roundIsOver(view) || !nodes.allRefused(view)) {
             return;
         }
@@ -133,8 +143,9 @@ final class MetadataWaiters {
         if (topic != null) {
             waiter.result.complete(topic);
         } else if (view.saidUnknown(waiter.name)) {
+            waiter.denied = view.isDenied(waiter.name);
             if (waiter.graceOver) {
-                waiter.result.completeExceptionally(unknownTopic(waiter.name));
+                waiter.result.completeExceptionally(absent(view, waiter.name));
             } else if (!waiter.graceBegun) {
                 beginGrace(waiter);
             }
@@ -155,14 +166,21 @@ final class MetadataWaiters {
             }
             waiter.graceOver = true;
             if (topics.remove(waiter)) {
-                waiter.result.completeExceptionally(unknownTopic(waiter.name));
+                waiter.result.completeExceptionally(
+                        waiter.denied ? deniedTopic(waiter.name) : unknownTopic(waiter.name));
             }
         });
     }
 
+    LograftException rejected() {
+        return new LograftException(ErrorCode.UNAUTHENTICATED, "cannot log in to the cluster: " + nodes.describe());
+    }
+
     private LograftException unreachable(long waitedMs) {
-        return MetadataWatch.unreachable(
-                "cannot connect to the cluster (tried for " + waitedMs + " ms)", nodes.describe());
+        return nodes.anyRejected()
+                ? rejected()
+                : MetadataWatch.unreachable(
+                        "cannot connect to the cluster (tried for " + waitedMs + " ms)", nodes.describe());
     }
 
     private LograftException topicTimedOut(String name, long timeoutMs) {
@@ -174,5 +192,17 @@ final class MetadataWaiters {
         return new LograftException(
                 ErrorCode.UNKNOWN_TOPIC,
                 "topic '" + name + "' does not exist; create it, or check the spelling (lograft topic list)");
+    }
+
+    /** Why a topic that the view lacks cannot be used. */
+    static LograftException absent(ClusterView view, String name) {
+        return view.isDenied(name) ? deniedTopic(name) : unknownTopic(name);
+    }
+
+    static LograftException deniedTopic(String name) {
+        return new LograftException(
+                ErrorCode.NOT_ALLOWED,
+                "this client's user may not describe topic '" + name
+                        + "'; check the spelling, or ask for an ACL (lograft acl grant)");
     }
 }

@@ -71,7 +71,8 @@ public final class MetadataWatch {
 
     /**
      * Completes once a node has answered. Fails with {@link ErrorCode#UNREACHABLE}, naming every address and its
-     * reason, when the time is up, and soon when every address is refused. From any thread.
+     * reason, when the time is up, and soon when every address is refused; with {@link ErrorCode#UNAUTHENTICATED} if
+     * TLS or the login failed. From any thread.
      */
     public CompletableFuture<ClusterView> connect(long timeoutMs) {
         if (closed) {
@@ -189,6 +190,16 @@ public final class MetadataWatch {
     /** Remembers why a node could not be used, for messages. */
     public void onUnusable(Address node, Closed cause) {
         nodes.failed(node, cause);
+    }
+
+    /** Why the cluster rejects this client's TLS settings or login; null if it does not. The watch keeps trying. */
+    LograftException loginFailure() {
+        return primary == null && nodes.mostRejected(view) ? waiters.rejected() : null;
+    }
+
+    /** As {@link #loginFailure}, and also why the topic may not be used. */
+    LograftException accessFailure(String topic) {
+        return view.isDenied(topic) ? MetadataWaiters.deniedTopic(topic) : loginFailure();
     }
 
     /** The answer to whoever asks why nothing moves. */

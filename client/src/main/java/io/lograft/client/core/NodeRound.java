@@ -2,6 +2,7 @@ package io.lograft.client.core;
 
 import io.lograft.base.Address;
 import io.lograft.base.Closed;
+import io.lograft.base.ErrorCode;
 import io.lograft.base.Rng;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,12 +46,15 @@ final class NodeRound {
 
     void answered(Address node) {
         failures.remove(node);
+        failures.values().removeIf(NodeRound::isRejection);
         failuresThisRound = 0;
         rounds = 0;
     }
 
     void failed(Address node, Closed cause) {
-        failures.put(node, cause);
+        // A node throttles repeated failed logins, which must not hide why they fail.
+        failures.merge(
+                node, cause, (before, now) -> isRejection(before) && now.code() == ErrorCode.THROTTLED ? before : now);
         failuresThisRound++;
     }
 
@@ -65,11 +69,31 @@ final class NodeRound {
         return ++rounds;
     }
 
-    /** Whether every node was tried and refused the connection: nobody listens. */
+    /** Whether every node was tried and refused the connection or the login. */
     boolean allRefused(ClusterView view) {
         return candidates(view).stream()
-                .allMatch(
-                        node -> failures.containsKey(node) && failures.get(node).refused());
+                .allMatch(node -> failures.containsKey(node)
+                        && (failures.get(node).refused() || isRejection(failures.get(node))));
+    }
+
+    /** Whether every node has failed, most of them in the TLS handshake or the login. */
+    boolean mostRejected(ClusterView view) {
+        List<Address> all = candidates(view);
+        return failures.keySet().containsAll(all)
+                && 2
+                                * all.stream()
+                                        .map(failures::get)
+                                        .filter(NodeRound::isRejection)
+                                        .count()
+                        > all.size();
+    }
+
+    boolean anyRejected() {
+        return failures.values().stream().anyMatch(NodeRound::isRejection);
+    }
+
+    private static boolean isRejection(Closed cause) {
+        return cause.code() == ErrorCode.UNAUTHENTICATED;
     }
 
     String describe() {

@@ -124,6 +124,11 @@ public final class OffsetLookup {
                 refuseAll(Failures.closed("client"));
                 return;
             }
+            LograftException login = metadata.loginFailure();
+            if (login != null) {
+                refuseAll(login);
+                return;
+            }
             Map<Integer, List<TopicIdPartition>> byLeader = new LinkedHashMap<>();
             for (TopicIdPartition id : List.copyOf(open.keySet())) {
                 PartitionView partition = metadata.view().partition(id);

@@ -36,6 +36,7 @@ final class PartitionFetch {
     private boolean reported;
     private boolean paused;
     private boolean identified;
+    private boolean denied;
 
     PartitionFetch(TopicPartition partition) {
         this.partition = partition;
@@ -112,6 +113,7 @@ final class PartitionFetch {
         lastEpoch = newLastEpoch;
         lookup = null;
         failures = 0;
+        denied = false;
         notBeforeMs = nowMs;
         proceed(nowMs);
     }
@@ -170,6 +172,13 @@ final class PartitionFetch {
         notBeforeMs = nowMs + pauseMs;
         waitingSinceMs = nowMs;
         state = State.WAITING;
+    }
+
+    /** Returns whether it was denied before. */
+    boolean setDenied(boolean now) {
+        boolean before = denied;
+        denied = now;
+        return before;
     }
 
     /** There is no reason to wait any longer. */

@@ -198,7 +198,8 @@ final class PartitionSender {
             putBack(batch);
         } else {
             hole = true;
-            outcomes.failed(batch, why);
+            boolean unknown = why.code() == ErrorCode.NOT_ALLOWED && batch.isUncertain();
+            outcomes.failed(batch, unknown ? Failures.unknownAfter(queue.partition(), why) : why);
         }
         settleIfAllAnswered(nowMs);
     }
@@ -250,6 +251,29 @@ final class PartitionSender {
         hole = false;
         failures = 0;
         notBeforeMs = 0;
+    }
+
+    /** Access is denied: fails all that is not in flight. The sequence is kept, because access may come back. */
+    void deny(LograftException why, long nowMs) {
+        List<ProducerBatch> failed = new ArrayList<>(retry);
+        if (!retry.isEmpty()) {
+            retry.clear();
+            hole = true;
+            settling = true;
+            settleIfAllAnswered(nowMs);
+        }
+        failed.addAll(unsentCreatedBefore(Long.MAX_VALUE));
+        failed.forEach(batch ->
+                outcomes.failed(batch, batch.isUncertain() ? Failures.unknownAfter(queue.partition(), why) : why));
+    }
+
+    boolean lacksIdentity() {
+        return identity == null;
+    }
+
+    /** The leader's stream failed before anything was sent on it. */
+    void onRejected(String why) {
+        lastRefusal = why;
     }
 
     /** Fails everything. */

@@ -111,7 +111,13 @@ public final class ProducerCore implements MetadataListener {
                 new Accumulator(settings, compressors, loop.clock(), rng, () -> loop.execute(this::takeSignalled));
         this.usedBytes = accumulator::usedBytes;
         this.identities = new ProducerIdentities(
-                net, loop, metadata, settings.retryBackoff(), rng, () -> pump(List.copyOf(active)));
+                net,
+                loop,
+                metadata,
+                settings.retryBackoff(),
+                rng,
+                () -> pump(List.copyOf(active)),
+                this::onIdentityDenied);
         this.pauses = new BrokerPauses(settings.retryBackoff(), rng);
     }
 
@@ -125,6 +131,12 @@ public final class ProducerCore implements MetadataListener {
         transactions = new ProducerTransactions(
                 transactionalId, transactionTimeoutMs, this, new TransactionCalls(net, loop, metadata, rng), loop);
         return transactions;
+    }
+
+    private void onIdentityDenied(LograftException why) {
+        List.copyOf(active).stream()
+                .filter(PartitionSender::lacksIdentity)
+                .forEach(sender -> sender.deny(why, loop.clock().monotonicMs()));
     }
 
     /** Fails every unacknowledged batch, and sends none of them. */
@@ -265,6 +277,12 @@ public final class ProducerCore implements MetadataListener {
         if (closed || !active.contains(sender)) {
             return;
         }
+        LograftException refusal =
+                metadata.accessFailure(sender.queue().partition().topic());
+        if (refusal != null) {
+            sender.deny(refusal, nowMs);
+            return;
+        }
         ClusterView view = metadata.view();
         PartitionView partition = view.partition(sender.id());
         if (partition == null) {
@@ -300,7 +318,8 @@ public final class ProducerCore implements MetadataListener {
 
     private static boolean isDeleted(PartitionSender sender, ClusterView view) {
         String topic = sender.queue().partition().topic();
-        return view.partition(sender.id()) == null && (view.topic(topic) != null || view.saidUnknown(topic));
+        return view.partition(sender.id()) == null
+                && (view.topic(topic) != null || (view.saidUnknown(topic) && !view.isDenied(topic)));
     }
 
     /** The topic was deleted; a new one of the same name is another topic. */
@@ -454,9 +473,12 @@ public final class ProducerCore implements MetadataListener {
             return;
         }
         counters.streamBroke();
-        pauses.failed(connection.broker(), metadata.view(), nowMs);
+        pauses.failed(connection.broker(), cause, metadata.view(), nowMs);
         metadata.hedge();
         String why = "broker " + connection.broker() + " at " + connection.address() + ": " + cause.message();
+        if (cause.code() == ErrorCode.UNAUTHENTICATED) {
+            connection.waiting().forEach(sender -> sender.onRejected(why));
+        }
         for (PartitionSender sender : List.copyOf(active)) {
             if (sender.connection() == connection) {
                 sender.onLost(why, true, nowMs);
@@ -537,7 +559,7 @@ public final class ProducerCore implements MetadataListener {
         ProduceConnection connection = connections.get(partition.leader());
         return connection != null && (connection.heard() || connection.isReady())
                 ? sender.refusal()
-                : "its leader, broker " + partition.leader() + ", cannot be reached";
+                : pauses.unreachable(partition.leader());
     }
 
     private final class Outcomes implements PartitionSender.Outcomes {

@@ -4,11 +4,13 @@ import io.lograft.base.CallHandler;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
+import io.lograft.base.LograftException;
 import io.lograft.base.Net;
 import io.lograft.base.Rng;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.InitProducerRequest;
 import io.lograft.proto.v1.InitProducerResponse;
+import java.util.function.Consumer;
 
 /**
  * Gets producer ids, one at a time, from any node, until somebody answers. A partition that has spent one (see {@link
@@ -23,18 +25,27 @@ final class ProducerIdentities {
     private final Backoff backoff;
     private final Rng rng;
     private final Runnable onIdentity;
+    private final Consumer<LograftException> onDenied;
     private ProducerIdentity current;
     private boolean asking;
     private boolean closed;
     private int failures;
 
-    ProducerIdentities(Net net, EventLoop loop, MetadataWatch metadata, Backoff backoff, Rng rng, Runnable onIdentity) {
+    ProducerIdentities(
+            Net net,
+            EventLoop loop,
+            MetadataWatch metadata,
+            Backoff backoff,
+            Rng rng,
+            Runnable onIdentity,
+            Consumer<LograftException> onDenied) {
         this.net = net;
         this.loop = loop;
         this.metadata = metadata;
         this.backoff = backoff;
         this.rng = rng;
         this.onIdentity = onIdentity;
+        this.onDenied = onDenied;
     }
 
     /** An identity other than the spent one (null for none); null if it is yet to come, then {@code onIdentity} runs. */
@@ -70,6 +81,11 @@ final class ProducerIdentities {
 
                     @Override
                     public void onFailure(Closed cause) {
+                        if (cause.code() == ErrorCode.NOT_ALLOWED) {
+                            asking = false;
+                            onDenied.accept(Failures.of(cause));
+                            return;
+                        }
                         metadata.onUnusable(node, cause);
                         retry();
                     }

@@ -90,6 +90,11 @@ public final class RecordDeletion {
                 result.completeExceptionally(Failures.closed("client"));
                 return;
             }
+            LograftException refusal = metadata.accessFailure(partition.topic());
+            if (refusal != null) {
+                result.completeExceptionally(refusal);
+                return;
+            }
             PartitionView view = metadata.view().partition(id);
             if (view == null) {
                 result.completeExceptionally(new LograftException(

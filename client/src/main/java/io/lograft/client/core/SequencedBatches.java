@@ -134,11 +134,17 @@ public final class SequencedBatches implements MetadataListener {
         if (closed || !open.contains(sending)) {
             return;
         }
+        LograftException refusal = sending.at == null ? metadata.accessFailure(sending.name.topic()) : null;
+        if (refusal != null) {
+            fail(sending, sending.uncertain ? Failures.unknownAfter(sending.name, refusal) : refusal);
+            return;
+        }
         ClusterView view = metadata.view();
         PartitionView partition = view.partition(sending.id);
         if (partition == null) {
-            if (view.topic(sending.name.topic()) != null || view.saidUnknown(sending.name.topic())) {
-                fail(sending, MetadataWaiters.unknownTopic(sending.name.topic()));
+            String topic = sending.name.topic();
+            if (view.topic(topic) != null || (view.saidUnknown(topic) && !view.isDenied(topic))) {
+                fail(sending, MetadataWaiters.unknownTopic(topic));
             }
             return;
         }
@@ -215,16 +221,9 @@ public final class SequencedBatches implements MetadataListener {
         boolean notYetKnown = code == ErrorCode.UNKNOWN_TOPIC || code == ErrorCode.UNKNOWN_PARTITION;
         if (!code.retriable() && !(notYetKnown && after != null)) {
             LograftException refusal = Failures.of(result.getError());
-            boolean unknown = sending.uncertain && code == ErrorCode.OUT_OF_ORDER_SEQUENCE;
-            fail(
-                    sending,
-                    unknown
-                            ? new LograftException(
-                                    ErrorCode.UNKNOWN_OUTCOME,
-                                    "an attempt for " + sending.name
-                                            + " got no answer and may be in the log; its retry was refused: "
-                                            + refusal.getMessage())
-                            : refusal);
+            boolean unknown =
+                    sending.uncertain && (code == ErrorCode.OUT_OF_ORDER_SEQUENCE || code == ErrorCode.NOT_ALLOWED);
+            fail(sending, unknown ? Failures.unknownAfter(sending.name, refusal) : refusal);
             return;
         }
         if (code.refreshMetadata() && !moved) {

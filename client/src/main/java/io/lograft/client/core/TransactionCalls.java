@@ -92,20 +92,27 @@ public final class TransactionCalls {
                 .setProducer(producer)
                 .setCommit(commit)
                 .build();
-        return new Call<>(
-                        Rpc.END_TRANSACTION,
-                        request,
-                        EndTransactionResponse::getError,
-                        EndTransactionResponse::getCoordinator,
-                        timeoutMs)
-                .start(FIRST_ATTEMPT_MS)
-                .exceptionally(failed -> {
-                    throw new LograftException(
-                            ErrorCode.UNKNOWN_OUTCOME,
-                            "the " + (commit ? "commit" : "abort") + " of transaction '" + producer.getTransactionalId()
-                                    + "' may or may not have taken effect: "
-                                    + Failures.of(failed).getMessage());
-                });
+        var call = new Call<>(
+                Rpc.END_TRANSACTION,
+                request,
+                EndTransactionResponse::getError,
+                EndTransactionResponse::getCoordinator,
+                timeoutMs);
+        return call.start(FIRST_ATTEMPT_MS).exceptionally(failed -> {
+            LograftException why = Failures.of(failed);
+            if (!call.doubted && (why.code() == ErrorCode.NOT_ALLOWED || why.code() == ErrorCode.UNAUTHENTICATED)) {
+                Error.Builder error = Error.newBuilder()
+                        .setCodeValue(why.code().number())
+                        .setMessage(String.valueOf(why.getMessage()));
+                return new Answer<>(
+                        EndTransactionResponse.newBuilder().setError(error).build(), false);
+            }
+            throw new LograftException(
+                    ErrorCode.UNKNOWN_OUTCOME,
+                    "the " + (commit ? "commit" : "abort") + " of transaction '" + producer.getTransactionalId()
+                            + "' may or may not have taken effect: "
+                            + why.getMessage());
+        });
     }
 
     /** Stops retrying. */
@@ -181,7 +188,12 @@ public final class TransactionCalls {
                 result.completeExceptionally(Failures.of(cause));
                 return;
             }
-            doubted |= !cause.refused();
+            doubted |= !cause.refused() && cause.code() != ErrorCode.UNAUTHENTICATED;
+            LograftException login = metadata.loginFailure();
+            if (login != null) {
+                result.completeExceptionally(login);
+                return;
+            }
             retry(cause.message());
         }
 

@@ -67,6 +67,10 @@ public final class BrokerApi {
         this.barrier = new Barrier(cluster.controller(), view);
         this.accessChanges = new AccessChanges(intake);
         view.watch(accessChanges, from -> {});
+        if (chain.authorizer().enforcesAcls()) {
+            groups.onAccessChange();
+            accessChanges.watch(intake, groups::onAccessChange);
+        }
         InitProducerService producerIds = new InitProducerService(cluster.controller(), intake);
         InternalTopicCreation internalTopics =
                 new InternalTopicCreation(cluster.controller(), barrier, cluster.expectedBrokers());

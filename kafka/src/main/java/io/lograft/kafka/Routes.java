@@ -9,6 +9,7 @@ import io.lograft.kafka.offsets.OffsetRoutes;
 import io.lograft.kafka.produce.ProduceRoutes;
 import io.lograft.kafka.request.Route;
 import io.lograft.kafka.sasl.SaslSession;
+import io.lograft.kafka.security.SecurityRoutes;
 import io.lograft.kafka.transaction.TransactionRoutes;
 import io.lograft.kafka.wire.KafkaApi;
 import java.util.List;
@@ -22,6 +23,7 @@ final class Routes {
     private static final Map<Short, Route<?>> BY_KEY = Stream.<List<Route<?>>>of(
                     AdminRoutes.all(),
                     ConfigRoutes.all(),
+                    SecurityRoutes.all(),
                     ProduceRoutes.all(),
                     GroupRoutes.all(),
                     TransactionRoutes.all(),

@@ -2,10 +2,13 @@ package io.lograft.broker.group;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
+import io.lograft.base.Peer;
 import io.lograft.broker.metadata.InternalTopicCreation;
 import io.lograft.broker.metadata.MetadataView;
+import io.lograft.broker.request.Authorizer;
 import io.lograft.broker.request.Call;
 import io.lograft.broker.request.Caller;
+import io.lograft.broker.request.Listener;
 import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.Request;
 import io.lograft.broker.request.RequestChain;
@@ -14,20 +17,27 @@ import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.group.GroupDescription;
+import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.GroupMemberListener;
 import io.lograft.dataplane.api.group.GroupMembership;
+import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.GroupReply;
+import io.lograft.dataplane.api.group.GroupSubscription;
 import io.lograft.dataplane.api.group.GroupSummary;
 import io.lograft.dataplane.api.group.MemberAssignment;
 import io.lograft.dataplane.api.group.MemberRequest;
 import io.lograft.dataplane.api.group.MemberResult;
 import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.dataplane.api.group.RefusedOffset;
+import io.lograft.dataplane.api.group.Subscriber;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.FindCoordinatorResponse;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Requests for the groups that this node coordinates. Thread-safe. */
@@ -46,7 +56,7 @@ public final class GroupApi {
 
     /** The rows of the table of calls. */
     public List<Call<?, ?>> calls(InternalTopicCreation topics) {
-        List<Call<?, ?>> calls = new GroupCalls(coordinator, messages, hints).calls();
+        List<Call<?, ?>> calls = new GroupCalls(coordinator, messages, hints, chain.authorizer()).calls();
         calls.add(new Call<>(
                 Rpc.FIND_COORDINATOR,
                 RequestKind.FIND_COORDINATOR,
@@ -68,7 +78,8 @@ public final class GroupApi {
     /** As {@link GroupCoordinator#join}. Returns null if the chain refuses, after telling the listener. */
     public @Nullable GroupMembership join(
             Caller caller, EventLoop loop, MemberStart start, GroupMemberListener listener) {
-        Request request = chain.admit(caller, RequestKind.JOIN_GROUP, Resource.group(start.group()), 0, loop);
+        Request request =
+                chain.admit(caller, RequestKind.JOIN_GROUP, resources(start.group(), start.subscription()), 0, loop);
         GroupMemberListener counted = new CountedJoin(request, listener);
         Refusal refusal = request.refusal();
         if (refusal != null) {
@@ -78,21 +89,59 @@ public final class GroupApi {
         return coordinator.join(start, counted);
     }
 
-    /** Runs a member's commit through the chain; {@code commit} passes it to the membership. */
+    /** Why the caller may not be, or no longer be, a member with this subscription; null if it may. */
+    public @Nullable Refusal membershipRefusal(Caller caller, String group, GroupSubscription subscription) {
+        return resources(group, subscription).stream()
+                .map(resource -> chain.authorize(caller, RequestKind.JOIN_GROUP, resource))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static List<Resource> resources(String group, GroupSubscription subscription) {
+        return Stream.concat(
+                        Resource.group(group).stream(),
+                        subscription.topics().stream().limit(GroupLimits.TOPICS).map(Resource.Topic::new))
+                .toList();
+    }
+
+    /** Whose rights limit this caller's patterns. */
+    public Subscriber subscriber(Caller caller) {
+        return chain.authorizer().enforcesAcls()
+                ? new Subscriber(caller.peer().principal(), caller.peer().host())
+                : Subscriber.UNRESTRICTED;
+    }
+
+    /** Matches the patterns of all members again. */
+    public void onAccessChange() {
+        coordinator.restrictPatterns((subscriber, topic) -> chain.authorizer()
+                .allows(
+                        new Caller(new Peer(subscriber.host() + ":0", subscriber.principal()), Listener.DEFAULT, ""),
+                        RequestKind.JOIN_GROUP,
+                        new Resource.Topic(topic)));
+    }
+
+    public VisibleTopics visibleTo(Caller caller) {
+        return new VisibleTopics(chain.authorizer(), caller);
+    }
+
+    /** Runs a member's commit through the chain; {@code commit} passes the authorized offsets to the membership. */
     public void commit(
             Caller caller,
             EventLoop loop,
             String group,
-            Consumer<GroupReply<List<RefusedOffset>>> commit,
+            List<GroupOffset> offsets,
+            BiConsumer<List<GroupOffset>, GroupReply<List<RefusedOffset>>> commit,
             GroupReply<List<RefusedOffset>> reply) {
+        Request request = chain.admit(caller, RequestKind.COMMIT_OFFSETS, Resource.group(group), 0, loop);
         run(
-                chain.admit(caller, RequestKind.COMMIT_OFFSETS, Resource.group(group), 0, loop),
-                commit,
+                request,
+                counted -> AuthorizedOffsets.of(offsets, request).commit(commit, counted),
                 refused -> refused.isEmpty() ? ErrorCode.NONE : refused.get(0).error(),
                 reply);
     }
 
-    /** As {@link GroupCoordinator#serve}. The errors of Kafka's protocols are counted by its front end. */
+    /** As {@link GroupCoordinator#serve}. Kafka's front end authorizes the topics, by name, and counts the errors of its protocols. */
     public <T> void serve(
             Caller caller,
             EventLoop loop,
@@ -106,27 +155,42 @@ public final class GroupApi {
                 reply);
     }
 
-    /** As {@link GroupCoordinator#list}. */
+    /** As {@link GroupCoordinator#list}, without the groups that the caller may not see. */
     public void list(Caller caller, EventLoop loop, GroupReply<List<GroupSummary>> reply) {
         run(
-                chain.admit(caller, RequestKind.LIST_GROUPS, Resource.cluster(), 0, loop),
+                chain.admit(caller, RequestKind.LIST_GROUPS, List.of(), 0, loop),
                 coordinator::list,
                 groups -> ErrorCode.NONE,
-                reply);
+                new GroupReply<List<GroupSummary>>() {
+                    @Override
+                    public void onReply(List<GroupSummary> groups) {
+                        reply.onReply(listed(groups, chain.authorizer(), caller));
+                    }
+
+                    @Override
+                    public void onError(ErrorCode error, String message, LeaderHint told) {
+                        reply.onError(error, message, told);
+                    }
+                });
     }
 
-    /** As {@link GroupCoordinator#describe}. */
+    /** Describe on the cluster shows all groups. */
+    static List<GroupSummary> listed(List<GroupSummary> groups, Authorizer authorizer, Caller caller) {
+        return authorizer.allows(caller, RequestKind.LIST_GROUPS, new Resource.Cluster())
+                ? groups
+                : groups.stream()
+                        .filter(group ->
+                                authorizer.allows(caller, RequestKind.LIST_GROUPS, new Resource.Group(group.group())))
+                        .toList();
+    }
+
+    /** As {@link GroupCoordinator#describe}. The front end must hide what is not {@link #visibleTo} the caller. */
     public void describe(Caller caller, EventLoop loop, String group, GroupReply<GroupDescription> reply) {
         run(
                 chain.admit(caller, RequestKind.DESCRIBE_GROUP, Resource.group(group), 0, loop),
                 counted -> coordinator.describe(group, counted),
                 found -> ErrorCode.NONE,
                 reply);
-    }
-
-    public boolean allows(Caller caller, RequestKind kind, String group) {
-        return Resource.group(group).stream()
-                .allMatch(resource -> chain.authorizer().allows(caller, kind, resource));
     }
 
     private static <T> void run(

@@ -5,9 +5,12 @@ import io.lograft.base.CallType;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.request.Authorizer;
 import io.lograft.broker.request.Call;
+import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Hints;
 import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.Request;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.api.LeaderHint;
@@ -31,8 +34,10 @@ import io.lograft.proto.v1.FetchOffsetsRequest;
 import io.lograft.proto.v1.FetchOffsetsResponse;
 import io.lograft.proto.v1.ListGroupsRequest;
 import io.lograft.proto.v1.ListGroupsResponse;
+import io.lograft.proto.v1.TopicPartitions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** The table of what is asked of groups from outside, passed on to their coordinator. Thread-safe. */
@@ -40,8 +45,10 @@ final class GroupCalls {
     private final GroupCoordinator coordinator;
     private final GroupMessages messages;
     private final CoordinatorHints hints;
+    private final Authorizer authorizer;
 
-    GroupCalls(GroupCoordinator coordinator, GroupMessages messages, CoordinatorHints hints) {
+    GroupCalls(GroupCoordinator coordinator, GroupMessages messages, CoordinatorHints hints, Authorizer authorizer) {
+        this.authorizer = authorizer;
         this.coordinator = coordinator;
         this.messages = messages;
         this.hints = hints;
@@ -49,8 +56,8 @@ final class GroupCalls {
 
     /** How to ask the coordinator. */
     private interface Question<Q, T> {
-        /** @throws LograftException the request is malformed */
-        void ask(Q request, GroupReply<T> reply);
+        /** @throws LograftException the request is malformed, or names a topic that is denied */
+        void ask(Q request, Request context, GroupReply<T> reply);
     }
 
     /** How to tell an error. */
@@ -66,9 +73,10 @@ final class GroupCalls {
                 ListGroupsResponse::getError,
                 request -> "",
                 this::list,
-                groups -> ListGroupsResponse.newBuilder()
-                        .addAllGroups(
-                                groups.stream().map(GroupMessages::summary).toList())
+                (groups, caller) -> ListGroupsResponse.newBuilder()
+                        .addAllGroups(GroupApi.listed(groups, authorizer, caller).stream()
+                                .map(GroupMessages::summary)
+                                .toList())
                         .build(),
                 (error, hint) -> ListGroupsResponse.newBuilder().setError(error).build()));
         calls.add(call(
@@ -77,7 +85,7 @@ final class GroupCalls {
                 DescribeGroupResponse::getError,
                 DescribeGroupRequest::getGroup,
                 this::describe,
-                messages::description,
+                (group, caller) -> messages.description(group, new VisibleTopics(authorizer, caller)),
                 (error, hint) -> DescribeGroupResponse.newBuilder()
                         .setError(error)
                         .setCoordinator(hint)
@@ -88,7 +96,7 @@ final class GroupCalls {
                 DeleteGroupResponse::getError,
                 DeleteGroupRequest::getGroup,
                 this::delete,
-                nothing -> DeleteGroupResponse.getDefaultInstance(),
+                (nothing, caller) -> DeleteGroupResponse.getDefaultInstance(),
                 (error, hint) -> DeleteGroupResponse.newBuilder()
                         .setError(error)
                         .setCoordinator(hint)
@@ -104,8 +112,8 @@ final class GroupCalls {
                 FetchOffsetsResponse::getError,
                 FetchOffsetsRequest::getGroup,
                 this::fetchOffsets,
-                offsets -> FetchOffsetsResponse.newBuilder()
-                        .addAllOffsets(messages.offsetMessages(offsets))
+                (offsets, caller) -> FetchOffsetsResponse.newBuilder()
+                        .addAllOffsets(messages.offsetMessages(new VisibleTopics(authorizer, caller).offsets(offsets)))
                         .build(),
                 (error, hint) -> FetchOffsetsResponse.newBuilder()
                         .setError(error)
@@ -117,7 +125,7 @@ final class GroupCalls {
                 CommitOffsetsResponse::getError,
                 CommitOffsetsRequest::getGroup,
                 this::commitOffsets,
-                refused -> CommitOffsetsResponse.newBuilder()
+                (refused, caller) -> CommitOffsetsResponse.newBuilder()
                         .addAllRefused(GroupMessages.refused(refused))
                         .build(),
                 (error, hint) -> CommitOffsetsResponse.newBuilder()
@@ -130,27 +138,27 @@ final class GroupCalls {
                 DeleteOffsetsResponse::getError,
                 DeleteOffsetsRequest::getGroup,
                 this::deleteOffsets,
-                nothing -> DeleteOffsetsResponse.getDefaultInstance(),
+                (nothing, caller) -> DeleteOffsetsResponse.getDefaultInstance(),
                 (error, hint) -> DeleteOffsetsResponse.newBuilder()
                         .setError(error)
                         .setCoordinator(hint)
                         .build()));
     }
 
-    private void list(ListGroupsRequest request, GroupReply<List<GroupSummary>> reply) {
+    private void list(ListGroupsRequest request, Request context, GroupReply<List<GroupSummary>> reply) {
         coordinator.list(reply);
     }
 
-    private void describe(DescribeGroupRequest request, GroupReply<GroupDescription> reply) {
+    private void describe(DescribeGroupRequest request, Request context, GroupReply<GroupDescription> reply) {
         coordinator.describe(request.getGroup(), reply);
     }
 
-    private void delete(DeleteGroupRequest request, GroupReply<Void> reply) {
+    private void delete(DeleteGroupRequest request, Request context, GroupReply<Void> reply) {
         coordinator.delete(request.getGroup(), reply);
     }
 
-    private void fetchOffsets(FetchOffsetsRequest request, GroupReply<List<GroupOffset>> reply) {
-        List<TopicIdPartition> partitions = GroupMessages.partitions(request.getPartitionsList());
+    private void fetchOffsets(FetchOffsetsRequest request, Request context, GroupReply<List<GroupOffset>> reply) {
+        List<TopicIdPartition> partitions = authorized(request.getPartitionsList(), context);
         if (request.getRequireStable()) {
             coordinator.fetchStableOffsets(request.getGroup(), partitions, reply);
         } else {
@@ -158,12 +166,25 @@ final class GroupCalls {
         }
     }
 
-    private void commitOffsets(CommitOffsetsRequest request, GroupReply<List<RefusedOffset>> reply) {
-        coordinator.commitOffsets(request.getGroup(), GroupMessages.offsets(request.getOffsetsList()), reply);
+    private void commitOffsets(CommitOffsetsRequest request, Request context, GroupReply<List<RefusedOffset>> reply) {
+        AuthorizedOffsets.of(GroupMessages.offsets(request.getOffsetsList()), context)
+                .commit((allowed, answer) -> coordinator.commitOffsets(request.getGroup(), allowed, answer), reply);
     }
 
-    private void deleteOffsets(DeleteOffsetsRequest request, GroupReply<Void> reply) {
-        coordinator.deleteOffsets(request.getGroup(), GroupMessages.partitions(request.getPartitionsList()), reply);
+    private void deleteOffsets(DeleteOffsetsRequest request, Request context, GroupReply<Void> reply) {
+        coordinator.deleteOffsets(request.getGroup(), authorized(request.getPartitionsList(), context), reply);
+    }
+
+    private static List<TopicIdPartition> authorized(List<TopicPartitions> topics, Request context) {
+        List<TopicIdPartition> partitions = GroupMessages.partitions(topics);
+        for (TopicIdPartition partition : partitions) {
+            var denied = context.refusal(partition);
+            // An unknown topic has no offsets.
+            if (denied != null && !denied.code().refreshMetadata()) {
+                throw new LograftException(denied.code(), denied.message());
+            }
+        }
+        return partitions;
     }
 
     private <Q extends Message, P extends Message, T> Call<Q, P> call(
@@ -172,15 +193,15 @@ final class GroupCalls {
             Function<P, Error> errorOf,
             Function<Q, String> group,
             Question<Q, T> question,
-            Function<T, P> response,
+            BiFunction<T, Caller, P> response,
             Refusal<P> refusal) {
         Function<Q, List<Resource>> resources =
-                request -> kind == RequestKind.LIST_GROUPS ? Resource.cluster() : Resource.group(group.apply(request));
+                request -> kind == RequestKind.LIST_GROUPS ? List.of() : Resource.group(group.apply(request));
         return new Call<>(type, kind, resources, errorOf, (request, context, reply) -> {
             GroupReply<T> answer = new GroupReply<>() {
                 @Override
                 public void onReply(T answered) {
-                    reply.reply(response.apply(answered));
+                    reply.reply(response.apply(answered, context.caller()));
                 }
 
                 @Override
@@ -193,7 +214,7 @@ final class GroupCalls {
                 }
             };
             try {
-                question.ask(request, answer);
+                question.ask(request, context, answer);
             } catch (LograftException malformed) {
                 answer.onError(malformed.code(), malformed.getMessage(), LeaderHint.UNKNOWN);
             }

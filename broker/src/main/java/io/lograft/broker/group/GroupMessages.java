@@ -12,6 +12,7 @@ import io.lograft.dataplane.api.group.GroupSummary;
 import io.lograft.dataplane.api.group.MemberAssignment;
 import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.dataplane.api.group.RefusedOffset;
+import io.lograft.dataplane.api.group.Subscriber;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.v1.Assignment;
@@ -39,7 +40,7 @@ public final class GroupMessages {
 
     // ---- what clients say
 
-    public static MemberStart start(io.lograft.proto.v1.MemberStart start, String host) {
+    public static MemberStart start(io.lograft.proto.v1.MemberStart start, String host, Subscriber subscriber) {
         return new MemberStart(
                 start.getGroup(),
                 start.getMemberId(),
@@ -48,14 +49,14 @@ public final class GroupMessages {
                 start.getClientId(),
                 host,
                 start.getRack(),
-                subscription(start.getSubscription()),
+                subscription(start.getSubscription(), subscriber),
                 start.getAssignor(),
                 Integer.toUnsignedLong(start.getSessionTimeoutMs()),
                 Integer.toUnsignedLong(start.getRebalanceTimeoutMs()));
     }
 
-    public static GroupSubscription subscription(Subscription subscription) {
-        return new GroupSubscription(subscription.getTopicsList(), subscription.getPattern());
+    public static GroupSubscription subscription(Subscription subscription, Subscriber subscriber) {
+        return new GroupSubscription(subscription.getTopicsList(), subscription.getPattern(), subscriber);
     }
 
     /** @throws LograftException {@code INVALID_REQUEST}: too many, or a malformed id */
@@ -147,19 +148,21 @@ public final class GroupMessages {
                 .build();
     }
 
-    public DescribeGroupResponse description(GroupDescription group) {
+    DescribeGroupResponse description(GroupDescription group, VisibleTopics visible) {
         return DescribeGroupResponse.newBuilder()
                 .setGroup(group.group())
                 .setState(state(group.state()))
                 .setType(type(group.type()))
                 .setGroupEpoch(group.groupEpoch())
                 .setAssignor(group.assignor())
-                .addAllMembers(group.members().stream().map(this::member).toList())
-                .addAllOffsets(offsetMessages(group.offsets()))
+                .addAllMembers(group.members().stream()
+                        .map(member -> member(member, visible))
+                        .toList())
+                .addAllOffsets(offsetMessages(visible.offsets(group.offsets())))
                 .build();
     }
 
-    private GroupMember member(GroupDescription.Member member) {
+    private GroupMember member(GroupDescription.Member member, VisibleTopics visible) {
         MemberStart start = member.start();
         return GroupMember.newBuilder()
                 .setMemberId(start.memberId())
@@ -168,10 +171,10 @@ public final class GroupMessages {
                 .setClientHost(start.clientHost())
                 .setRack(start.rack())
                 .setSubscription(Subscription.newBuilder()
-                        .addAllTopics(start.subscription().topics())
+                        .addAllTopics(visible.names(start.subscription().topics()))
                         .setPattern(start.subscription().pattern()))
-                .addAllAssigned(byTopic(member.assigned()))
-                .addAllTarget(byTopic(member.target()))
+                .addAllAssigned(byTopic(visible.partitions(member.assigned())))
+                .addAllTarget(byTopic(visible.partitions(member.target())))
                 .build();
     }
 

@@ -145,6 +145,8 @@ public final class MemberChecks {
     /** With the topics in order, each once. */
     static GroupSubscription inOrder(GroupSubscription subscription) {
         return new GroupSubscription(
-                subscription.topics().stream().sorted().distinct().toList(), subscription.pattern());
+                subscription.topics().stream().sorted().distinct().toList(),
+                subscription.pattern(),
+                subscription.subscriber());
     }
 }

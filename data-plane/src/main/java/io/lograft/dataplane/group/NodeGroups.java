@@ -18,6 +18,7 @@ import io.lograft.dataplane.api.group.MemberRequest;
 import io.lograft.dataplane.api.group.MemberResult;
 import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.dataplane.api.group.RefusedOffset;
+import io.lograft.dataplane.api.group.TopicAccess;
 import io.lograft.dataplane.api.group.TopicCatalog;
 import io.lograft.dataplane.api.group.TransactionRef;
 import io.lograft.dataplane.coordinator.Shard;
@@ -54,6 +55,7 @@ public final class NodeGroups implements GroupCoordinator, ShardHost<GroupsImage
     private final Map<Integer, GroupShard> shards = new ConcurrentHashMap<>();
     private final GroupCounters counters = new GroupCounters();
     private volatile TopicCatalog topics;
+    private volatile TopicAccess access = TopicAccess.ALL;
 
     /**
      * Coordinates nothing yet.
@@ -84,6 +86,7 @@ public final class NodeGroups implements GroupCoordinator, ShardHost<GroupsImage
     public Tenant lead(Shard<GroupsImage> shard, EventLoop loop) {
         GroupShard led = new GroupShard(shard, loop, limits, counters, over -> shards.remove(shard.partition(), over));
         shards.put(shard.partition(), led);
+        led.subscribedTopics().restrict(access);
         // Topics are read after that line: whatever is newer comes by apply.
         led.begin(topics);
         return led;
@@ -100,6 +103,14 @@ public final class NodeGroups implements GroupCoordinator, ShardHost<GroupsImage
         topics = newer;
         Set<String> changed = older == null ? new HashSet<>(newer.names()) : changed(older, newer);
         shards.values().forEach(shard -> shard.loop().execute(() -> shard.onTopics(newer, changed)));
+    }
+
+    @Override
+    public void restrictPatterns(TopicAccess newer) {
+        access = newer;
+        shards.values()
+                .forEach(shard ->
+                        shard.loop().execute(() -> shard.subscribedTopics().restrict(newer)));
     }
 
     private static Set<String> changed(TopicCatalog older, TopicCatalog newer) {

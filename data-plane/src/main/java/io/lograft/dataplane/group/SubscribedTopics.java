@@ -3,6 +3,8 @@ package io.lograft.dataplane.group;
 import io.lograft.base.EventLoop;
 import io.lograft.base.TopicId;
 import io.lograft.dataplane.api.group.GroupSubscription;
+import io.lograft.dataplane.api.group.Subscriber;
+import io.lograft.dataplane.api.group.TopicAccess;
 import io.lograft.dataplane.api.group.TopicCatalog;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +23,7 @@ final class SubscribedTopics {
     private final EventLoop loop;
     private final Map<String, PatternTopics> patterns = new HashMap<>();
     private TopicCatalog catalog;
+    private TopicAccess access = TopicAccess.ALL;
     private boolean matching;
 
     SubscribedTopics(EventLoop loop) {
@@ -34,6 +37,12 @@ final class SubscribedTopics {
             bytes += pattern.bytes();
         }
         return bytes;
+    }
+
+    /** Rights have changed, and with them what patterns match. */
+    void restrict(TopicAccess newer) {
+        access = newer;
+        patterns.values().forEach(pattern -> pattern.users().forEach(LiveGroup::rebalanceSoon));
     }
 
     /** Null before the first metadata. */
@@ -73,7 +82,11 @@ final class SubscribedTopics {
                 PatternTopics pattern = patterns.computeIfAbsent(subscription.pattern(), this::begin);
                 pattern.users().add(group);
                 complete &= pattern.isMatched();
-                pattern.names().forEach(name -> add(named, name));
+                Subscriber subscriber = subscription.subscriber();
+                pattern.names().stream()
+                        .filter(name ->
+                                subscriber.equals(Subscriber.UNRESTRICTED) || access.mayDescribe(subscriber, name))
+                        .forEach(name -> add(named, name));
             }
             topics.put(subscription, List.copyOf(named.values()));
         }

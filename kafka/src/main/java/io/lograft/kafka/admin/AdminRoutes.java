@@ -4,12 +4,9 @@ import io.lograft.kafka.request.Route;
 import io.lograft.kafka.wire.KafkaApi;
 import java.util.List;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
-import org.apache.kafka.common.message.CreateAclsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
-import org.apache.kafka.common.message.DeleteAclsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
-import org.apache.kafka.common.message.DescribeAclsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeQuorumRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
@@ -38,9 +35,6 @@ public final class AdminRoutes {
                         new ListPartitionReassignmentsHandler()),
                 new Route<>(KafkaApi.DESCRIBE_QUORUM, DescribeQuorumRequestData::new, new DescribeQuorumHandler()),
                 new Route<>(
-                        KafkaApi.UNREGISTER_BROKER, UnregisterBrokerRequestData::new, new UnregisterBrokerHandler()),
-                new Route<>(KafkaApi.DESCRIBE_ACLS, DescribeAclsRequestData::new, AclHandlers::describe),
-                new Route<>(KafkaApi.CREATE_ACLS, CreateAclsRequestData::new, AclHandlers::create),
-                new Route<>(KafkaApi.DELETE_ACLS, DeleteAclsRequestData::new, AclHandlers::delete));
+                        KafkaApi.UNREGISTER_BROKER, UnregisterBrokerRequestData::new, new UnregisterBrokerHandler()));
     }
 }

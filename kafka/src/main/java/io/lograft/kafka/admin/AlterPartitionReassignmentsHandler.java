@@ -1,5 +1,7 @@
 package io.lograft.kafka.admin;
 
+import io.lograft.broker.request.RequestKind;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.AdminError;
 import io.lograft.kafka.request.AdminRequests;
 import io.lograft.kafka.request.KafkaHandler;
@@ -28,6 +30,10 @@ final class AlterPartitionReassignmentsHandler implements KafkaHandler<AlterPart
         AlterPartitionReassignmentsResponseData response = new AlterPartitionReassignmentsResponseData()
                 .setAllowReplicationFactorChange(message.allowReplicationFactorChange())
                 .setErrorMessage(null);
+        if (Access.deniesCluster(request, RequestKind.ALTER_PARTITION_REASSIGNMENTS)) {
+            return CompletableFuture.completedFuture(
+                    response.setErrorCode(request.error(Errors.CLUSTER_AUTHORIZATION_FAILED)));
+        }
         List<Change> changes = new ArrayList<>();
         for (ReassignableTopic topic : message.topics()) {
             ReassignableTopicResponse results = new ReassignableTopicResponse().setName(topic.name());

@@ -1,6 +1,8 @@
 package io.lograft.kafka.admin;
 
 import io.lograft.base.TopicId;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.Resource;
 import io.lograft.kafka.config.ConfigValues;
 import io.lograft.kafka.request.AdminError;
 import io.lograft.kafka.request.AdminRequests;
@@ -121,6 +123,11 @@ final class CreateTopicsHandler implements KafkaHandler<CreateTopicsRequestData>
     }
 
     private static CreatableTopicResult describe(CreatableTopicResult result, Topic topic, KafkaRequest request) {
+        result.setTopicId(TopicRef.uuid(TopicId.fromBytes(topic.getId().toByteArray())));
+        if (!request.broker()
+                .allows(request.caller(), RequestKind.DESCRIBE_CONFIG, new Resource.Topic(topic.getName()))) {
+            return result.setTopicConfigErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
+        }
         for (ConfigEntry entry : request.broker().topicCreation().settingsOf(topic)) {
             result.configs()
                     .add(new CreatableTopicConfigs()
@@ -132,8 +139,7 @@ final class CreateTopicsHandler implements KafkaHandler<CreateTopicsRequestData>
         if (!request.responseBudget().admits(result)) {
             result.setConfigs(List.of()).setTopicConfigErrorCode(Errors.THROTTLING_QUOTA_EXCEEDED.code());
         }
-        return result.setTopicId(TopicRef.uuid(TopicId.fromBytes(topic.getId().toByteArray())))
-                .setNumPartitions(topic.getPartitionsCount())
+        return result.setNumPartitions(topic.getPartitionsCount())
                 .setReplicationFactor((short) topic.getPartitions(0).getReplicasCount());
     }
 }

@@ -2,7 +2,9 @@ package io.lograft.kafka.admin;
 
 import io.lograft.base.TopicId;
 import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.RequestKind;
 import io.lograft.kafka.metadata.MetadataAccess;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.AdminError;
 import io.lograft.kafka.request.AdminRequests;
 import io.lograft.kafka.request.KafkaHandler;
@@ -64,7 +66,7 @@ final class DeleteTopicsHandler implements KafkaHandler<DeleteTopicsRequestData>
         if (topic == null) {
             return new AdminError(Errors.UNKNOWN_TOPIC_ID, "no topic has the ID " + result.topicId()).completed();
         }
-        if (!MetadataAccess.mayDescribe(request, topic.name())) {
+        if (Access.deniesTopic(request, RequestKind.DESCRIBE_TOPICS, topic.name())) {
             return new AdminError(Errors.TOPIC_AUTHORIZATION_FAILED, null).completed();
         }
         return call(

@@ -1,5 +1,7 @@
 package io.lograft.kafka.admin;
 
+import io.lograft.broker.request.RequestKind;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.AdminError;
 import io.lograft.kafka.request.AdminRequests;
 import io.lograft.kafka.request.KafkaHandler;
@@ -26,6 +28,10 @@ final class DescribeQuorumHandler implements KafkaHandler<DescribeQuorumRequestD
     @Override
     public CompletableFuture<DescribeQuorumResponseData> handle(
             DescribeQuorumRequestData message, KafkaRequest request) {
+        if (Access.deniesCluster(request, RequestKind.DESCRIBE_CLUSTER)) {
+            return CompletableFuture.completedFuture(
+                    new DescribeQuorumResponseData().setErrorCode(request.error(Errors.CLUSTER_AUTHORIZATION_FAILED)));
+        }
         return AdminRequests.call(
                         request,
                         Rpc.DESCRIBE_CLUSTER,

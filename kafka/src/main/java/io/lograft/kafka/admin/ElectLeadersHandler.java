@@ -3,6 +3,7 @@ package io.lograft.kafka.admin;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.kafka.metadata.MetadataAccess;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.AdminError;
 import io.lograft.kafka.request.AdminRequests;
 import io.lograft.kafka.request.KafkaHandler;
@@ -33,7 +34,7 @@ final class ElectLeadersHandler implements KafkaHandler<ElectLeadersRequestData>
     @Override
     public CompletableFuture<ElectLeadersResponseData> handle(ElectLeadersRequestData message, KafkaRequest request) {
         boolean unclean = message.electionType() == UNCLEAN;
-        if (!MetadataAccess.mayRunOnCluster(request, RequestKind.ELECT_LEADERS)) {
+        if (Access.deniesCluster(request, RequestKind.ELECT_LEADERS)) {
             return refuse(message, Errors.CLUSTER_AUTHORIZATION_FAILED, request);
         }
         if (!unclean && message.electionType() != PREFERRED) {

@@ -1,7 +1,7 @@
 package io.lograft.kafka.admin;
 
 import io.lograft.broker.request.RequestKind;
-import io.lograft.kafka.metadata.MetadataAccess;
+import io.lograft.broker.request.Resource;
 import io.lograft.kafka.request.AdminError;
 import io.lograft.kafka.request.AdminRequests;
 import io.lograft.kafka.request.KafkaHandler;
@@ -20,9 +20,10 @@ final class UnregisterBrokerHandler implements KafkaHandler<UnregisterBrokerRequ
     public CompletableFuture<UnregisterBrokerResponseData> handle(
             UnregisterBrokerRequestData message, KafkaRequest request) {
         // The broker has one code for a missing permission and for a broker that is still needed.
-        Errors refused = MetadataAccess.mayRunOnCluster(request, RequestKind.UNREGISTER_BROKER)
-                ? Errors.INVALID_REQUEST
-                : Errors.CLUSTER_AUTHORIZATION_FAILED;
+        Errors refused =
+                request.broker().allows(request.caller(), RequestKind.UNREGISTER_BROKER, new Resource.Cluster())
+                        ? Errors.INVALID_REQUEST
+                        : Errors.CLUSTER_AUTHORIZATION_FAILED;
         return AdminRequests.call(
                         request,
                         Rpc.UNREGISTER_BROKER,

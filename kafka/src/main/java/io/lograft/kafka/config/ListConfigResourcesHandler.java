@@ -2,6 +2,7 @@ package io.lograft.kafka.config;
 
 import io.lograft.broker.request.RequestKind;
 import io.lograft.kafka.metadata.MetadataAccess;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.KafkaHandler;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.metadata.image.ClusterImage;
@@ -28,7 +29,7 @@ final class ListConfigResourcesHandler implements KafkaHandler<ListConfigResourc
             ListConfigResourcesRequestData message, KafkaRequest request) {
         return MetadataAccess.current(request).thenApply(image -> {
             ListConfigResourcesResponseData response = new ListConfigResourcesResponseData();
-            if (!MetadataAccess.mayRunOnCluster(request, RequestKind.DESCRIBE_CONFIG)) {
+            if (Access.deniesCluster(request, RequestKind.DESCRIBE_CONFIG)) {
                 return response.setErrorCode(request.error(Errors.CLUSTER_AUTHORIZATION_FAILED));
             }
             if (!TYPES.containsAll(message.resourceTypes())) {

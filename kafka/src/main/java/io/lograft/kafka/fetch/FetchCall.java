@@ -6,6 +6,7 @@ import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.partition.PartitionApi;
 import io.lograft.broker.request.Request;
+import io.lograft.broker.request.RequestKind;
 import io.lograft.dataplane.api.FetchSubscription;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.kafka.request.KafkaRequest;
@@ -193,7 +194,9 @@ final class FetchCall {
             // The internal topic has another format than Kafka's, which tools would misread.
             result.fail(
                     partition,
-                    found == null ? partition.key.topic().missing(image) : Errors.TOPIC_AUTHORIZATION_FAILED,
+                    found == null
+                            ? partition.key.topic().missing(request, RequestKind.FETCH)
+                            : Errors.TOPIC_AUTHORIZATION_FAILED,
                     LeaderHint.UNKNOWN);
             memory.release();
             due = true;

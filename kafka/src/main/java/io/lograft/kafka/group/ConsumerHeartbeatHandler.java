@@ -5,6 +5,7 @@ import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.dataplane.api.group.MemberRequest;
 import io.lograft.dataplane.api.group.MemberRequest.ConsumerHeartbeat;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.KafkaHandler;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.TopicRef;
@@ -12,6 +13,7 @@ import io.lograft.metadata.image.GroupSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -31,6 +33,18 @@ final class ConsumerHeartbeatHandler implements KafkaHandler<ConsumerGroupHeartb
     @Override
     public CompletableFuture<ConsumerGroupHeartbeatResponseData> handle(
             ConsumerGroupHeartbeatRequestData message, KafkaRequest request) {
+        RequestKind kind = kind(message.memberEpoch());
+        if (Access.deniesGroup(request, kind, message.groupId())) {
+            return refuse(Errors.GROUP_AUTHORIZATION_FAILED, "", request);
+        }
+        for (String topic : Objects.requireNonNullElse(message.subscribedTopicNames(), List.<String>of())) {
+            if (Access.deniesTopic(request, kind, topic)) {
+                return refuse(
+                        Errors.TOPIC_AUTHORIZATION_FAILED,
+                        "subscribing to topic '" + topic + "' needs Describe on it",
+                        request);
+            }
+        }
         String problem = problem(message, request.version());
         if (problem != null) {
             return refuse(Errors.INVALID_REQUEST, problem, request);
@@ -47,7 +61,8 @@ final class ConsumerHeartbeatHandler implements KafkaHandler<ConsumerGroupHeartb
                 message.rebalanceTimeoutMs(),
                 message.subscribedTopicNames(),
                 message.subscribedTopicRegex(),
-                assignor == null ? null : ASSIGNORS.get(assignor));
+                assignor == null ? null : ASSIGNORS.get(assignor),
+                request.broker().groups().subscriber(request.caller()));
         var config = new MemberRequest.GroupConfig(
                 GroupSettings.sessionTimeoutMs(request.image(), message.groupId()),
                 GroupSettings.heartbeatIntervalMs(request.image(), message.groupId()));
@@ -60,8 +75,7 @@ final class ConsumerHeartbeatHandler implements KafkaHandler<ConsumerGroupHeartb
                 settings,
                 config,
                 owned(message));
-        return CoordinatorCalls.serve(request, kind(message.memberEpoch()), heartbeat)
-                .thenApply(answer -> response(answer, request));
+        return CoordinatorCalls.serve(request, kind, heartbeat).thenApply(answer -> response(answer, request));
     }
 
     private static RequestKind kind(int epoch) {

@@ -1,7 +1,9 @@
 package io.lograft.kafka.group;
 
 import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.RequestKind;
 import io.lograft.dataplane.api.group.GroupDescription;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.TopicRef;
 import io.lograft.metadata.image.ClusterImage;
@@ -46,6 +48,9 @@ final class DeleteHandlers {
 
     /** The broker deletes all offsets or none, so those of subscribed topics are refused here first. */
     static CompletableFuture<OffsetDeleteResponseData> offsets(OffsetDeleteRequestData message, KafkaRequest request) {
+        if (Access.deniesGroup(request, RequestKind.DELETE_OFFSETS, message.groupId())) {
+            return CompletableFuture.completedFuture(failed(Errors.GROUP_AUTHORIZATION_FAILED, request));
+        }
         if (message.groupId().isEmpty()) {
             return CompletableFuture.completedFuture(failed(Errors.INVALID_GROUP_ID, request));
         }
@@ -65,12 +70,15 @@ final class DeleteHandlers {
         for (var topic : message.topics()) {
             var results = new OffsetDeleteResponseTopic().setName(topic.name());
             response.topics().add(results);
+            boolean denied = Access.deniesTopic(request, RequestKind.DELETE_OFFSETS, topic.name());
             for (var sent : topic.partitions()) {
                 var result = new OffsetDeleteResponsePartition().setPartitionIndex(sent.partitionIndex());
                 results.partitions().add(result);
                 TopicRef.Partition partition =
                         TopicRef.named(topic.name()).find(request.image(), sent.partitionIndex());
-                if (partition == null) {
+                if (denied) {
+                    result.setErrorCode(request.error(Errors.TOPIC_AUTHORIZATION_FAILED));
+                } else if (partition == null) {
                     result.setErrorCode(request.error(Errors.UNKNOWN_TOPIC_OR_PARTITION));
                 } else if (subscribed.contains(topic.name())) {
                     result.setErrorCode(request.error(Errors.GROUP_SUBSCRIBED_TO_TOPIC));

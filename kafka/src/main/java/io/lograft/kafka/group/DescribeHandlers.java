@@ -2,25 +2,24 @@ package io.lograft.kafka.group;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
-import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.group.VisibleTopics;
 import io.lograft.dataplane.api.group.GroupDescription;
 import io.lograft.dataplane.api.group.GroupPhase;
 import io.lograft.dataplane.api.group.GroupSummary;
 import io.lograft.dataplane.api.group.GroupType;
 import io.lograft.dataplane.api.group.MemberProtocol;
 import io.lograft.dataplane.api.group.MemberStart;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.ResponseBudget;
 import io.lograft.kafka.request.TopicRef;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
@@ -33,18 +32,6 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Lists and describes groups. As in Kafka, each of the two describe APIs finds only groups of its own type. */
 final class DescribeHandlers {
-    private static final Map<AclOperation, RequestKind> OPERATIONS = Map.of(
-            AclOperation.READ,
-            RequestKind.JOIN_GROUP,
-            AclOperation.DELETE,
-            RequestKind.DELETE_GROUP,
-            AclOperation.DESCRIBE,
-            RequestKind.DESCRIBE_GROUP,
-            AclOperation.DESCRIBE_CONFIGS,
-            RequestKind.DESCRIBE_CONFIG,
-            AclOperation.ALTER_CONFIGS,
-            RequestKind.ALTER_CONFIG);
-
     private DescribeHandlers() {}
 
     static CompletableFuture<ListGroupsResponseData> list(ListGroupsRequestData message, KafkaRequest request) {
@@ -89,7 +76,7 @@ final class DescribeHandlers {
                         entry.setMembers(List.of()).setErrorCode(request.error(Errors.COORDINATOR_LOAD_IN_PROGRESS));
                     }
                     if (message.includeAuthorizedOperations() && entry.errorCode() == Errors.NONE.code()) {
-                        entry.setAuthorizedOperations(operations(id, request));
+                        entry.setAuthorizedOperations(Access.groupOperations(request, id));
                     }
                     response.groups().add(entry);
                 }));
@@ -106,6 +93,7 @@ final class DescribeHandlers {
                     .setErrorMessage(request.version() < 6 ? null : answer.message());
         }
         boolean stable = group.phase() == GroupPhase.STABLE;
+        VisibleTopics visible = request.broker().groups().visibleTo(request.caller());
         for (GroupDescription.Member member : group.members()) {
             MemberStart start = member.start();
             var described = new DescribedGroupMember()
@@ -113,10 +101,12 @@ final class DescribeHandlers {
                     .setGroupInstanceId(CoordinatorCalls.emptyToNull(start.instanceId()))
                     .setClientId(start.clientId())
                     .setClientHost(start.clientHost());
-            if (stable) {
+            // The bytes name topics, and only the member's own code can rewrite them.
+            boolean shown = visible.includesAllOf(member);
+            if (shown && stable) {
                 described.setMemberMetadata(member.metadata().toByteArray());
             }
-            if (group.phase() != GroupPhase.COMPLETING_REBALANCE) {
+            if (shown && group.phase() != GroupPhase.COMPLETING_REBALANCE) {
                 described.setMemberAssignment(member.assignment().toByteArray());
             }
             entry.members().add(described);
@@ -139,7 +129,7 @@ final class DescribeHandlers {
                         entry.setMembers(List.of()).setErrorCode(request.error(Errors.COORDINATOR_LOAD_IN_PROGRESS));
                     }
                     if (message.includeAuthorizedOperations() && entry.errorCode() == Errors.NONE.code()) {
-                        entry.setAuthorizedOperations(operations(id, request));
+                        entry.setAuthorizedOperations(Access.groupOperations(request, id));
                     }
                     response.groups().add(entry);
                 }));
@@ -152,6 +142,10 @@ final class DescribeHandlers {
         if (group == null) {
             return entry.setErrorCode(request.error(id.isEmpty() ? Errors.INVALID_GROUP_ID : answer.error()))
                     .setErrorMessage(answer.message());
+        }
+        if (!group.members().stream().allMatch(request.broker().groups().visibleTo(request.caller())::includesAllOf)) {
+            return entry.setErrorCode(request.error(Errors.TOPIC_AUTHORIZATION_FAILED))
+                    .setErrorMessage("the group uses topics that the caller may not describe");
         }
         return entry.setGroupState(state(group.phase()))
                 .setGroupEpoch(group.groupEpoch())
@@ -206,14 +200,6 @@ final class DescribeHandlers {
                     : GroupAnswer.refused(
                             ErrorCode.UNKNOWN_GROUP, "group '" + id + "' is not a " + name(type) + " group");
         });
-    }
-
-    /** The caller's permitted operations, one bit each. */
-    private static int operations(String group, KafkaRequest request) {
-        return OPERATIONS.entrySet().stream()
-                .filter(entry -> request.broker().groups().allows(request.caller(), entry.getValue(), group))
-                .mapToInt(entry -> 1 << entry.getKey().code())
-                .sum();
     }
 
     private static String name(GroupType type) {

@@ -5,6 +5,7 @@ import io.lograft.broker.request.RequestKind;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.MemberRequest;
 import io.lograft.dataplane.api.group.RefusedOffset;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.KafkaHandler;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.TopicRef;
@@ -30,16 +31,21 @@ final class OffsetCommitHandler implements KafkaHandler<OffsetCommitRequestData>
         OffsetCommitResponseData response = new OffsetCommitResponseData();
         List<GroupOffset> offsets = new ArrayList<>();
         List<OffsetCommitResponsePartition> results = new ArrayList<>();
+        boolean groupDenied = Access.deniesGroup(request, RequestKind.COMMIT_OFFSETS, message.groupId());
         for (var topic : message.topics()) {
             TopicRef ref = new TopicRef(topic.name(), topic.topicId(), request.version() >= 10);
             var ofTopic = new OffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
             response.topics().add(ofTopic);
+            boolean denied = groupDenied || ref.isDenied(request, RequestKind.COMMIT_OFFSETS);
             for (var sent : topic.partitions()) {
                 var result = new OffsetCommitResponsePartition().setPartitionIndex(sent.partitionIndex());
                 ofTopic.partitions().add(result);
                 TopicRef.Partition partition = ref.find(image, sent.partitionIndex());
-                if (partition == null) {
-                    result.setErrorCode(request.error(ref.missing(image)));
+                if (denied) {
+                    result.setErrorCode(request.error(
+                            groupDenied ? Errors.GROUP_AUTHORIZATION_FAILED : Errors.TOPIC_AUTHORIZATION_FAILED));
+                } else if (partition == null) {
+                    result.setErrorCode(request.error(ref.missing(request, RequestKind.COMMIT_OFFSETS)));
                 } else {
                     offsets.add(new GroupOffset(
                             partition.id(),

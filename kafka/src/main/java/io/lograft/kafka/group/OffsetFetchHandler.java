@@ -4,6 +4,7 @@ import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.MemberRequest;
+import io.lograft.kafka.metadata.MetadataAccess;
 import io.lograft.kafka.request.KafkaHandler;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.ResponseBudget;
@@ -67,28 +68,30 @@ final class OffsetFetchHandler implements KafkaHandler<OffsetFetchRequestData> {
                 return failed(response, request.error(answer.error()), request.version());
             }
             if (all) {
-                return response.setTopics(byTopic(offsets, request.image()));
+                return response.setTopics(byTopic(offsets, request));
             }
             offsets.forEach(offset -> fill(Objects.requireNonNull(wanted.get(offset.id())), offset));
             return response;
         });
     }
 
-    /** The topic's response before any offset is known. Adds the entries of partitions that exist to {@code wanted}, each once. */
+    /** The topic's response before any offset is known. Adds the entries of authorized partitions that exist to {@code wanted}, each once. */
     private static OffsetFetchResponseTopics withoutOffsets(
             OffsetFetchRequestTopics topic,
             Map<TopicIdPartition, OffsetFetchResponsePartitions> wanted,
             KafkaRequest request) {
         ClusterImage image = request.image();
         TopicRef ref = new TopicRef(topic.name(), topic.topicId(), request.version() >= 10);
-        Errors error = ref.byId() && ref.find(image) == null ? Errors.UNKNOWN_TOPIC_ID : Errors.NONE;
+        boolean denied = ref.isDenied(request, RequestKind.FETCH_OFFSETS);
+        Errors unknown = ref.byId() && ref.find(image) == null ? Errors.UNKNOWN_TOPIC_ID : Errors.NONE;
+        Errors error = denied ? Errors.TOPIC_AUTHORIZATION_FAILED : unknown;
         var response = new OffsetFetchResponseTopics().setName(topic.name()).setTopicId(topic.topicId());
         for (int index : topic.partitionIndexes()) {
             var entry = new OffsetFetchResponsePartitions()
                     .setPartitionIndex(index)
                     .setCommittedOffset(-1)
                     .setErrorCode(request.error(error));
-            TopicRef.Partition partition = ref.find(image, index);
+            TopicRef.Partition partition = denied ? null : ref.find(image, index);
             if (partition == null || wanted.putIfAbsent(partition.id(), entry) == null) {
                 response.partitions().add(entry);
             }
@@ -105,11 +108,12 @@ final class OffsetFetchHandler implements KafkaHandler<OffsetFetchRequestData> {
         return response;
     }
 
-    private static List<OffsetFetchResponseTopics> byTopic(List<GroupOffset> offsets, ClusterImage image) {
+    private static List<OffsetFetchResponseTopics> byTopic(List<GroupOffset> offsets, KafkaRequest request) {
+        ClusterImage image = request.image();
         Map<String, OffsetFetchResponseTopics> topics = new TreeMap<>();
         for (GroupOffset offset : offsets) {
             TopicImage topic = image.topic(offset.id().topicId());
-            if (topic != null) {
+            if (topic != null && MetadataAccess.mayDescribe(request, topic.name())) {
                 topics.computeIfAbsent(
                                 topic.name(),
                                 name -> new OffsetFetchResponseTopics()

@@ -6,6 +6,7 @@ import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.MemberRequest;
 import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.dataplane.api.group.TransactionRef;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.KafkaHandler;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.TopicRef;
@@ -34,7 +35,12 @@ final class TxnOffsetCommitHandler implements KafkaHandler<TxnOffsetCommitReques
         TxnOffsetCommitResponseData response = new TxnOffsetCommitResponseData();
         List<GroupOffset> offsets = new ArrayList<>();
         List<TxnOffsetCommitResponsePartition> results = new ArrayList<>();
+        Errors denied = TransactionCalls.authorize(request, message.transactionalId(), message.groupId());
         for (var topic : message.topics()) {
+            Errors refusal = denied == Errors.NONE
+                            && Access.deniesTopic(request, RequestKind.ADD_OFFSETS_TO_TRANSACTION, topic.name())
+                    ? Errors.TOPIC_AUTHORIZATION_FAILED
+                    : denied;
             var ofTopic = new TxnOffsetCommitResponseTopic().setName(topic.name());
             response.topics().add(ofTopic);
             for (var sent : topic.partitions()) {
@@ -42,7 +48,9 @@ final class TxnOffsetCommitHandler implements KafkaHandler<TxnOffsetCommitReques
                 ofTopic.partitions().add(result);
                 TopicRef.Partition partition =
                         TopicRef.named(topic.name()).find(request.image(), sent.partitionIndex());
-                if (partition == null) {
+                if (refusal != Errors.NONE) {
+                    result.setErrorCode(request.error(refusal));
+                } else if (partition == null) {
                     result.setErrorCode(request.error(Errors.UNKNOWN_TOPIC_OR_PARTITION));
                 } else {
                     offsets.add(new GroupOffset(

@@ -3,7 +3,7 @@ package io.lograft.kafka.metadata;
 import io.lograft.base.Timer;
 import io.lograft.broker.metadata.TopicCreation;
 import io.lograft.broker.request.RequestKind;
-import io.lograft.broker.request.Resource;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.AdminRequests;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.proto.Rpc;
@@ -28,7 +28,7 @@ final class AutoCreation {
         List<CompletableFuture<?>> calls = new ArrayList<>();
         for (String name : names) {
             errors.put(name, Errors.LEADER_NOT_AVAILABLE);
-            if (!request.broker().allows(request.caller(), RequestKind.CREATE_TOPIC, new Resource.Topic(name))) {
+            if (Access.deniesTopic(request, RequestKind.CREATE_TOPIC, name)) {
                 errors.put(name, Errors.TOPIC_AUTHORIZATION_FAILED);
             } else if (creation.tryAcquire(request.loop().clock().monotonicMs())) {
                 calls.add(AdminRequests.call(

@@ -1,6 +1,7 @@
 package io.lograft.kafka.metadata;
 
 import io.lograft.base.Address;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.KafkaHandler;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.metadata.image.BrokerImage;
@@ -43,7 +44,7 @@ final class DescribeClusterHandler implements KafkaHandler<DescribeClusterReques
                 }
             }
             return message.includeClusterAuthorizedOperations()
-                    ? response.setClusterAuthorizedOperations(MetadataAccess.clusterOperations(request))
+                    ? response.setClusterAuthorizedOperations(Access.clusterOperations(request))
                     : response;
         });
     }

@@ -1,5 +1,6 @@
 package io.lograft.kafka.metadata;
 
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.KafkaHandler;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.TopicRef;
@@ -53,8 +54,10 @@ final class DescribeTopicPartitionsHandler implements KafkaHandler<DescribeTopic
             var described = new DescribeTopicPartitionsResponseTopic()
                     .setName(name)
                     .setErrorCode(request.error(error))
-                    .setIsInternal(TopicRef.isInternal(name))
-                    .setTopicAuthorizedOperations(MetadataAccess.topicOperations(request, name));
+                    .setIsInternal(TopicRef.isInternal(name));
+            if (error != Errors.TOPIC_AUTHORIZATION_FAILED) {
+                described.setTopicAuthorizedOperations(Access.topicOperations(request, name));
+            }
             response.topics().add(described);
             if (error != Errors.NONE) {
                 continue;

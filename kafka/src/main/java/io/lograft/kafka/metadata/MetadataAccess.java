@@ -4,52 +4,18 @@ import io.lograft.base.LograftException;
 import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.op.TopicNames;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.Errors;
 
 /** What the caller of a request may see of the metadata. */
 public final class MetadataAccess {
     /** Short, because a connection's later requests wait too, also while there is no controller. */
     private static final long BARRIER_TIMEOUT_MS = 500;
-
-    private static final Map<AclOperation, RequestKind> TOPIC_OPERATIONS = Map.of(
-            AclOperation.READ,
-            RequestKind.FETCH,
-            AclOperation.WRITE,
-            RequestKind.PRODUCE,
-            AclOperation.DELETE,
-            RequestKind.DELETE_TOPIC,
-            AclOperation.ALTER,
-            RequestKind.ADD_PARTITIONS,
-            AclOperation.DESCRIBE,
-            RequestKind.WATCH_METADATA,
-            AclOperation.CREATE,
-            RequestKind.CREATE_TOPIC,
-            AclOperation.DESCRIBE_CONFIGS,
-            RequestKind.DESCRIBE_CONFIG,
-            AclOperation.ALTER_CONFIGS,
-            RequestKind.ALTER_CONFIG);
-    private static final Map<AclOperation, RequestKind> CLUSTER_OPERATIONS = Map.of(
-            AclOperation.ALTER,
-            RequestKind.ALTER_PARTITION_REASSIGNMENTS,
-            AclOperation.DESCRIBE,
-            RequestKind.DESCRIBE_CLUSTER,
-            AclOperation.CLUSTER_ACTION,
-            RequestKind.ALTER_QUORUM,
-            AclOperation.IDEMPOTENT_WRITE,
-            RequestKind.INIT_PRODUCER,
-            AclOperation.CREATE,
-            RequestKind.CREATE_TOPIC,
-            AclOperation.DESCRIBE_CONFIGS,
-            RequestKind.DESCRIBE_CONFIG,
-            AclOperation.ALTER_CONFIGS,
-            RequestKind.ALTER_CONFIG);
 
     private MetadataAccess() {}
 
@@ -80,34 +46,14 @@ public final class MetadataAccess {
         return request.broker().allows(request.caller(), RequestKind.WATCH_METADATA, new Resource.Topic(topic));
     }
 
-    public static boolean mayRunOnCluster(KafkaRequest request, RequestKind kind) {
-        return request.broker().allows(request.caller(), kind, new Resource.Cluster());
-    }
-
     /** Why a topic cannot be described, or {@code NONE}. */
     static Errors topicError(KafkaRequest request, ClusterImage image, String name) {
-        if (!mayDescribe(request, name)) {
+        if (Access.deniesTopic(request, RequestKind.WATCH_METADATA, name)) {
             return Errors.TOPIC_AUTHORIZATION_FAILED;
         }
         if (image.topic(name) != null) {
             return Errors.NONE;
         }
         return TopicNames.check(name).done() ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.INVALID_TOPIC_EXCEPTION;
-    }
-
-    static int topicOperations(KafkaRequest request, String topic) {
-        return operations(request, TOPIC_OPERATIONS, new Resource.Topic(topic));
-    }
-
-    static int clusterOperations(KafkaRequest request) {
-        return operations(request, CLUSTER_OPERATIONS, new Resource.Cluster());
-    }
-
-    /** The bit field of KIP-430. */
-    private static int operations(KafkaRequest request, Map<AclOperation, RequestKind> kinds, Resource resource) {
-        return kinds.entrySet().stream()
-                .filter(kind -> request.broker().allows(request.caller(), kind.getValue(), resource))
-                .mapToInt(kind -> 1 << kind.getKey().code())
-                .sum();
     }
 }

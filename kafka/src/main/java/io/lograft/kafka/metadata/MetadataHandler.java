@@ -1,6 +1,8 @@
 package io.lograft.kafka.metadata;
 
 import io.lograft.base.Address;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.KafkaHandler;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.TopicRef;
@@ -80,7 +82,9 @@ final class MetadataHandler implements KafkaHandler<MetadataRequestData> {
         List<String> unknown = wanted.stream()
                 .filter(topic -> topic.byId()
                         ? topic.find(image) == null
-                        : MetadataAccess.topicError(request, image, topic.name()) == Errors.UNKNOWN_TOPIC_OR_PARTITION)
+                        : MetadataAccess.mayDescribe(request, topic.name())
+                                && MetadataAccess.topicError(request, image, topic.name())
+                                        == Errors.UNKNOWN_TOPIC_OR_PARTITION)
                 .map(TopicRef::name)
                 .toList();
         if (unknown.isEmpty()) {
@@ -113,13 +117,15 @@ final class MetadataHandler implements KafkaHandler<MetadataRequestData> {
         }
         for (TopicRef topic : wanted) {
             MetadataResponseTopic described = lookUp(topic, image, creationErrors, request);
-            if (message.includeTopicAuthorizedOperations() && described.name() != null) {
-                described.setTopicAuthorizedOperations(MetadataAccess.topicOperations(request, described.name()));
+            if (message.includeTopicAuthorizedOperations()
+                    && described.name() != null
+                    && described.errorCode() != Errors.TOPIC_AUTHORIZATION_FAILED.code()) {
+                described.setTopicAuthorizedOperations(Access.topicOperations(request, described.name()));
             }
             response.topics().add(described);
         }
         if (message.includeClusterAuthorizedOperations()) {
-            response.setClusterAuthorizedOperations(MetadataAccess.clusterOperations(request));
+            response.setClusterAuthorizedOperations(Access.clusterOperations(request));
         }
         if (request.connection().takeLeadershipDoubt() && response.brokers().size() > 1) {
             omitBroker(response, request.connection().nodeId());
@@ -149,8 +155,7 @@ final class MetadataHandler implements KafkaHandler<MetadataRequestData> {
             return new MetadataResponseTopic()
                     .setName(null)
                     .setTopicId(wanted.id())
-                    .setErrorCode(
-                            request.error(topic == null ? Errors.UNKNOWN_TOPIC_ID : Errors.TOPIC_AUTHORIZATION_FAILED));
+                    .setErrorCode(request.error(wanted.missing(request, RequestKind.WATCH_METADATA)));
         }
         Errors error =
                 creationErrors.getOrDefault(wanted.name(), MetadataAccess.topicError(request, image, wanted.name()));

@@ -1,6 +1,7 @@
 package io.lograft.kafka.metadata;
 
 import io.lograft.broker.request.RequestKind;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.AdminError;
 import io.lograft.kafka.request.AdminRequests;
 import io.lograft.kafka.request.KafkaHandler;
@@ -21,6 +22,11 @@ final class UpdateFeaturesHandler implements KafkaHandler<UpdateFeaturesRequestD
     @Override
     public CompletableFuture<UpdateFeaturesResponseData> handle(
             UpdateFeaturesRequestData message, KafkaRequest request) {
+        if (Access.deniesCluster(request, RequestKind.UPGRADE_FEATURES)) {
+            return CompletableFuture.completedFuture(new UpdateFeaturesResponseData()
+                    .setErrorCode(request.error(Errors.CLUSTER_AUTHORIZATION_FAILED))
+                    .setErrorMessage(null));
+        }
         return AdminRequests.each(request, message.featureUpdates(), update -> check(update, request))
                 .thenCompose(checks -> {
                     Optional<AdminError> refused =
@@ -51,9 +57,7 @@ final class UpdateFeaturesHandler implements KafkaHandler<UpdateFeaturesRequestD
     }
 
     private static CompletableFuture<AdminError> check(FeatureUpdateKey update, KafkaRequest request) {
-        if (!MetadataAccess.mayRunOnCluster(request, RequestKind.UPGRADE_FEATURES)) {
-            return new AdminError(Errors.CLUSTER_AUTHORIZATION_FAILED, null).completed();
-        }
+
         Integer current = ApiVersionsHandler.features(request.image().level()).get(update.feature());
         if (current != null && current == update.maxVersionLevel()) {
             return AdminError.NONE.completed();

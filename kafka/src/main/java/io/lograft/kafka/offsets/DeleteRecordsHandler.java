@@ -1,6 +1,8 @@
 package io.lograft.kafka.offsets;
 
 import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.KafkaHandler;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.PartitionErrors;
@@ -23,6 +25,7 @@ final class DeleteRecordsHandler implements KafkaHandler<DeleteRecordsRequestDat
         for (var topic : message.topics()) {
             DeleteRecordsTopicResult results = new DeleteRecordsTopicResult().setName(topic.name());
             response.topics().add(results);
+            boolean denied = Access.deniesTopic(request, RequestKind.DELETE_RECORDS, topic.name());
             for (var wanted : topic.partitions()) {
                 DeleteRecordsPartitionResult result = new DeleteRecordsPartitionResult()
                         .setPartitionIndex(wanted.partitionIndex())
@@ -30,7 +33,9 @@ final class DeleteRecordsHandler implements KafkaHandler<DeleteRecordsRequestDat
                 results.partitions().add(result);
                 TopicRef.Partition partition =
                         TopicRef.named(topic.name()).find(request.image(), wanted.partitionIndex());
-                if (partition == null) {
+                if (denied) {
+                    result.setErrorCode(request.error(Errors.TOPIC_AUTHORIZATION_FAILED));
+                } else if (partition == null) {
                     result.setErrorCode(request.error(Errors.UNKNOWN_TOPIC_OR_PARTITION));
                 } else if (TopicRef.isInternal(topic.name())) {
                     result.setErrorCode(request.error(Errors.INVALID_TOPIC_EXCEPTION));

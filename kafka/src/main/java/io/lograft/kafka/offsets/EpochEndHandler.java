@@ -1,6 +1,8 @@
 package io.lograft.kafka.offsets;
 
 import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.KafkaHandler;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.PartitionErrors;
@@ -23,11 +25,14 @@ final class EpochEndHandler implements KafkaHandler<OffsetForLeaderEpochRequestD
         for (var topic : message.topics()) {
             OffsetForLeaderTopicResult results = new OffsetForLeaderTopicResult().setTopic(topic.topic());
             response.topics().add(results);
+            boolean denied = Access.deniesTopic(request, RequestKind.LIST_OFFSETS, topic.topic());
             for (var wanted : topic.partitions()) {
                 EpochEndOffset result = new EpochEndOffset().setPartition(wanted.partition());
                 results.partitions().add(result);
                 TopicRef.Partition partition = TopicRef.named(topic.topic()).find(request.image(), wanted.partition());
-                if (partition == null) {
+                if (denied) {
+                    result.setErrorCode(request.error(Errors.TOPIC_AUTHORIZATION_FAILED));
+                } else if (partition == null) {
                     result.setErrorCode(request.error(Errors.UNKNOWN_TOPIC_OR_PARTITION));
                 } else {
                     lookups.add(

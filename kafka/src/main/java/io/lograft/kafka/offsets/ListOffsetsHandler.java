@@ -2,6 +2,8 @@ package io.lograft.kafka.offsets;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.KafkaHandler;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.PartitionErrors;
@@ -39,6 +41,7 @@ final class ListOffsetsHandler implements KafkaHandler<ListOffsetsRequestData> {
         for (var topic : message.topics()) {
             ListOffsetsTopicResponse results = new ListOffsetsTopicResponse().setName(topic.name());
             response.topics().add(results);
+            boolean denied = Access.deniesTopic(request, RequestKind.LIST_OFFSETS, topic.name());
             for (var wanted : topic.partitions()) {
                 ListOffsetsPartitionResponse result =
                         new ListOffsetsPartitionResponse().setPartitionIndex(wanted.partitionIndex());
@@ -46,7 +49,9 @@ final class ListOffsetsHandler implements KafkaHandler<ListOffsetsRequestData> {
                 TopicRef.Partition partition =
                         TopicRef.named(topic.name()).find(request.image(), wanted.partitionIndex());
                 long time = wanted.timestamp();
-                if (counts.getOrDefault(Map.entry(topic.name(), wanted.partitionIndex()), 0L) > 1) {
+                if (denied) {
+                    result.setErrorCode(request.error(Errors.TOPIC_AUTHORIZATION_FAILED));
+                } else if (counts.getOrDefault(Map.entry(topic.name(), wanted.partitionIndex()), 0L) > 1) {
                     result.setErrorCode(request.error(Errors.INVALID_REQUEST));
                 } else if (time < 0 && request.version() < FIRST_VERSIONS.getOrDefault(time, Integer.MAX_VALUE)) {
                     result.setErrorCode(request.error(Errors.UNSUPPORTED_VERSION));

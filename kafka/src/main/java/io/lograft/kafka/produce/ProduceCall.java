@@ -3,10 +3,12 @@ package io.lograft.kafka.produce;
 import io.lograft.base.Address;
 import io.lograft.base.ErrorCode;
 import io.lograft.broker.partition.ProduceQueue;
+import io.lograft.broker.request.RequestKind;
 import io.lograft.dataplane.api.Acks;
 import io.lograft.dataplane.api.InvalidRecords;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.ProduceReply;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.PartitionErrors;
 import io.lograft.kafka.request.TopicRef;
@@ -43,6 +45,7 @@ final class ProduceCall {
     private final CompletableFuture<ProduceResponseData> done = new CompletableFuture<>();
     private int missing;
     private boolean explained;
+    private boolean transactionDenied;
 
     ProduceCall(KafkaRequest request) {
         this.request = request;
@@ -59,6 +62,8 @@ final class ProduceCall {
         if (acks == Acks.NONE) {
             request.expectNoResponse();
         }
+        transactionDenied = message.transactionalId() != null
+                && Access.deniesTransactionalId(request, RequestKind.PRODUCE, message.transactionalId());
         List<ProduceQueue.Batch> batches = new ArrayList<>();
         for (TopicProduceData topic : message.topicData()) {
             TopicRef name = new TopicRef(topic.name(), topic.topicId(), request.version() >= FIRST_TOPIC_ID_VERSION);
@@ -107,10 +112,14 @@ final class ProduceCall {
                                 key,
                                 RecordBatch.of(bytes),
                                 request.loop().clock().monotonicMs());
+        if (transactionDenied) {
+            result.setErrorCode(request.error(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED));
+            return;
+        }
         TopicRef.Partition partition = name.find(image, data.index());
         if (partition == null) {
 
-            result.setErrorCode(request.error(name.missing(image)));
+            result.setErrorCode(request.error(name.missing(request, RequestKind.PRODUCE)));
             return;
         }
         BatchRules.Violation violation = BatchRules.check(
@@ -118,6 +127,11 @@ final class ProduceCall {
                 partition.topic(),
                 request.version(),
                 request.loop().clock().wallMs());
+        // The broker authorizes the batches that it gets. Other errors would show that the topic exists.
+        if ((violation != null || !validAcks) && name.isDenied(request, RequestKind.PRODUCE)) {
+            result.setErrorCode(request.error(Errors.TOPIC_AUTHORIZATION_FAILED));
+            return;
+        }
         if (violation != null) {
             result.setErrorCode(request.error(violation.error())).setErrorMessage(violation.message());
             if (violation.error() == Errors.INVALID_TIMESTAMP && !explained) {
@@ -209,7 +223,9 @@ final class ProduceCall {
                 if (error == Errors.CORRUPT_MESSAGE && batch.crcMatches()) {
                     error = Errors.INVALID_RECORD;
                 }
-                result.setErrorCode(request.error(error)).setErrorMessage(message);
+                // A text would tell a denied topic from one that does not exist.
+                result.setErrorCode(request.error(error))
+                        .setErrorMessage(code == ErrorCode.NOT_ALLOWED ? null : message);
                 if (code == ErrorCode.NOT_LEADER
                         && leader.leader() == request.connection().nodeId()) {
                     request.connection().doubtLeadership();

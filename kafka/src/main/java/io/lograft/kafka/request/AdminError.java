@@ -47,6 +47,7 @@ public record AdminError(Errors error, @Nullable String message) {
             case INVALID_CONFIG -> Errors.INVALID_CONFIG;
             case INVALID_REQUEST -> Errors.INVALID_REQUEST;
             case NO_REASSIGNMENT -> Errors.NO_REASSIGNMENT_IN_PROGRESS;
+            case UNKNOWN_USER -> Errors.RESOURCE_NOT_FOUND;
             case UNKNOWN_BROKER -> Errors.BROKER_ID_NOT_REGISTERED;
             case REQUEST_TOO_LARGE -> Errors.POLICY_VIOLATION;
             case UNSUPPORTED_VERSION -> Errors.UNSUPPORTED_VERSION;

@@ -2,6 +2,7 @@ package io.lograft.kafka.request;
 
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.request.RequestKind;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.InternalTopics;
@@ -39,8 +40,21 @@ public record TopicRef(String name, Uuid id, boolean byId) {
                 : new Partition(topic, new TopicIdPartition(topic.id(), index));
     }
 
-    public Errors missing(ClusterImage image) {
-        return byId && find(image) == null ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION;
+    /** Only a caller with the right learns that the name or partition does not exist. */
+    public Errors missing(KafkaRequest request, RequestKind kind) {
+        if (isDenied(request, kind)) {
+            return Errors.TOPIC_AUTHORIZATION_FAILED;
+        }
+        return byId && find(request.image()) == null ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION;
+    }
+
+    /** As in Kafka, an ID that no topic has is not denied. */
+    public boolean isDenied(KafkaRequest request, RequestKind kind) {
+        if (!byId) {
+            return Access.deniesTopic(request, kind, name);
+        }
+        TopicImage topic = find(request.image());
+        return topic != null && Access.deniesTopic(request, kind, topic.name());
     }
 
     /** A partition that exists. */

@@ -3,6 +3,7 @@ package io.lograft.kafka.request;
 import com.google.protobuf.Message;
 import io.lograft.base.CallType;
 import io.lograft.base.ErrorCode;
+import io.lograft.broker.request.RequestKind;
 import io.lograft.dataplane.api.transaction.TransactionResponses;
 import io.lograft.proto.internal.v1.TransactionResponse;
 import io.lograft.proto.v1.TransactionalProducer;
@@ -24,6 +25,15 @@ public final class TransactionCalls {
                 .setProducerId(producerId)
                 .setProducerEpoch(epoch)
                 .build();
+    }
+
+    /** Which resource keeps the caller from adding the group's offsets to a transaction, or {@code NONE}. */
+    public static Errors authorize(KafkaRequest request, String transactionalId, String group) {
+        RequestKind kind = RequestKind.ADD_OFFSETS_TO_TRANSACTION;
+        if (Access.deniesTransactionalId(request, kind, transactionalId)) {
+            return Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+        }
+        return Access.deniesGroup(request, kind, group) ? Errors.GROUP_AUTHORIZATION_FAILED : Errors.NONE;
     }
 
     /** {@code knowsFenced}: whether this version of the API has PRODUCER_FENCED (KIP-588). */

@@ -1,7 +1,9 @@
 package io.lograft.kafka.transaction;
 
 import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.RequestKind;
 import io.lograft.dataplane.api.transaction.TransactionResponses;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.PartitionErrors;
 import io.lograft.kafka.request.ResponseBudget;
@@ -57,8 +59,8 @@ final class PartitionHandlers {
         PartitionResponse result = new PartitionResponse().setPartitionIndex(index);
         TopicRef.Partition partition = TopicRef.named(topic).find(request.image(), index);
         if (partition == null) {
-            return CompletableFuture.completedFuture(
-                    result.setErrorCode(request.error(Errors.UNKNOWN_TOPIC_OR_PARTITION)));
+            return CompletableFuture.completedFuture(result.setErrorCode(
+                    request.error(TopicRef.named(topic).missing(request, RequestKind.DESCRIBE_PRODUCERS))));
         }
         var query = DescribeProducersRequest.newBuilder()
                 .addPartitions(TopicPartitions.newBuilder()
@@ -109,6 +111,9 @@ final class PartitionHandlers {
 
     private static CompletableFuture<Errors> abortIn(
             String topic, int index, WritableTxnMarker marker, KafkaRequest request) {
+        if (Access.deniesCluster(request, RequestKind.ABORT_TRANSACTION)) {
+            return CompletableFuture.completedFuture(Errors.CLUSTER_AUTHORIZATION_FAILED);
+        }
         TopicRef.Partition partition = TopicRef.named(topic).find(request.image(), index);
         if (partition == null || marker.transactionResult()) {
             return CompletableFuture.completedFuture(

@@ -2,7 +2,9 @@ package io.lograft.kafka.transaction;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.RequestKind;
 import io.lograft.dataplane.api.transaction.TransactionResponses;
+import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.TopicRef;
 import io.lograft.kafka.request.TransactionCalls;
@@ -62,14 +64,19 @@ public final class ProducerHandlers {
                         message.v3AndBelowProducerId(),
                         message.v3AndBelowProducerEpoch()));
         List<AddPartitionsToTxnPartitionResult> valid = new ArrayList<>();
+        boolean idDenied = Access.deniesTransactionalId(
+                request, RequestKind.ADD_TO_TRANSACTION, message.v3AndBelowTransactionalId());
         for (var topic : message.v3AndBelowTopics()) {
             var ofTopic = new AddPartitionsToTxnTopicResult().setName(topic.name());
             response.resultsByTopicV3AndBelow().add(ofTopic);
+            boolean denied = !idDenied && Access.deniesTopic(request, RequestKind.ADD_TO_TRANSACTION, topic.name());
             for (int index : new LinkedHashSet<>(topic.partitions())) {
                 var result = new AddPartitionsToTxnPartitionResult().setPartitionIndex(index);
                 ofTopic.resultsByPartition().add(result);
                 TopicRef.Partition partition = TopicRef.named(topic.name()).find(request.image(), index);
-                if (TopicRef.isInternal(topic.name())) {
+                if (idDenied) {
+                    result.setPartitionErrorCode(request.error(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED));
+                } else if (denied || TopicRef.isInternal(topic.name())) {
                     result.setPartitionErrorCode(request.error(Errors.TOPIC_AUTHORIZATION_FAILED));
                 } else if (partition == null) {
                     result.setPartitionErrorCode(request.error(Errors.UNKNOWN_TOPIC_OR_PARTITION));
@@ -92,6 +99,11 @@ public final class ProducerHandlers {
 
     static CompletableFuture<AddOffsetsToTxnResponseData> addGroup(
             AddOffsetsToTxnRequestData message, KafkaRequest request) {
+        Errors denied = TransactionCalls.authorize(request, message.transactionalId(), message.groupId());
+        if (denied != Errors.NONE) {
+            return CompletableFuture.completedFuture(
+                    new AddOffsetsToTxnResponseData().setErrorCode(request.error(denied)));
+        }
         return add(
                         AddToTransactionRequest.newBuilder()
                                 .setProducer(TransactionCalls.producer(

@@ -6,16 +6,21 @@ import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.LograftException;
+import io.lograft.base.Timer;
+import io.lograft.broker.BrokerApi;
 import io.lograft.broker.group.GroupApi;
 import io.lograft.broker.group.GroupMessages;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Hints;
 import io.lograft.broker.request.Listener;
 import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.Refusal;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupMemberListener;
 import io.lograft.dataplane.api.group.GroupMembership;
+import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.GroupReply;
+import io.lograft.dataplane.api.group.GroupSubscription;
 import io.lograft.dataplane.api.group.MemberAssignment;
 import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.proto.v1.CommitRequest;
@@ -40,19 +45,23 @@ final class JoinStream implements LinkHandler<JoinRequest> {
     private static final int KEEP_ALIVES_PER_SESSION = 4;
 
     private final Caller caller;
+    private final BrokerApi broker;
     private final GroupApi groups;
     private final Link<JoinResponse> link;
     private final EventLoop loop;
 
     private String group;
     private GroupMembership membership;
+    private GroupSubscription subscription;
+    private Timer accessWatch;
     private int commits;
     private boolean reading = true;
     private boolean left;
     private boolean over;
 
-    JoinStream(GroupApi groups, Caller caller, Link<JoinResponse> link, EventLoop loop) {
-        this.groups = groups;
+    JoinStream(BrokerApi broker, Caller caller, Link<JoinResponse> link, EventLoop loop) {
+        this.broker = broker;
+        this.groups = broker.groups();
         this.caller = caller;
         this.link = link;
         this.loop = loop;
@@ -81,7 +90,8 @@ final class JoinStream implements LinkHandler<JoinRequest> {
             case START -> start(request.getStart());
             case RELEASED -> membership.released(request.getReleased().getAssignment());
             case COMMIT -> commit(request.getCommit());
-            case SUBSCRIPTION -> membership.subscribe(GroupMessages.subscription(request.getSubscription()));
+            case SUBSCRIPTION ->
+                subscribe(GroupMessages.subscription(request.getSubscription(), groups.subscriber(caller)));
             case KEEP_ALIVE, REQUEST_NOT_SET -> membership.onAlive();
             case LEAVE -> leave();
         }
@@ -94,17 +104,36 @@ final class JoinStream implements LinkHandler<JoinRequest> {
                         && !start.getClientHost().isEmpty()
                 ? start.getClientHost()
                 : caller.peer().address();
-        membership = groups.join(caller, loop, GroupMessages.start(start, host), new Told());
+        var member = GroupMessages.start(start, host, groups.subscriber(caller));
+        subscription = member.subscription();
+        accessWatch = broker.onAccessChange(loop, this::reauthorize);
+        membership = groups.join(caller, loop, member, new Told());
         left = membership == null;
     }
 
-    private void commit(CommitRequest request) {
-        commits++;
-        groups.commit(
-                caller, loop, group, reply -> commit(request, reply), new CommitReply(request.getCorrelationId()));
+    private void subscribe(GroupSubscription wanted) {
+        subscription = wanted;
+        reauthorize();
+        if (!over) {
+            membership.subscribe(wanted);
+        }
     }
 
-    private void commit(CommitRequest request, GroupReply<List<RefusedOffset>> reply) {
+    private void reauthorize() {
+        Refusal refusal = over || left ? null : groups.membershipRefusal(caller, group, subscription);
+        if (refusal != null) {
+            membership.disconnected();
+            end(refusal.code(), refusal.message(), LeaderHint.UNKNOWN);
+        }
+    }
+
+    private void commit(CommitRequest request) {
+        List<GroupOffset> offsets = GroupMessages.offsets(request.getOffsetsList());
+        commits++;
+        groups.commit(caller, loop, group, offsets, this::commit, new CommitReply(request.getCorrelationId()));
+    }
+
+    private void commit(List<GroupOffset> offsets, GroupReply<List<RefusedOffset>> reply) {
         if (commits > COMMITS_MAX) {
             membership.onAlive();
             reply.onError(
@@ -113,7 +142,7 @@ final class JoinStream implements LinkHandler<JoinRequest> {
                     LeaderHint.UNKNOWN);
             return;
         }
-        membership.commit(GroupMessages.offsets(request.getOffsetsList()), reply);
+        membership.commit(offsets, reply);
     }
 
     /** Commits that were sent before still get their results. */
@@ -125,8 +154,15 @@ final class JoinStream implements LinkHandler<JoinRequest> {
 
     private void closeIfDone() {
         if (left && commits == 0 && !over) {
-            over = true;
+            finish();
             link.close();
+        }
+    }
+
+    private void finish() {
+        over = true;
+        if (accessWatch != null) {
+            accessWatch.cancel();
         }
     }
 
@@ -147,7 +183,7 @@ final class JoinStream implements LinkHandler<JoinRequest> {
         if (!over && !left && membership != null) {
             membership.disconnected();
         }
-        over = true;
+        finish();
     }
 
     // ---- what it is told
@@ -175,7 +211,7 @@ final class JoinStream implements LinkHandler<JoinRequest> {
             ended.setCoordinator(Hints.message(groups.coordinatorOf(caller, group, coordinatorTold)));
         }
         send(JoinResponse.newBuilder().setEnded(ended));
-        over = true;
+        finish();
         link.close();
     }
 

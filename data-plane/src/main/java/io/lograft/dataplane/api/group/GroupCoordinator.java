@@ -26,6 +26,9 @@ public interface GroupCoordinator {
      */
     void apply(TopicCatalog topics);
 
+    /** Limits what patterns match. To be called again whenever the answers of {@code access} may have changed. */
+    default void restrictPatterns(TopicAccess access) {}
+
     /** Begins or resumes a membership. The listener hears of it, also if it is refused. */
     GroupMembership join(MemberStart start, GroupMemberListener listener);
 

@@ -8,8 +8,14 @@ import java.util.List;
  * @param topics names, also of topics that do not exist
  * @param pattern RE2 syntax, matched against whole names; empty for none
  */
-public record GroupSubscription(List<String> topics, String pattern) {
+public record GroupSubscription(List<String> topics, String pattern, Subscriber subscriber) {
     public GroupSubscription {
         topics = List.copyOf(topics);
+        // Members that name the same topics share one subscription, whoever they are.
+        subscriber = pattern.isEmpty() ? Subscriber.UNRESTRICTED : subscriber;
+    }
+
+    public GroupSubscription(List<String> topics, String pattern) {
+        this(topics, pattern, Subscriber.UNRESTRICTED);
     }
 }

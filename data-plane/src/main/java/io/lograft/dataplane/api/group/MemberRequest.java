@@ -158,7 +158,17 @@ public sealed interface MemberRequest<T> {
             int rebalanceTimeoutMs,
             @Nullable List<String> topics,
             @Nullable String pattern,
-            @Nullable String assignor) {}
+            @Nullable String assignor,
+            Subscriber subscriber) {
+        public Settings(
+                @Nullable String rack,
+                int rebalanceTimeoutMs,
+                @Nullable List<String> topics,
+                @Nullable String pattern,
+                @Nullable String assignor) {
+            this(rack, rebalanceTimeoutMs, topics, pattern, assignor, Subscriber.UNRESTRICTED);
+        }
+    }
 
     /** The settings of one group that override {@link KafkaTimeouts}. */
     record GroupConfig(OptionalInt sessionTimeoutMs, OptionalInt heartbeatIntervalMs) {}

@@ -48,6 +48,8 @@ public final class GroupRecords {
                 .setConsumerProtocol(member.consumerProtocol())
                 .addAllTopics(start.subscription().topics())
                 .setPattern(start.subscription().pattern())
+                .setPatternPrincipal(start.subscription().subscriber().principal())
+                .setPatternHost(start.subscription().subscriber().host())
                 .setAssignor(start.assignor())
                 .setSessionTimeoutMs(start.sessionTimeoutMs())
                 .setRebalanceTimeoutMs(start.rebalanceTimeoutMs());

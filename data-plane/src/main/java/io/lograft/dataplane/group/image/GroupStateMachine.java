@@ -5,6 +5,7 @@ import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.group.GroupSubscription;
 import io.lograft.dataplane.api.group.MemberStart;
+import io.lograft.dataplane.api.group.Subscriber;
 import io.lograft.dataplane.coordinator.StateMachine;
 import io.lograft.dataplane.coordinator.StateRecord;
 import io.lograft.proto.group.v1.AssignedTopic;
@@ -98,7 +99,10 @@ public final class GroupStateMachine implements StateMachine<GroupsImage> {
                 record.getClientId(),
                 record.getClientHost(),
                 record.getRack(),
-                new GroupSubscription(record.getTopicsList(), record.getPattern()),
+                new GroupSubscription(
+                        record.getTopicsList(),
+                        record.getPattern(),
+                        new Subscriber(record.getPatternPrincipal(), record.getPatternHost())),
                 record.getAssignor(),
                 record.getSessionTimeoutMs(),
                 record.getRebalanceTimeoutMs());

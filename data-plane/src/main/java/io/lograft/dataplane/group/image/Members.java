@@ -1,6 +1,7 @@
 package io.lograft.dataplane.group.image;
 
 import io.lograft.dataplane.api.group.GroupSubscription;
+import io.lograft.dataplane.api.group.Subscriber;
 import java.util.Collection;
 import java.util.Set;
 import org.pcollections.HashPMap;
@@ -108,7 +109,11 @@ public final class Members {
 
     private static long bytesOf(GroupSubscription subscription) {
         long names = subscription.topics().stream().mapToLong(HeapBytes::of).sum();
+        Subscriber subscriber = subscription.subscriber();
         return SUBSCRIPTION_BYTES
+                + (subscriber.equals(Subscriber.UNRESTRICTED)
+                        ? 0
+                        : HeapBytes.of(subscriber.principal()) + HeapBytes.of(subscriber.host()))
                 + names
                 + (long) NAME_BYTES * subscription.topics().size()
                 + HeapBytes.of(subscription.pattern());

@@ -100,7 +100,8 @@ public final class ConsumerHeartbeats {
         List<String> topics = sent.topics();
         GroupSubscription subscription = new GroupSubscription(
                 topics == null ? before.subscription().topics() : List.copyOf(new TreeSet<>(topics)),
-                Objects.requireNonNullElse(sent.pattern(), before.subscription().pattern()));
+                Objects.requireNonNullElse(sent.pattern(), before.subscription().pattern()),
+                sent.subscriber());
         return new Member(
                 new MemberStart(
                         draft.name(),

@@ -2,6 +2,7 @@ package io.lograft.compat;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.lograft.security.ClientSecurity;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -25,8 +26,15 @@ public final class WireClient implements AutoCloseable {
 
     /** Connects to the first of the servers. */
     public WireClient(String servers) throws IOException {
+        this(servers, ClientSecurity.PLAINTEXT);
+    }
+
+    /** Uses the TLS settings of {@code security}, and no SASL. */
+    public WireClient(String servers, ClientSecurity security) throws IOException {
         URI first = URI.create("kafka://" + servers.split(",", -1)[0]);
-        socket = new Socket(first.getHost(), first.getPort());
+        socket = security.tls() == null
+                ? new Socket(first.getHost(), first.getPort())
+                : security.tls().context().getSocketFactory().createSocket(first.getHost(), first.getPort());
         socket.setSoTimeout(60_000);
         socket.setTcpNoDelay(true);
         in = new DataInputStream(socket.getInputStream());

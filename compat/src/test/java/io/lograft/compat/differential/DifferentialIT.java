@@ -32,6 +32,7 @@ class DifferentialIT {
         areas.add(new ClassicGroupOperations());
         areas.add(new ConsumerGroupOperations());
         areas.add(new TransactionOperations());
+        areas.add(new SecurityOperations());
         return areas;
     }
 

@@ -343,6 +343,21 @@ tests:
       - alertname: LograftOpenFiles
         eval_time: 7m
         exp_alerts: []
+  # LograftCertificateExpiring
+  - interval: 1m
+    input_series:
+      - series: 'lograft_tls_certificate_expiry_timestamp_seconds{certificate="node",instance="a:9095",job="lograft"}'
+        values: '1210200x20'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftCertificateExpiring",alertstate="firing"}
+        eval_time: 18m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftCertificateExpiring",alertstate="firing",severity="warning",certificate="node",instance="a:9095",job="lograft"}'
+            value: 1
+    alert_rule_test:
+      - alertname: LograftCertificateExpiring
+        eval_time: 9m
+        exp_alerts: []
   # LograftTransactionOpenTooLong
   - interval: 1m
     input_series:

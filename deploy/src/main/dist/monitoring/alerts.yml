@@ -181,6 +181,16 @@ groups:
           description: "At the limit it can neither open logs nor take connections."
           runbook: docs/runbooks/LograftOpenFiles.md
 
+      - alert: LograftCertificateExpiring
+        expr: lograft_tls_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The {{ $labels.certificate }} certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
+          description: "After that, nobody can connect to the node."
+          runbook: docs/runbooks/LograftCertificateExpiring.md
+
   - name: lograft-connect
     rules:
       - alert: LograftConnectTaskFailed

@@ -73,7 +73,9 @@ class LayersTest {
                 .definedBy("io.lograft.base..")
                 .layer("proto")
                 .definedBy("io.lograft.proto..")
-                .layer("raft-metadata")
+                .layer("security")
+.definedBy("io.lograft.security..")
+.layer("raft-metadata")
                 .definedBy(resideInAPackage("io.lograft.metadata..").and(not(SNAPSHOTS)))
                 .layer("metadata for a look")
                 .definedBy(SNAPSHOTS)
@@ -95,8 +97,10 @@ class LayersTest {
                 .mayNotAccessAnyLayer()
                 .whereLayer("proto")
                 .mayOnlyAccessLayers("base")
-                .whereLayer("raft-metadata")
-                .mayOnlyAccessLayers("proto", "base", "metadata for a look")
+                .whereLayer("security")
+.mayOnlyAccessLayers("base")
+.whereLayer("raft-metadata")
+                .mayOnlyAccessLayers("security", "proto", "base", "metadata for a look")
                 .whereLayer("metadata for a look")
                 .mayOnlyAccessLayers("raft-metadata", "proto", "base")
                 .whereLayer("data-plane")
@@ -104,13 +108,13 @@ class LayersTest {
                 .whereLayer("files for a look")
                 .mayOnlyAccessLayers("data-plane", "proto", "base")
                 .whereLayer("client")
-                .mayOnlyAccessLayers("proto", "base")
+                .mayOnlyAccessLayers("security", "proto", "base")
                 .whereLayer("broker")
-                .mayOnlyAccessLayers("raft-metadata", "metadata for a look", "data-plane", "proto", "base")
+                .mayOnlyAccessLayers("security", "raft-metadata", "metadata for a look", "data-plane", "proto", "base")
                 .whereLayer("kafka")
-                .mayOnlyAccessLayers("broker", "raft-metadata", "metadata for a look", "data-plane", "proto", "base")
+                .mayOnlyAccessLayers("security", "broker", "raft-metadata", "metadata for a look", "data-plane", "proto", "base")
                 .whereLayer("server")
-                .mayOnlyAccessLayers(
+                .mayOnlyAccessLayers("security", 
                         "kafka",
                         "broker",
                         "raft-metadata",
@@ -120,7 +124,7 @@ class LayersTest {
                         "proto",
                         "base")
                 .whereLayer("cli")
-                .mayOnlyAccessLayers("client", "files for a look", "metadata for a look", "proto", "base")
+                .mayOnlyAccessLayers("security", "client", "files for a look", "metadata for a look", "proto", "base")
                 .check(classes);
     }
 

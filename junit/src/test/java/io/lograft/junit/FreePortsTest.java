@@ -41,7 +41,7 @@ class FreePortsTest {
                 "client.port", ports.get(2).toString(),
                 "http.port", ports.get(3).toString());
 
-        try (ServerSocket other = new ServerSocket(ports.get(taken), 1, InetAddress.getByName("127.0.0.1"));
+        try (ServerSocket other = new ServerSocket(ports.get(taken), 1, InetAddress.getLoopbackAddress());
                 EmbeddedNode node = EmbeddedNode.of(options)) {
             NodeFailure failure = assertThrows(NodeFailure.class, node::start);
 

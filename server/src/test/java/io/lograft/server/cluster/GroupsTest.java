@@ -17,6 +17,7 @@ import io.lograft.client.ProducerRecord;
 import io.lograft.client.RecordMetadata;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.server.metrics.Metric;
+import io.lograft.server.metrics.MetricSection;
 import io.lograft.server.metrics.PageNames;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -126,7 +127,10 @@ class GroupsTest {
     private void nodesShowWhatTheTableOfMetricsSays() {
         Map<String, String> known = new TreeMap<>();
         for (Metric metric : Metric.values()) {
-            known.put(metric.fullName(), metric.kind().name().toLowerCase(Locale.ROOT));
+            // SecureNodesTest covers those of nodes with TLS.
+ if (metric.section() != MetricSection.SECURITY) {
+ known.put(metric.fullName(), metric.kind().name().toLowerCase(Locale.ROOT)); 
+}
         }
         NewTopic again = new NewTopic("flights", PARTITIONS, 3);
         assertThrows(

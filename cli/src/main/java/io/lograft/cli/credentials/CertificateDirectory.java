@@ -35,6 +35,10 @@ public record CertificateDirectory(Path path) {
         return path.resolve("nodes").resolve(name.replace(':', '_') + ".pem");
     }
 
+    public Path serviceFile(String name) {
+        return path.resolve("services").resolve(name.replace(':', '_') + ".pem");
+    }
+
     public Path clientFile(String user) {
         return path.resolve("clients").resolve(user + ".pem");
     }
@@ -85,6 +89,14 @@ public record CertificateDirectory(Path path) {
             throws IOException {
         CertifiedKey issued = ca.issueNode(name, hosts, withinCa(ca, validity));
         issued.write(nodeFile(name));
+        return issued.certificate();
+    }
+
+    /** Writes {@link #serviceFile}. */
+    public X509Certificate issueService(
+            CertificateAuthority ca, String name, Collection<String> hosts, Duration validity) throws IOException {
+        CertifiedKey issued = ca.issueService(name, hosts, withinCa(ca, validity));
+        issued.write(serviceFile(name));
         return issued.certificate();
     }
 

@@ -9,6 +9,7 @@ import io.lograft.cli.output.Json;
 import io.lograft.cli.output.Terminal;
 import io.lograft.security.tls.CertificateAuthority;
 import io.lograft.security.tls.Certificates;
+import io.lograft.security.tls.KeyFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,8 +17,10 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,7 +30,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "issue",
         description = {
-            "Issue or renew a node or client certificate from the CA of `lograft tls init`.",
+            "Issue or renew a node, service or client certificate from the CA of `lograft tls init`.",
             "A renewed certificate has a new key and keeps its host names; the old one stays valid until it expires. "
                     + "A running node loads its replaced file within seconds."
         },
@@ -36,6 +39,12 @@ import picocli.CommandLine.Option;
 public final class TlsIssue implements Callable<Integer> {
     @Option(names = "--node", paramLabel = "HOST", description = "Write nodes/HOST.pem.")
     private @Nullable String node;
+
+    @Option(
+            names = "--service",
+            paramLabel = "HOST",
+            description = "Write services/HOST.pem, for a Connect worker or a SQL server.")
+    private @Nullable String service;
 
     @Option(
             names = "--user",
@@ -54,12 +63,15 @@ public final class TlsIssue implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (node != null && user == null) {
+        if (Stream.of(node, service, user).filter(Objects::nonNull).count() != 1) {
+            throw options.usage("give one of --node HOST, --service HOST and --user NAME");
+        }
+        if (node != null) {
             issueNode(options.host(node), options.directory(), options.validity());
-        } else if (user != null && node == null) {
+        } else if (service != null) {
+            issueService(options.host(service), options.directory(), options.validity());
+        } else if (user != null) {
             issueClient(user, options.directory(), options.validity());
-        } else {
-            throw options.usage("give either --node HOST or --user NAME");
         }
         return ExitCode.DONE;
     }
@@ -75,6 +87,19 @@ public final class TlsIssue implements Callable<Integer> {
         }
     }
 
+    private void issueService(String host, CertificateDirectory directory, Duration validity) throws IOException {
+        Path file = directory.serviceFile(host);
+        Set<String> hosts = new LinkedHashSet<>(
+                Files.exists(file)
+                        ? Certificates.hosts(KeyFile.of(file).certificates().get(0))
+                        : List.of(host));
+        hosts.addAll(options.altNames());
+        CertificateAuthority ca = directory.loadCa();
+        if (announce(file, String.join(", ", hosts))) {
+            report(directory.issueService(ca, host, hosts, validity), file, null);
+        }
+    }
+
     private void issueClient(String name, CertificateDirectory directory, Duration validity) throws IOException {
         if (!name.matches("\\w[\\w.@+-]{0,63}")) {
             throw options.usage(
@@ -82,7 +107,7 @@ public final class TlsIssue implements Callable<Integer> {
                             + " cannot name a certificate; use up to 64 of a-z A-Z 0-9 . _ @ + -, starting with a letter or digit");
         }
         if (!options.altNames().isEmpty()) {
-            throw options.usage("--alt-name applies to --node only; leave it out");
+            throw options.usage("--alt-name applies to --node and --service only; leave it out");
         }
         CertificateAuthority ca = directory.loadCa();
         Path file = directory.clientFile(name);

@@ -65,17 +65,30 @@ public record CertificateAuthority(CertifiedKey own) {
 
     /** A certificate with {@link NodeSubject#DEFAULT}, for serving and dialling under these host names and IP addresses. */
     public CertifiedKey issueNode(String name, Collection<String> hosts, Duration validity) {
-        GeneralName[] names = hosts.stream()
-                .distinct()
-                .map(host ->
-                        new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
-                .toArray(GeneralName[]::new);
         return issue(
                 own,
                 "CN=" + Rdn.escapeValue(name) + "," + NodeSubject.DEFAULT,
                 validity,
                 node -> leaf(node, KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth)
-                        .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names)));
+                        .addExtension(Extension.subjectAlternativeName, false, names(hosts)));
+    }
+
+    /** A certificate that only serves under these names, for Connect or SQL. It is neither a node's nor a login. */
+    public CertifiedKey issueService(String name, Collection<String> hosts, Duration validity) {
+        return issue(
+                own,
+                "CN=" + Rdn.escapeValue(name),
+                validity,
+                service -> leaf(service, KeyPurposeId.id_kp_serverAuth)
+                        .addExtension(Extension.subjectAlternativeName, false, names(hosts)));
+    }
+
+    private static GeneralNames names(Collection<String> hosts) {
+        return new GeneralNames(hosts.stream()
+                .distinct()
+                .map(host ->
+                        new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
+                .toArray(GeneralName[]::new));
     }
 
     /** A certificate that logs in as this user. */

@@ -63,6 +63,11 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- Checks the callers' logins and rights. -->
+      <groupId>io.lograft</groupId>
+      <artifactId>lograft-client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.lograft</groupId>
       <artifactId>lograft-base</artifactId>
       <exclusions>
@@ -106,6 +111,16 @@
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-mirror-client</artifactId>
       <version>${kafka.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.jetty</groupId>
+      <artifactId>jetty-server</artifactId>
+      <!-- The version that Kafka Connect uses. -->
+      <version>12.0.34</version>
     </dependency>
     <dependency>
       <groupId>jakarta.ws.rs</groupId>

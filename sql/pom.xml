@@ -42,6 +42,11 @@
         <artifactId>commons-io</artifactId>
         <version>2.20.0</version>
       </dependency>
+      <dependency>
+        <groupId>com.google.code.findbugs</groupId>
+        <artifactId>jsr305</artifactId>
+        <version>3.0.2</version>
+      </dependency>
       <!-- Not shipped: only Flink's own table printer and its web profiler use them. -->
       <dependency>
         <groupId>com.ibm.icu</groupId>
@@ -69,6 +74,11 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <!-- Checks the callers' logins and rights. -->
+      <groupId>io.lograft</groupId>
+      <artifactId>lograft-client</artifactId>
     </dependency>
     <dependency>
       <groupId>io.lograft</groupId>

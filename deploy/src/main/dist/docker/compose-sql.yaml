@@ -27,7 +27,7 @@ services:
     tmpfs: ["/tmp:exec,size=64m,mode=1777"]
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
-    # The API has no authentication, so it is open to this machine only.
+    # On a plaintext cluster the API has no login, so it is open to this machine only.
     ports: ["127.0.0.1:8088:8088"]
     volumes: ["sql:/var/lib/lograft"]
 

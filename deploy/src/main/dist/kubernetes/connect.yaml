@@ -73,7 +73,7 @@ spec:
   ports:
     - {name: rest, port: 8083, targetPort: rest}
 ---
-# The API has no authentication, so only the workers, the SQL server and Prometheus in the namespace monitoring may reach it.
+# On a plaintext cluster the API has no login, so only the workers, the SQL server and Prometheus in the namespace monitoring may reach it.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -10,6 +10,10 @@ spec:
   endpoints:
     - port: http
       interval: 15s
+      # On a secure cluster, with the password of a user who may describe the cluster:
+      # scheme: https
+      # tlsConfig: {serverName: lograft-sql, ca: {secret: {name: lograft-prometheus, key: ca.pem}}}
+      # basicAuth: {username: {name: lograft-prometheus, key: user}, password: {name: lograft-prometheus, key: password}}
       # The broker alerts select every job whose name contains lograft.
       relabelings:
         - {targetLabel: job, replacement: sql}

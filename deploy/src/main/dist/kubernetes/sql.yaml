@@ -79,7 +79,7 @@ spec:
   ports:
     - {name: http, port: 8088, targetPort: http}
 ---
-# The API has no authentication, so only Prometheus in the namespace monitoring may reach it.
+# On a plaintext cluster the API has no login, so only Prometheus in the namespace monitoring may reach it.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -2,7 +2,12 @@ package io.lograft.sql;
 
 import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.service.Logins;
+import io.lograft.cli.service.SecurityCalls;
+import io.lograft.cli.service.ServiceTls;
 import io.lograft.cli.sql.api.SqlRuntime;
+import io.lograft.security.ClientSecurity;
+import io.lograft.security.tls.Tls;
 import io.lograft.sql.catalog.Metastore;
 import io.lograft.sql.catalog.Topics;
 import io.lograft.sql.connector.Clients;
@@ -25,13 +30,18 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.core.fs.FileSystem;
 import org.apache.flink.core.plugin.PluginUtils;
 import org.apache.flink.util.FileUtils;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -39,6 +49,7 @@ import org.apache.logging.log4j.Logger;
 public final class FlinkSqlRuntime implements SqlRuntime {
     private static final Logger LOG = LogManager.getLogger(FlinkSqlRuntime.class);
     private static final Duration SUPERVISION_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration RIGHTS_INTERVAL = Duration.ofMillis(500);
     private static final Duration STOP_LIMIT = Duration.ofSeconds(20);
 
     private final CountDownLatch stopping = new CountDownLatch(1);
@@ -76,7 +87,12 @@ public final class FlinkSqlRuntime implements SqlRuntime {
         LOG.info("starting the SQL service {} for {}", settings.serviceId(), brokers);
         Configuration flink = Configuration.fromMap(settings.flink());
         FileSystem.initialize(flink, PluginUtils.createPluginManagerFromRootFolder(flink));
-        try (Topics topics = new Topics(new Clients(settings.client()));
+        Optional<Tls> tls = ServiceTls.watch(settings.tls());
+        // With the references to config providers resolved.
+        Map<String, String> client = new AbstractConfig(new ConfigDef(), settings.client(), false).originalsStrings();
+        try (Logins logins = settings.isSecure() ? new Logins(client) : null;
+                SecurityCalls security = settings.isSecure() ? securityCalls(client) : null;
+                Topics topics = new Topics(new Clients(settings.client()));
                 Metastore metastore = new Metastore(topics, settings.prefix());
                 FlinkCluster cluster = FlinkCluster.open(settings)) {
             Planner planner = new Planner(settings, cluster, metastore, topics);
@@ -87,20 +103,29 @@ public final class FlinkSqlRuntime implements SqlRuntime {
                     planner,
                     new QueryRunner(planner, cluster),
                     new TransientQueries(settings, metastore.version()),
-                    new PersistentQueries(settings, cluster, planner, metastore, topics),
+                    new PersistentQueries(
+                            settings,
+                            cluster,
+                            planner,
+                            metastore,
+                            topics,
+                            owner -> security == null ? Optional.empty() : owner.objection(security)),
                     new TableCopies(topics));
-            serve(services);
+            serve(services, new HttpApi(services, tls, logins));
         } catch (KafkaException failure) {
             throw new CommandFailure(
                     ExitCode.CANNOT_CONNECT,
                     "cannot use the cluster at " + brokers + ": " + FlinkErrors.cause(failure)
-                            + "; check --bootstrap-server, and `lograft feature describe`");
+                            + "; check --bootstrap-server, --command-config and `lograft feature describe`");
         }
     }
 
-    private void serve(Services services) throws Exception {
+    private static SecurityCalls securityCalls(Map<String, String> client) {
+        return new SecurityCalls(client.getOrDefault("bootstrap.servers", ""), ClientSecurity.fromProperties(client));
+    }
+
+    private void serve(Services services, HttpApi http) throws Exception {
         Settings settings = services.settings();
-        HttpApi http = new HttpApi(services);
         try {
             http.bind();
         } catch (IOException taken) {
@@ -119,10 +144,19 @@ public final class FlinkSqlRuntime implements SqlRuntime {
         services.metastore().takeOver();
         http.start();
         LOG.info(
-                "the SQL server listens on http://{}:{}", settings.bindAddress().getHostAddress(), http.port());
+                "the SQL server listens on {}://{}:{}",
+                settings.tls().containsKey(ServiceTls.CERTIFICATE) ? "https" : "http",
+                settings.bindAddress().getHostAddress(),
+                http.port());
+        // Supervision can wait for a statement's planning, which must not delay this.
+        ScheduledExecutorService rights =
+                Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "rights"));
         try {
+            var unused = rights.scheduleWithFixedDelay(
+                    services.transients()::confirmRights, 0, RIGHTS_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
             supervise(services);
         } finally {
+            rights.shutdownNow();
             services.transients().all().forEach(TransientQueries.Query::terminate);
             http.stop();
         }

@@ -26,7 +26,8 @@ public final class Fixtures {
                 value,
                 null,
                 false,
-                "");
+                "",
+                null);
     }
 
     public static Relation json(String name, Relation.Kind kind, String... columns) {

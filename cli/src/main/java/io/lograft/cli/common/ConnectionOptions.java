@@ -69,12 +69,19 @@ public final class ConnectionOptions {
         return resolved().config().security();
     }
 
-    /** Sets a service's {@code bootstrap.servers}, unless it has one and no flag overrides it. */
-    public void applyTo(Map<String, String> settings) throws IOException {
+    /** Sets a service's {@code bootstrap.servers} and, after the prefix, its security properties. Only flags override its own. */
+    public void applyTo(Map<String, String> settings, String prefix) throws IOException {
+        CommandConfig config;
         if (!settings.containsKey("bootstrap.servers") || servers != null || profile != null) {
             settings.put(
                     "bootstrap.servers",
                     addresses().stream().map(Address::toString).collect(Collectors.joining(",")));
+            config = resolved().config();
+        } else {
+            config = commandConfig == null ? CommandConfig.NONE : CommandConfig.read(commandConfig);
+        }
+        if (commandConfig != null || profile != null || !settings.containsKey(prefix + "security.protocol")) {
+            config.securityProperties().forEach((name, value) -> settings.put(prefix + name, value));
         }
     }
 

@@ -5,6 +5,9 @@ import io.lograft.cli.common.ConnectionOptions;
 import io.lograft.cli.common.ExitCode;
 import io.lograft.cli.common.InputFile;
 import io.lograft.cli.connect.api.ConnectRuntime;
+import io.lograft.cli.local.LocalService;
+import io.lograft.cli.local.Service;
+import io.lograft.cli.service.ServiceTls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +52,7 @@ public final class ConnectWorker implements Callable<Integer> {
             names = "--port",
             paramLabel = "PORT",
             description = "Serve the REST API on this loopback port. Default: the setting listeners, or "
-                    + WorkerOption.DEFAULT_PORT + ".")
+                    + WorkerUrl.DEFAULT_PORT + ".")
     private @Nullable Integer port;
 
     @Option(names = "--group-id", paramLabel = "ID", description = "The workers' group. Default: lograft-connect.")
@@ -65,9 +68,11 @@ public final class ConnectWorker implements Callable<Integer> {
         }
         Map<String, String> settings = file == null ? new TreeMap<>() : InputFile.properties(InputFile.read(file));
         settings.putAll(overrides);
-        cluster.applyTo(settings);
+        cluster.applyTo(settings, "");
+        LocalService.of(Service.CONNECT, settings).ifPresent(local -> local.addCertificate(settings));
         if (port != null || !settings.containsKey("listeners")) {
-            settings.put("listeners", "http://127.0.0.1:" + (port == null ? WorkerOption.DEFAULT_PORT : port));
+            String scheme = settings.containsKey(ServiceTls.CERTIFICATE) ? "https" : "http";
+            settings.put("listeners", scheme + "://127.0.0.1:" + (port == null ? WorkerUrl.DEFAULT_PORT : port));
         }
         if (group != null) {
             settings.put("group.id", group);

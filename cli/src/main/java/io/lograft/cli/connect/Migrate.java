@@ -82,7 +82,7 @@ public final class Migrate implements Callable<Integer> {
     private ConnectionOptions cluster;
 
     @Mixin
-    private WorkerOption worker;
+    private WorkerUrl worker;
 
     @Mixin
     private OutputOption output;
@@ -96,10 +96,10 @@ public final class Migrate implements Callable<Integer> {
                 sourceConfig == null ? new TreeMap<>() : InputFile.properties(InputFile.read(sourceConfig));
         source.put("bootstrap.servers", from);
         String target = cluster.addresses().stream().map(Address::toString).collect(Collectors.joining(","));
-        Migration.Options options =
-                new Migration.Options(source, target, topics, groups, Duration.ofSeconds(quietSeconds));
+        Migration.Options options = new Migration.Options(
+                source, target, cluster.securityProperties(), topics, groups, Duration.ofSeconds(quietSeconds));
         Migration.Progress progress;
-        try (Migration migration = ConnectRuntime.load().openMigration(options, worker.client())) {
+        try (Migration migration = ConnectRuntime.load().openMigration(options, worker.client(cluster.security()))) {
             progress = follow(migration);
         }
         print(progress);

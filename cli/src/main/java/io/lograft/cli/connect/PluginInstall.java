@@ -56,7 +56,7 @@ public final class PluginInstall implements Callable<Integer> {
             terminal.say("installed " + directory);
             installed.add(directory.toString());
         }
-        Optional<LocalService> running = WorkerOption.local()
+        Optional<LocalService> running = WorkerUrl.local()
                 .filter(local -> plugins.isDefault() && local.process().isPresent());
         if (running.isPresent()) {
             restart(running.get(), terminal);

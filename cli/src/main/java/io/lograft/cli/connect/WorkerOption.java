@@ -2,38 +2,19 @@ package io.lograft.cli.connect;
 
 import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.connect.api.ConnectClient;
-import io.lograft.cli.local.LocalCluster;
-import io.lograft.cli.local.LocalService;
-import io.lograft.cli.local.Service;
+import io.lograft.cli.service.LoginOptions;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
-/** Which worker a command talks to. */
+/** Which worker a command talks to, and how it logs in. */
 final class WorkerOption {
-    static final int DEFAULT_PORT = 8083;
+    @Mixin
+    private WorkerUrl url;
 
-    @Option(
-            names = "--url",
-            paramLabel = "URL",
-            defaultValue = "${env:LOGRAFT_CONNECT_URL}",
-            description = "A worker's REST API. Default, in order: $LOGRAFT_CONNECT_URL, the local cluster's worker, "
-                    + "http://127.0.0.1:" + DEFAULT_PORT + ".")
-    private @Nullable String url;
-
-    /** The current local cluster's worker, whether it runs or not. */
-    static Optional<LocalService> local() throws IOException {
-        return LocalCluster.current().map(cluster -> new LocalService(cluster, Service.CONNECT));
-    }
+    @Mixin
+    private LoginOptions login;
 
     ConnectClient client() throws IOException, CommandFailure {
-        if (url != null && !url.isBlank()) {
-            return new ConnectClient(url);
-        }
-        return new ConnectClient(local().filter(local -> Files.exists(local.logFile()))
-                .map(LocalService::url)
-                .orElse("127.0.0.1:" + DEFAULT_PORT));
+        return url.client(login.security());
     }
 }

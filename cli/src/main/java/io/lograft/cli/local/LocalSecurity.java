@@ -55,7 +55,7 @@ public final class LocalSecurity {
                 .write(adminConfig());
     }
 
-    private Path passwordFile() {
+    Path passwordFile() {
         return directory.resolve("admin.password");
     }
 

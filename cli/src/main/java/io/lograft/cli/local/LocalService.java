@@ -1,13 +1,17 @@
 package io.lograft.cli.local;
 
 import io.lograft.base.Address;
+import io.lograft.cli.service.ServiceTls;
+import io.lograft.security.ClientSecurity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -34,6 +38,25 @@ public record LocalService(LocalCluster cluster, Service service) {
                 .toList();
     }
 
+    /** The current local cluster's service, if that is the cluster of these settings' {@code bootstrap.servers}. */
+    public static Optional<LocalService> of(Service service, Map<String, String> settings) throws IOException {
+        String first =
+                settings.getOrDefault("bootstrap.servers", "").split(",", -1)[0].strip();
+        return LocalCluster.current()
+                .filter(cluster -> List.of(cluster.bootstrapServer().split(",", -1))
+                        .contains(first.replace("localhost", "127.0.0.1")))
+                .map(cluster -> new LocalService(cluster, service));
+    }
+
+    /** On a secure cluster, a service without a certificate of its own uses the first node's. */
+    public void addCertificate(Map<String, String> settings) {
+        if (cluster.isSecure()) {
+            settings.putIfAbsent(
+                    ServiceTls.CERTIFICATE,
+                    cluster.security().certificateFile(cluster.node(1)).toString());
+        }
+    }
+
     public boolean isEnabled() {
         return Files.exists(processFile());
     }
@@ -43,7 +66,7 @@ public record LocalService(LocalCluster cluster, Service service) {
     }
 
     public String url() {
-        return "http://" + address();
+        return (cluster.isSecure() ? "https://" : "http://") + address();
     }
 
     public Optional<NodeProcess> process() {
@@ -104,22 +127,25 @@ public record LocalService(LocalCluster cluster, Service service) {
         if (Files.notExists(configFile())) {
             Files.writeString(configFile(), "# Settings here override the defaults when the service next starts.\n");
         }
-        return NodeProcess.start(
-                List.of(
-                        launcher.toString(),
-                        service.toString(),
-                        service.subcommand(),
-                        "--bootstrap-server=" + cluster.bootstrapServer(),
-                        "--port=" + port(),
-                        "--config=" + configFile()),
-                directory(),
-                logFile(),
-                processFile());
+        List<String> command = new ArrayList<>(List.of(
+                launcher.toString(),
+                service.toString(),
+                service.subcommand(),
+                "--bootstrap-server=" + cluster.bootstrapServer(),
+                "--port=" + port(),
+                "--config=" + configFile()));
+        if (cluster.isSecure()) {
+            command.add("--command-config=" + cluster.security().adminConfig());
+        }
+        return NodeProcess.start(command, directory(), logFile(), processFile());
     }
 
     public boolean isHealthy() {
         try {
-            return NodePage.get(address(), "/health", 0, HEALTH_LIMIT_MS).isOk();
+            ClientSecurity security =
+                    cluster.isSecure() ? ClientSecurity.tls(cluster.security().caFile()) : ClientSecurity.PLAINTEXT;
+            return NodePage.get(address(), security, "/health", 0, HEALTH_LIMIT_MS)
+                    .isOk();
         } catch (IOException notListening) {
             return false;
         }

@@ -43,7 +43,7 @@ public final class PrometheusSetup {
                 "  - job_name: lograft" + tls(),
                 "    static_configs:",
                 "      - targets: " + targets.stream().collect(Collectors.joining(", ", "[", "]")),
-                LocalService.enabled(cluster).stream().map(PrometheusSetup::job).collect(Collectors.joining()));
+                LocalService.enabled(cluster).stream().map(this::job).collect(Collectors.joining()));
     }
 
     private String tls() {
@@ -58,8 +58,13 @@ public final class PrometheusSetup {
                 + admin;
     }
 
-    private static String job(LocalService local) {
-        return "  - job_name: " + local.service() + "\n    static_configs:\n      - targets: ["
+    private String job(LocalService local) {
+        // A service cannot pass a client certificate on to the cluster.
+        String login = cluster.isSecure()
+                ? tls() + "\n    basic_auth:\n      username: " + CertificateDirectory.ADMIN + "\n      password_file: "
+                        + quoted(cluster.security().passwordFile().toString())
+                : "";
+        return "  - job_name: " + local.service() + login + "\n    static_configs:\n      - targets: ["
                 + quoted(local.address().toString()) + "]\n";
     }
 

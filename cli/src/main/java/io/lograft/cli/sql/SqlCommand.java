@@ -5,7 +5,9 @@ import io.lograft.cli.common.ExitCode;
 import io.lograft.cli.common.InputFile;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.output.Terminal;
+import io.lograft.cli.service.LoginOptions;
 import io.lograft.cli.sql.api.SqlClient;
+import io.lograft.security.ClientSecurity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,8 +52,11 @@ public final class SqlCommand implements Callable<Integer> {
             paramLabel = "URL",
             defaultValue = "${env:LOGRAFT_SQL_URL}",
             description = "The SQL server. Default, in order: $LOGRAFT_SQL_URL, the local cluster's server, which is "
-                    + "started if necessary, http://127.0.0.1:" + SqlServer.DEFAULT_PORT + ".")
+                    + "started if necessary, 127.0.0.1:" + SqlServer.DEFAULT_PORT + ".")
     private @Nullable String url;
+
+    @Mixin
+    private LoginOptions login;
 
     @Mixin
     private OutputOption output;
@@ -64,7 +69,8 @@ public final class SqlCommand implements Callable<Integer> {
             scripts.add(InputFile.read(file).text());
         }
         scripts.addAll(statements);
-        SqlClient client = new SqlClient(url == null || url.isBlank() ? LocalServer.url() : url);
+        ClientSecurity security = login.security();
+        SqlClient client = new SqlClient(url == null || url.isBlank() ? LocalServer.url() : url, security);
         if (interactive) {
             new SqlShell(client, output.json()).run();
             return ExitCode.DONE;
@@ -75,7 +81,7 @@ public final class SqlCommand implements Callable<Integer> {
             if (failure.isPresent()) {
                 String origin = i < files.size() ? files.get(i) + ", " : "";
                 throw new CommandFailure(
-                        ExitCode.FAILED, origin + ResultPrinter.describe(failure.get(), scripts.get(i)));
+                        failure.get().exitCode(), origin + ResultPrinter.describe(failure.get(), scripts.get(i)));
             }
             if (printer.isCancelled()) {
                 break;

@@ -3,13 +3,10 @@ package io.lograft.cli.sql;
 import io.lograft.cli.common.ConnectionOptions;
 import io.lograft.cli.common.ExitCode;
 import io.lograft.cli.common.InputFile;
-import io.lograft.cli.local.LocalCluster;
 import io.lograft.cli.local.LocalService;
 import io.lograft.cli.local.Service;
 import io.lograft.cli.sql.api.SqlRuntime;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -55,20 +52,19 @@ public final class SqlServer implements Callable<Integer> {
     public Integer call() throws Exception {
         Map<String, String> settings = file == null ? new TreeMap<>() : InputFile.properties(InputFile.read(file));
         settings.putAll(overrides);
-        cluster.applyTo(settings);
+        cluster.applyTo(settings, "kafka.");
         if (port != null) {
             settings.put("port", port.toString());
         }
-        defaults(settings.getOrDefault("bootstrap.servers", "")).forEach(settings::putIfAbsent);
+        Optional<LocalService> local = LocalService.of(Service.SQL, settings);
+        local.ifPresent(service -> service.addCertificate(settings));
+        defaults(local).forEach(settings::putIfAbsent);
         SqlRuntime.load().runServer(settings);
         return ExitCode.DONE;
     }
 
     /** For the local cluster, those of its own service, so that {@code lograft sql} finds the server and its queries. */
-    private static Map<String, String> defaults(String bootstrapServers) throws IOException {
-        Optional<LocalCluster> local = LocalCluster.current()
-                .filter(cluster -> List.of(cluster.bootstrapServer().split(",", -1))
-                        .contains(bootstrapServers.split(",", -1)[0].strip().replace("localhost", "127.0.0.1")));
+    private static Map<String, String> defaults(Optional<LocalService> local) {
         if (local.isEmpty()) {
             return Map.of(
                     "port", Integer.toString(DEFAULT_PORT),
@@ -76,10 +72,10 @@ public final class SqlServer implements Callable<Integer> {
                             Path.of(System.getProperty("user.home"), ".lograft", "sql")
                                     .toString());
         }
-        LocalService service = new LocalService(local.get(), Service.SQL);
+        LocalService service = local.get();
         return Map.of(
                 "port", Integer.toString(service.address().port()),
                 "state.dir", service.directory().resolve("state").toString(),
-                "connect.url", new LocalService(local.get(), Service.CONNECT).url());
+                "connect.url", new LocalService(service.cluster(), Service.CONNECT).url());
     }
 }

@@ -112,6 +112,13 @@ public final class GrpcNet implements Net, AutoCloseable {
         return new GrpcNet(loops, methods, channels, named);
     }
 
+    /** This network, over the same connections, logging in with this {@code authorization} header. It must have TLS and no login. */
+    public Net withAuthorization(String authorization) {
+        Metadata login = new Metadata();
+        login.put(Peers.AUTHORIZATION, authorization);
+        return new GrpcNet(loops, methods, channels, login);
+    }
+
     @Override
     public <Q, P> Link<Q> open(Address peer, StreamType<Q, P> type, LinkHandler<P> handler, EventLoop loop) {
         CallOptions options = CallOptions.DEFAULT.withOnReadyThreshold(GrpcLimits.READY_BYTES);

@@ -85,11 +85,7 @@ public final class Workspace implements AutoCloseable {
 
     /** Records a local cluster of three nodes, without starting it. Tests that may run at once need different ports. */
     public LocalCluster planCluster(int firstPort) throws IOException {
-        int base = IntStream.iterate(firstPort, port -> port < firstPort + 20 * PORTS, port -> port + PORTS)
-                .filter(port -> IntStream.range(port, port + PORTS).allMatch(Workspace::isFree))
-                .findFirst()
-                .orElseThrow();
-        LocalCluster cluster = LocalCluster.planned(file(".lograft/local"), 3, base);
+        LocalCluster cluster = LocalCluster.planned(file(".lograft/local"), 3, freeBasePort(firstPort));
         cluster.record();
         for (var node : cluster.nodes()) {
             Files.writeString(
@@ -98,6 +94,13 @@ public final class Workspace implements AutoCloseable {
                     StandardOpenOption.APPEND);
         }
         return cluster;
+    }
+
+    static int freeBasePort(int firstPort) {
+        return IntStream.iterate(firstPort, port -> port < firstPort + 20 * PORTS, port -> port + PORTS)
+                .filter(port -> IntStream.range(port, port + PORTS).allMatch(Workspace::isFree))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Kills the cluster's nodes and services. */

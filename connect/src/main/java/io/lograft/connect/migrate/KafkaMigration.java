@@ -37,7 +37,9 @@ public final class KafkaMigration implements Migration {
         this.options = options;
         this.worker = worker;
         source = Cluster.open("Kafka", options.source());
-        target = Cluster.open("Lograft", Map.of("bootstrap.servers", options.target()));
+        Map<String, String> client = new TreeMap<>(options.targetSecurity());
+        client.put("bootstrap.servers", options.target());
+        target = Cluster.open("Lograft", client);
         copies = new TargetTopics(source, target);
     }
 

@@ -6,6 +6,7 @@ import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.connect.api.ConnectClient;
 import io.lograft.cli.connect.api.Migration;
 import io.lograft.cli.output.Terminal;
+import io.lograft.connect.security.LoginExtension;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -49,6 +50,12 @@ record Mirror(ConnectClient worker, String name) {
         }
         Map<String, String> config = current.isEmpty() ? defaults(options.target()) : new TreeMap<>(current);
         options.source().forEach((key, value) -> config.put("source.cluster." + key, value));
+        if (current.isEmpty() && !options.targetSecurity().isEmpty()) {
+            for (JsonElement key :
+                    worker.call("GET", LoginExtension.PROPERTIES_PATH).getAsJsonArray()) {
+                config.put("target.cluster." + key.getAsString(), "${worker:" + key.getAsString() + "}");
+            }
+        }
         Map<String, TopicDescription> existing = copies.target().topics(topics::containsKey);
         for (TopicDescription topic : topics.values()) {
             TopicDescription copy = existing.get(topic.name());

@@ -1,6 +1,7 @@
 package io.lograft.connect.worker;
 
 import io.lograft.cli.connect.api.SecretMask;
+import io.lograft.connect.security.SecureWorker;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ public final class Worker {
                 + properties.get("bootstrap.servers"));
         Connect<?> connect;
         try {
+            SecureWorker.configure(properties);
             connect = new ConnectDistributed().startConnect(properties);
         } catch (KafkaException failure) {
             String cause = new SecretMask(settings, Set.of())
@@ -33,6 +35,7 @@ public final class Worker {
                             + "; check --port, --bootstrap-server and the worker's settings",
                     failure);
         }
+        SecureWorker.acceptAnyHostHeader(connect.rest());
         System.err.println("the worker listens on " + connect.rest().serverUrl());
         connect.awaitStop();
     }

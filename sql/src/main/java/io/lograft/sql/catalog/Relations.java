@@ -1,6 +1,8 @@
 package io.lograft.sql.catalog;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.lograft.cli.service.Right;
+import io.lograft.sql.access.Access;
 import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Encoding;
 import io.lograft.sql.schema.Encoding.Format;
@@ -26,19 +28,26 @@ import org.jspecify.annotations.Nullable;
 public final class Relations {
     private final Metastore metastore;
     private final Topics topics;
+    private final Access access;
     private final Predicate<String> hidden;
     private final Map<String, Relation> used = new LinkedHashMap<>();
     private final Map<String, Map<TopicPartition, Long>> ends = new HashMap<>();
     private @Nullable Set<String> topicNames;
+    private @Nullable String missing;
 
     /** @param hidden names that the session has given another meaning */
-    public Relations(Metastore metastore, Topics topics, Predicate<String> hidden) {
+    public Relations(Metastore metastore, Topics topics, Access access, Predicate<String> hidden) {
+        this.access = access;
         this.metastore = metastore;
         this.topics = topics;
         this.hidden = hidden;
     }
 
-    /** A declared stream or table, or else a topic. Empty for Flink's own tables and views. */
+    public Access access() {
+        return access;
+    }
+
+    /** A declared stream or table, or else a topic. Empty for Flink's own tables and views, and for what the caller may not describe. */
     public Optional<Relation> find(String name) {
         if (hidden.test(name) || metastore.flinkObjects.find(name).isPresent()) {
             return Optional.empty();
@@ -46,9 +55,15 @@ public final class Relations {
         Optional<Relation> found = metastore
                 .relations
                 .find(name)
-                .or(() -> topic(name).map(topic -> used.containsKey(topic) ? used.get(topic) : inferred(topic)));
-        found.ifPresent(relation -> used.put(relation.name(), relation));
+                .or(() -> topic(name).map(topic -> used.containsKey(topic) ? used.get(topic) : inferred(topic)))
+                .filter(relation -> access.sees(relation.topic()));
+        found.ifPresentOrElse(relation -> used.put(relation.name(), relation), () -> missing = name);
         return found;
+    }
+
+    /** The name that was last looked for in vain. */
+    public Optional<String> missing() {
+        return Optional.ofNullable(missing);
     }
 
     /** The relations that were found so far. */
@@ -56,11 +71,19 @@ public final class Relations {
         return List.copyOf(used.values());
     }
 
-    /** The topic with this name, or with one that differs only in case. */
+    /** The topic with this name, or with one that differs only in case, if the caller may describe it. */
     public Optional<String> topic(String name) {
         return topicNames().contains(name)
-                ? Optional.of(name)
-                : topicNames().stream().filter(name::equalsIgnoreCase).findFirst();
+                ? Optional.of(name).filter(access::sees)
+                : topicNames().stream()
+                        .filter(name::equalsIgnoreCase)
+                        .filter(access::sees)
+                        .findFirst();
+    }
+
+    /** Whether a relation with this name would take the place of another topic than its own. */
+    public boolean wouldHide(String name, String ownTopic) {
+        return topicNames().stream().anyMatch(topic -> topic.equalsIgnoreCase(name) && !topic.equals(ownTopic));
     }
 
     /** All names that a query can read. */
@@ -89,6 +112,7 @@ public final class Relations {
 
     /** The fields of a topic's JSON objects; empty if it is empty or holds anything else. */
     public List<Column> sampledColumns(String topic) {
+        access.use(Right.Operation.READ.on(topic));
         SampledType sample = new SampledType();
         for (byte[] value : topics.sample(topic)) {
             try {
@@ -115,6 +139,7 @@ public final class Relations {
                 Encoding.of(columns.isEmpty() ? Format.KAFKA : Format.JSON),
                 null,
                 false,
-                "");
+                "",
+                null);
     }
 }

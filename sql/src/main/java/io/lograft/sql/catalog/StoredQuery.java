@@ -1,5 +1,7 @@
 package io.lograft.sql.catalog;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.lograft.sql.access.Owner;
 import io.lograft.sql.schema.Relation;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param plan Flink's compiled plan, which fixes the operators, their state and the columns that were inferred
  * @param configuration the Flink options that it runs with
  * @param setup the session's Flink statements, for the temporary objects that the plan refers to
+ * @param owner null if it was created without a login
  */
 public record StoredQuery(
         String id,
@@ -23,7 +26,8 @@ public record StoredQuery(
         String plan,
         Map<String, String> configuration,
         List<String> setup,
-        Phase phase) {
+        Phase phase,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Owner owner) {
     public enum Phase {
         ACTIVE,
         /** It has consumed all of its bounded input. */
@@ -33,7 +37,11 @@ public record StoredQuery(
     }
 
     public StoredQuery in(Phase next) {
-        return new StoredQuery(id, statement, sources, sink, created, plan, configuration, setup, next);
+        return new StoredQuery(id, statement, sources, sink, created, plan, configuration, setup, next, owner);
+    }
+
+    public @Nullable String ownerPrincipal() {
+        return owner == null ? null : owner.principal();
     }
 
     public boolean active() {

@@ -1,5 +1,7 @@
 package io.lograft.sql.catalog;
 
+import io.lograft.base.text.Values;
+import io.lograft.cli.service.Right;
 import io.lograft.sql.connector.RelationFactory;
 import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Json;
@@ -85,12 +87,21 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
                 .flatMap(name -> metastore
                         .flinkObjects
                         .find(name)
-                        .map(FlinkObject::restore)
+                        .map(this::restore)
                         .or(() -> relations.find(name).map(this::source)))
                 .orElseThrow(() -> new TableNotExistException(NAME, path));
     }
 
+    /** A view needs no right of its own: Flink looks up what it reads here too. */
+    private CatalogBaseTable restore(FlinkObject object) {
+        if (object.query() == null) {
+            relations.access().useAdministration("the Flink table " + Values.shown(object.name()));
+        }
+        return object.restore();
+    }
+
     private CatalogTable source(Relation relation) {
+        relations.access().use(Right.Operation.READ.on(relation.topic()));
         Schema.Builder schema = columns(relation);
         relation.pseudocolumns().forEach(column -> schema.columnByMetadata(column.name(), column.dataType(), true));
         if (!relation.table() && relation.pseudocolumns().contains(Pseudocolumn.ROWTIMESTAMP)) {

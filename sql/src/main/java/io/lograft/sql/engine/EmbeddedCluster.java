@@ -39,6 +39,7 @@ final class EmbeddedCluster extends MiniCluster {
                 "jobmanager.bind-host", "127.0.0.1"));
         configuration.setString("taskmanager.bind-host", "127.0.0.1");
         configuration.setString("web.submit.enable", "false");
+        configuration.set(ClosedRestPort.ENABLED, settings.isSecure());
         settings.flink().forEach(configuration::setString);
         return new MiniClusterConfiguration.Builder()
                 .setConfiguration(configuration)

@@ -1,6 +1,7 @@
 package io.lograft.sql.engine;
 
 import io.lograft.base.text.Values;
+import io.lograft.cli.service.AccessFailure;
 import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
 import java.util.ArrayList;
@@ -34,9 +35,13 @@ public final class FlinkErrors {
         }
     }
 
+    /** Throws an {@link AccessFailure} that Flink has wrapped. */
     public static SqlError translate(Sql sql, Throwable failure) {
         LOG.debug("Flink failed on {}", sql, failure);
         List<Throwable> chain = chain(failure);
+        first(chain, AccessFailure.class).ifPresent(refusal -> {
+            throw refusal;
+        });
         Optional<SqlError> own = first(chain, SqlError.class);
         if (own.isPresent()) {
             return own.get();

@@ -2,6 +2,9 @@ package io.lograft.sql.engine;
 
 import static io.lograft.sql.connector.Clients.await;
 
+import io.lograft.cli.service.AccessFailure;
+import io.lograft.sql.access.Access;
+import io.lograft.sql.access.Owner;
 import io.lograft.sql.catalog.Metastore;
 import io.lograft.sql.catalog.StoredQuery;
 import io.lograft.sql.catalog.StoredQuery.Phase;
@@ -21,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.apache.flink.api.common.JobID;
 import org.apache.flink.api.common.JobStatus;
 import org.apache.flink.runtime.client.JobStatusMessage;
@@ -55,6 +59,7 @@ public final class PersistentQueries {
     private final Planner planner;
     private final Metastore metastore;
     private final Topics topics;
+    private final Function<Owner, Optional<String>> objections;
     private final Map<String, Run> runs = new ConcurrentHashMap<>();
 
     public enum State {
@@ -90,8 +95,15 @@ public final class PersistentQueries {
         long retryNs = System.nanoTime();
     }
 
+    /** Takes a function that says why an owner's query must not run. */
     public PersistentQueries(
-            Settings settings, FlinkCluster cluster, Planner planner, Metastore metastore, Topics topics) {
+            Settings settings,
+            FlinkCluster cluster,
+            Planner planner,
+            Metastore metastore,
+            Topics topics,
+            Function<Owner, Optional<String>> objections) {
+        this.objections = objections;
         this.settings = settings;
         this.cluster = cluster;
         this.planner = planner;
@@ -210,7 +222,7 @@ public final class PersistentQueries {
     private static void attempt(String query, ThrowingRunnable<IOException> step) {
         try {
             step.run();
-        } catch (IOException | KafkaException | SqlError failure) {
+        } catch (IOException | KafkaException | SqlError | AccessFailure failure) {
             LOG.warn("cannot supervise {}: {}", query, FlinkErrors.cause(failure));
         }
     }
@@ -228,6 +240,12 @@ public final class PersistentQueries {
 
     private void reconcile(StoredQuery query, Run run, Collection<JobStatusMessage> jobs) {
         List<JobID> active = active(jobs, query);
+        Optional<String> objection = Optional.ofNullable(query.owner()).flatMap(objections);
+        if (objection.isPresent()) {
+            active.forEach(cluster::cancel);
+            suspend(query, run, "stopped, because " + objection.get() + "; restore that, or TERMINATE the query");
+            return;
+        }
         // On a remote cluster this may be the job of an earlier server, or one whose submission timed out.
         JobID job = run.job == null ? active.stream().findFirst().orElse(null) : run.job;
         run.job = job;
@@ -259,7 +277,11 @@ public final class PersistentQueries {
             options.putAll(checkpoints(query.id()).resume());
             options.put("pipeline.name", name(query));
             options.put(RelationFactory.GROUP.key(), group(query));
-            run.job = planner.open(query.setup(), planner.relations(Session.NEW), TopicCatalog.Range.ALL, options)
+            run.job = planner.open(
+                            query.setup(),
+                            planner.relations(Session.NEW, new Access(null)),
+                            TopicCatalog.Range.ALL,
+                            options)
                     .loadPlan(PlanReference.fromJsonString(query.plan()))
                     .execute()
                     .getJobClient()
@@ -285,6 +307,14 @@ public final class PersistentQueries {
         run.backoff = run.backoff.multipliedBy(2).compareTo(RETRY_MAX) < 0 ? run.backoff.multipliedBy(2) : RETRY_MAX;
         run.job = null;
         run.failures.incrementAndGet();
+        note(run, error);
+    }
+
+    private static void suspend(StoredQuery query, Run run, String error) {
+        if (!error.equals(run.error)) {
+            LOG.warn("{} is {}", query.id(), error);
+        }
+        run.job = null;
         note(run, error);
     }
 

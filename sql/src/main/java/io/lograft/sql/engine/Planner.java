@@ -1,13 +1,17 @@
 package io.lograft.sql.engine;
 
+import io.lograft.sql.access.Access;
 import io.lograft.sql.catalog.Metastore;
 import io.lograft.sql.catalog.Relations;
 import io.lograft.sql.catalog.TopicCatalog;
 import io.lograft.sql.catalog.Topics;
+import io.lograft.sql.connector.CredentialsFile;
 import io.lograft.sql.connector.RelationFactory;
 import io.lograft.sql.function.KsqlModule;
+import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.translate.Translation;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,10 +24,12 @@ import org.apache.flink.sql.parser.validate.FlinkSqlConformance;
 import org.apache.flink.table.api.EnvironmentSettings;
 import org.apache.flink.table.api.TableEnvironment;
 import org.apache.flink.table.api.bridge.java.StreamTableEnvironment;
+import org.apache.flink.table.api.config.TableConfigOptions;
 import org.apache.flink.table.api.internal.TableEnvironmentInternal;
 import org.apache.flink.table.operations.Operation;
 import org.apache.flink.table.planner.calcite.CalciteConfigBuilder;
 import org.apache.flink.table.planner.delegation.FlinkSqlParserFactories;
+import org.apache.flink.table.planner.parse.CalciteParser;
 
 /** Builds a Flink table environment for each statement, so that statements share nothing. Thread-safe. */
 public final class Planner {
@@ -44,12 +50,21 @@ public final class Planner {
             Map.entry("jobmanager.scheduler", "Default"),
             Map.entry("execution.batch.adaptive.auto-parallelism.enabled", "false"));
 
+    private static final SqlParser.Config PARSER = SqlParser.config()
+            .withParserFactory(FlinkSqlParserFactories.create(FlinkSqlConformance.DEFAULT))
+            .withConformance(FlinkSqlConformance.DEFAULT)
+            .withLex(Lex.JAVA)
+            .withCaseSensitive(false)
+            .withIdentifierMaxLength(256);
+
     private final Settings settings;
     private final FlinkCluster cluster;
     private final Metastore metastore;
     private final Topics topics;
+    private final Map<String, String> jobClient;
 
-    public Planner(Settings settings, FlinkCluster cluster, Metastore metastore, Topics topics) {
+    public Planner(Settings settings, FlinkCluster cluster, Metastore metastore, Topics topics) throws IOException {
+        jobClient = CredentialsFile.write(settings.stateDirectory().resolve("client.properties"), settings.client());
         this.settings = settings;
         this.cluster = cluster;
         this.metastore = metastore;
@@ -69,8 +84,8 @@ public final class Planner {
     }
 
     /** The names of one statement. Temporary tables, and every name in another catalog, are left to Flink. */
-    public Relations relations(Session session) {
-        Relations all = new Relations(metastore, topics, name -> false);
+    public Relations relations(Session session, Access access) {
+        Relations all = new Relations(metastore, topics, access, name -> false);
         if (session.setup().isEmpty()) {
             return all;
         }
@@ -78,7 +93,7 @@ public final class Planner {
         Set<String> temporary = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         temporary.addAll(List.of(flink.listTemporaryTables()));
         boolean elsewhere = !TopicCatalog.NAME.equals(flink.getCurrentCatalog());
-        return new Relations(metastore, topics, name -> elsewhere || temporary.contains(name));
+        return new Relations(metastore, topics, access, name -> elsewhere || temporary.contains(name));
     }
 
     /** The Flink options that a session and a query ask for. */
@@ -109,7 +124,10 @@ public final class Planner {
             all.put("restart-strategy.type", "none");
         }
         Configuration configuration = Configuration.fromMap(all);
-        configuration.set(RelationFactory.CLIENT, settings.client());
+        configuration.set(RelationFactory.CLIENT, jobClient);
+        if (!relations.access().isAdministrator()) {
+            configuration.set(TableConfigOptions.TABLE_DYNAMIC_TABLE_OPTIONS_ENABLED, false);
+        }
         TableEnvironmentInternal flink = (TableEnvironmentInternal) StreamTableEnvironment.create(
                 cluster.environment(configuration),
                 EnvironmentSettings.newInstance()
@@ -117,17 +135,17 @@ public final class Planner {
                         .build());
         flink.getConfig()
                 .setPlannerConfig(new CalciteConfigBuilder()
-                        .replaceSqlParserConfig(SqlParser.config()
-                                .withParserFactory(FlinkSqlParserFactories.create(FlinkSqlConformance.DEFAULT))
-                                .withConformance(FlinkSqlConformance.DEFAULT)
-                                .withLex(Lex.JAVA)
-                                .withCaseSensitive(false)
-                                .withIdentifierMaxLength(256))
+                        .replaceSqlParserConfig(PARSER)
                         .build());
         register(flink, new TopicCatalog(metastore, relations, range));
         flink.loadModule("ksql", new KsqlModule());
         setup.forEach(statement -> repeat(flink, statement));
         return flink;
+    }
+
+    /** Throws {@code SqlError} unless it is Flink SQL. No name is resolved, and no class is loaded. */
+    public static void checkSyntax(Sql sql) {
+        FlinkErrors.translating(sql, () -> new CalciteParser(PARSER).parse(sql.toString()));
     }
 
     /** The replacement, createCatalog, takes only a descriptor, but this catalog holds the statement's state. */

@@ -12,12 +12,15 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.flink.table.api.TableException;
 import org.apache.flink.table.api.internal.TableEnvironmentInternal;
 import org.apache.flink.table.api.internal.TableResultInternal;
+import org.apache.flink.table.catalog.ContextResolvedTable;
 import org.apache.flink.table.operations.Operation;
 import org.apache.flink.table.operations.QueryOperation;
+import org.apache.flink.table.operations.SinkModifyOperation;
 import org.apache.flink.table.planner.operations.PlannerQueryOperation;
 import org.apache.flink.types.RowKind;
 
@@ -162,14 +165,17 @@ public final class QueryRunner {
     }
 
     /** Runs an INSERT over the existing records, and returns when it has finished. */
-    public void insert(Request request, Sql insert, Results out) throws IOException {
+    public void insert(Request request, Sql insert, Consumer<ContextResolvedTable> checkSink, Results out)
+            throws IOException {
         Map<String, String> options = planner.options(request.session, request.translation);
         options.put("pipeline.name", planner.jobName(request.query));
         options.put(Session.RUNTIME_MODE, "batch");
         TableEnvironmentInternal flink =
                 planner.open(request.session.setup(), request.relations, Range.EXISTING, options);
-        TableResultInternal result =
-                FlinkErrors.translating(insert, () -> (TableResultInternal) flink.executeSql(insert.toString()));
+        Operation operation = FlinkErrors.translating(
+                insert, () -> flink.getParser().parse(insert.toString()).get(0));
+        checkSink.accept(((SinkModifyOperation) operation).getContextResolvedTable());
+        TableResultInternal result = FlinkErrors.translating(insert, () -> flink.executeInternal(operation));
         try (TransientJob job = new TransientJob(cluster, request.query, insert, result, out)) {
             while (!job.hasEnded()) {
                 job.poll();

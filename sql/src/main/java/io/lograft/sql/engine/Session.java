@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.flink.util.TimeUtils;
@@ -99,6 +100,15 @@ public record Session(Map<String, String> properties, List<String> setup) {
         List<String> longer = new ArrayList<>(setup);
         longer.add(statement);
         return new Session(properties, longer);
+    }
+
+    /** What only an administrator's session may have: Flink's other options and its setup can reach files and load code. */
+    public Optional<String> restrictedPart() {
+        return properties.keySet().stream()
+                .filter(name -> !CHOICES.containsKey(name) && !DURATIONS.contains(name) && !name.equals(PARALLELISM))
+                .map(name -> "the property " + Values.shown(name))
+                .findFirst()
+                .or(() -> setup.stream().findFirst().map(statement -> "a session with Flink statements"));
     }
 
     /** Which records a push or persistent query reads. */

@@ -1,6 +1,8 @@
 package io.lograft.sql.engine;
 
 import io.lograft.base.text.Values;
+import io.lograft.cli.service.Logins;
+import io.lograft.cli.service.ServiceTls;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -16,6 +18,7 @@ import java.util.function.Function;
  * The server's settings; docs/sql/server.md describes them.
  *
  * @param client Kafka client properties
+ * @param tls the settings of the HTTP API's certificate, by their full names
  * @param flink options of the embedded cluster or of the client, and the defaults of every job
  */
 public record Settings(
@@ -32,7 +35,8 @@ public record Settings(
         int queryMemoryMb,
         int parallelism,
         Map<String, String> client,
-        Map<String, String> flink) {
+        Map<String, String> flink,
+        Map<String, String> tls) {
     /** A query's Kafka clients and result buffers take at most about half of this. */
     private static final long HEAP_BYTES_PER_QUERY = 60L << 20;
 
@@ -48,6 +52,10 @@ public record Settings(
         }
         Map<String, String> client = in.section("kafka.");
         client.put("bootstrap.servers", in.get("bootstrap.servers", "localhost:9092", Function.identity()));
+        Map<String, String> tls = new TreeMap<>();
+        for (String name : List.of(ServiceTls.CERTIFICATE, ServiceTls.KEY, ServiceTls.PASSWORD_FILE)) {
+            in.get(name, Optional.<String>empty(), Optional::of).ifPresent(value -> tls.put(name, value));
+        }
         Settings settings = new Settings(
                 in.get("bind.address", InetAddress.getLoopbackAddress(), Settings::address),
                 in.number("port", 0, 0, 65_535),
@@ -59,7 +67,7 @@ public record Settings(
                         Settings::directory),
                 in.get("allow.lost.checkpoints", false, Values::bool),
                 flinkUrl,
-                in.get("connect.url", "http://127.0.0.1:8083", Function.identity()),
+                in.get("connect.url", "127.0.0.1:8083", Function.identity()),
                 in.number("transient.queries.max", queries, 1, 1_000),
                 in.number("persistent.queries.max", queries, 0, 1_000),
                 in.number("query.memory.mb", 128, 64, 1 << 20),
@@ -69,8 +77,15 @@ public record Settings(
                         1,
                         128),
                 client,
-                in.section("flink."));
-        if (!in.get("allow.plaintext", false, Values::bool) && !settings.bindAddress.isLoopbackAddress()) {
+                in.section("flink."),
+                tls);
+        boolean allowPlaintext = in.get("allow.plaintext", false, Values::bool);
+        boolean exposed = !settings.bindAddress.isLoopbackAddress();
+        if (exposed && settings.isSecure() && !tls.containsKey(ServiceTls.CERTIFICATE)) {
+            in.problems.add("bind.address is " + settings.bindAddress.getHostAddress()
+                    + ", where passwords would arrive unencrypted; set " + ServiceTls.CERTIFICATE);
+        }
+        if (exposed && !settings.isSecure() && !allowPlaintext) {
             in.problems.add("bind.address is " + settings.bindAddress.getHostAddress()
                     + ", where anyone could read all topics and run code; set allow.plaintext=true to accept that");
         }
@@ -80,6 +95,11 @@ public record Settings(
                     "invalid settings; see docs/sql/server.md:\n  " + String.join("\n  ", in.problems));
         }
         return settings;
+    }
+
+    /** Whether the connection to the cluster is secure, so that callers must log in. */
+    public boolean isSecure() {
+        return Logins.areRequired(client);
     }
 
     /** The catalog's topic, and the prefix of the service's groups, transactional IDs and job names. */

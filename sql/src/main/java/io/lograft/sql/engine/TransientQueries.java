@@ -1,5 +1,7 @@
 package io.lograft.sql.engine;
 
+import io.lograft.cli.service.AccessFailure;
+import io.lograft.sql.access.Access;
 import io.lograft.sql.syntax.SqlError;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -7,11 +9,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /** Admits the statements that use Flink or a consumer for as long as their request lasts. Thread-safe. */
 public final class TransientQueries {
@@ -35,9 +39,12 @@ public final class TransientQueries {
         private final String statement;
         private final boolean push;
         private final Results out;
+        private final Access access;
         private volatile boolean terminated;
+        private volatile @Nullable AccessFailure refusal;
 
-        private Query(String statement, boolean push, Results out) {
+        private Query(String statement, boolean push, Access access, Results out) {
+            this.access = access;
             this.out = out;
             this.statement = statement;
             this.push = push;
@@ -51,6 +58,10 @@ public final class TransientQueries {
             return statement;
         }
 
+        public @Nullable String owner() {
+            return access.principal();
+        }
+
         public boolean isPush() {
             return push;
         }
@@ -60,10 +71,11 @@ public final class TransientQueries {
             out.abortIfStalled();
         }
 
-        /** Throws {@code SqlError} after TERMINATE. */
+        /** Throws {@code SqlError} after TERMINATE, and {@code AccessFailure} once the caller has lost a right. */
         public void requireRunning() {
             if (terminated) {
-                throw new SqlError("the query was terminated");
+                AccessFailure refused = refusal;
+                throw refused != null ? refused : new SqlError("the query was terminated");
             }
         }
 
@@ -86,7 +98,7 @@ public final class TransientQueries {
     }
 
     /** Waits for a slot, unless only push queries hold them, which do not end by themselves. */
-    public Query admit(String statement, boolean push, Results out) throws IOException {
+    public Query admit(String statement, boolean push, Access access, Results out) throws IOException {
         long startedNs = System.nanoTime();
         waiting.incrementAndGet();
         try {
@@ -105,7 +117,7 @@ public final class TransientQueries {
         } finally {
             waiting.decrementAndGet();
         }
-        Query query = new Query(statement, push, out);
+        Query query = new Query(statement, push, access, out);
         running.put(query.id, query);
         return query;
     }
@@ -114,13 +126,20 @@ public final class TransientQueries {
         return List.copyOf(running.values());
     }
 
-    /** Whether the query was running. */
-    public boolean terminate(String id) {
-        Query query = running.get(id.toUpperCase(Locale.ROOT));
-        if (query != null) {
-            query.terminate();
+    public Optional<Query> find(String id) {
+        return Optional.ofNullable(running.get(id.toUpperCase(Locale.ROOT)));
+    }
+
+    /** Ends the queries whose callers have lost a right or their login. */
+    public void confirmRights() {
+        for (Query query : all()) {
+            try {
+                query.access.confirm();
+            } catch (AccessFailure lost) {
+                query.refusal = lost;
+                query.terminate();
+            }
         }
-        return query != null;
     }
 
     /** The records that all transient queries have skipped. */

@@ -1,5 +1,11 @@
 package io.lograft.sql.http;
 
+import io.lograft.cli.service.AccessFailure;
+import io.lograft.cli.service.Login;
+import io.lograft.cli.service.Logins;
+import io.lograft.cli.service.Right;
+import io.lograft.security.tls.Tls;
+import io.lograft.sql.access.Access;
 import io.lograft.sql.engine.Settings;
 import io.lograft.sql.schema.Json;
 import io.lograft.sql.statement.Executor;
@@ -7,21 +13,26 @@ import io.lograft.sql.statement.Services;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EofException;
+import org.eclipse.jetty.server.AbstractConnectionFactory;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.handler.QoSHandler;
 import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.jspecify.annotations.Nullable;
 
 /** The server's port: its routes and limits. A request for statements has a thread until it ends. */
 public final class HttpApi {
@@ -35,7 +46,8 @@ public final class HttpApi {
     private final Server jetty;
     private final ServerConnector connector;
 
-    public HttpApi(Services services) {
+    /** Takes no logins if the cluster is not secure. */
+    public HttpApi(Services services, Optional<Tls> tls, @Nullable Logins logins) {
         Settings settings = services.settings();
         int requestsMax = settings.transientQueriesMax() + OTHER_REQUESTS_MAX;
         QueuedThreadPool threads = new QueuedThreadPool(requestsMax + SPARE_THREADS, 4);
@@ -44,7 +56,14 @@ public final class HttpApi {
         jetty = new Server(threads);
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
-        connector = new ServerConnector(jetty, 1, 1, new HttpConnectionFactory(http));
+        // Probes and scrapers call the server by an address that its certificate does not name.
+        http.addCustomizer(new SecureRequestCustomizer(false));
+        connector = new ServerConnector(
+                jetty,
+                1,
+                1,
+                AbstractConnectionFactory.getFactories(
+                        tls.map(HttpApi::ssl).orElse(null), new HttpConnectionFactory(http)));
         connector.setHost(settings.bindAddress().getHostAddress());
         connector.setPort(settings.port());
         connector.setIdleTimeout(IDLE_LIMIT.toMillis());
@@ -52,7 +71,7 @@ public final class HttpApi {
         jetty.addConnector(connector);
         jetty.addBean(new NetworkConnectionLimit(CONNECTIONS_MAX, jetty));
         // Further requests wait without a thread, and without their bodies being read.
-        QoSHandler queue = new QoSHandler(new Routes(services));
+        QoSHandler queue = new QoSHandler(new Routes(services, logins));
         queue.setMaxRequestCount(requestsMax);
         queue.setMaxSuspendedRequestCount(CONNECTIONS_MAX);
         queue.setMaxSuspend(Duration.ofSeconds(30));
@@ -73,6 +92,14 @@ public final class HttpApi {
         });
     }
 
+    private static SslContextFactory.Server ssl(Tls tls) {
+        SslContextFactory.Server ssl = new SslContextFactory.Server();
+        ssl.setSslContext(tls.context());
+        ssl.setIncludeProtocols(Tls.PROTOCOLS.toArray(String[]::new));
+        ssl.setIncludeCipherSuites(tls.cipherSuites().toArray(String[]::new));
+        return ssl;
+    }
+
     /** Takes the port without serving it yet. */
     public void bind() throws IOException {
         connector.open();
@@ -91,11 +118,13 @@ public final class HttpApi {
     }
 
     private static final class Routes extends Handler.Abstract {
+        private final @Nullable Logins logins;
         private final boolean loopback;
         private final StatementsRoute statements;
         private final Metrics metrics;
 
-        Routes(Services services) {
+        Routes(Services services, @Nullable Logins logins) {
+            this.logins = logins;
             loopback = services.settings().bindAddress().isLoopbackAddress();
             statements = new StatementsRoute(new Executor(services));
             metrics = new Metrics(services.persistent(), services.transients());
@@ -105,32 +134,45 @@ public final class HttpApi {
         public boolean handle(Request request, Response response, Callback callback) {
             try {
                 requireNoBrowser(request);
-                switch (request.getMethod() + " " + Request.getPathInContext(request)) {
+                String route = request.getMethod() + " " + Request.getPathInContext(request);
+                Login login = logins == null || route.equals("GET /health")
+                        ? null
+                        : logins.check(request.getHeaders().get(HttpHeader.AUTHORIZATION));
+                switch (route) {
                     case "POST /v1/statements" -> {
-                        statements.handle(request, response);
+                        statements.handle(request, login, response);
                         callback.succeeded();
                     }
                     case "GET /health" -> send(response, "application/json", "{\"status\":\"ok\"}", callback);
-                    case "GET /metrics" ->
+                    case "GET /metrics" -> {
+                        new Access(login).require(Right.DESCRIBE_CLUSTER);
                         send(response, "text/plain; version=0.0.4; charset=utf-8", metrics.scrape(), callback);
+                    }
                     default ->
                         throw new Refusal(
                                 HttpStatus.NOT_FOUND_404, "use POST /v1/statements, GET /health or GET /metrics");
                 }
             } catch (Refusal refusal) {
                 refuse(refusal, response, callback);
+            } catch (AccessFailure failure) {
+                if (failure.status() == HttpStatus.UNAUTHORIZED_401) {
+                    response.getHeaders().put(HttpHeader.WWW_AUTHENTICATE, AccessFailure.CHALLENGE);
+                }
+                refuse(new Refusal(failure.status(), String.valueOf(failure.getMessage())), response, callback);
             } catch (IOException disconnected) {
                 callback.failed(new EofException(disconnected));
             }
             return true;
         }
 
-        /** There is no login, so a web page must not reach the port, either directly or by rebinding its own host name. */
+        /** There may be no login, or one that a browser remembers, so a web page must not reach the port, either directly or by rebinding its own host name. */
         private void requireNoBrowser(Request request) throws Refusal {
             if (request.getHeaders().contains(HttpHeader.ORIGIN)) {
                 throw new Refusal(HttpStatus.FORBIDDEN_403, "requests from web pages are refused");
             }
-            if (loopback && !Request.getServerName(request).matches("localhost|127(\\.[0-9]+){3}|\\[[0:]+1]")) {
+            if (logins == null
+                    && loopback
+                    && !Request.getServerName(request).matches("localhost|127(\\.[0-9]+){3}|\\[[0:]+1]")) {
                 throw new Refusal(
                         HttpStatus.FORBIDDEN_403, "this server listens on loopback; call it localhost or 127.0.0.1");
             }

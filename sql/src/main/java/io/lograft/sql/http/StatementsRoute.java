@@ -1,6 +1,10 @@
 package io.lograft.sql.http;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.lograft.cli.service.AccessFailure;
+import io.lograft.cli.service.Login;
+import io.lograft.sql.access.Access;
 import io.lograft.sql.engine.FlinkErrors;
 import io.lograft.sql.engine.Session;
 import io.lograft.sql.schema.Json;
@@ -35,13 +39,18 @@ final class StatementsRoute {
             @Nullable Map<String, String> properties,
             @Nullable List<String> setup) {}
 
-    private record Failure(String message, int line, int column) {}
+    private record Failure(
+            String message,
+            int line,
+            int column,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean denied) {}
 
     StatementsRoute(Executor executor) {
         this.executor = executor;
     }
 
-    void handle(Request request, Response response) throws IOException, Refusal {
+    /** Takes no login if the cluster is not secure. */
+    void handle(Request request, @Nullable Login login, Response response) throws IOException, Refusal {
         if (!String.valueOf(request.getHeaders().get(HttpHeader.CONTENT_TYPE)).startsWith("application/json")) {
             throw new Refusal(HttpStatus.UNSUPPORTED_MEDIA_TYPE_415, "send Content-Type: application/json");
         }
@@ -51,7 +60,7 @@ final class StatementsRoute {
         try (OutputStream out = Response.asBufferedOutputStream(request, response)) {
             EventStream events = new EventStream(
                     out, request.getConnectionMetaData().getConnection().getEndPoint()::close);
-            run(new Script(Objects.requireNonNull(body.sql)), session, events, response);
+            run(new Script(Objects.requireNonNull(body.sql)), session, login, events, response);
         }
     }
 
@@ -91,15 +100,18 @@ final class StatementsRoute {
         }
     }
 
-    private void run(Script script, Session initial, EventStream events, Response response) throws IOException {
+    private void run(Script script, Session initial, @Nullable Login login, EventStream events, Response response)
+            throws IOException {
         Session session = initial;
         int position = 0;
         SqlError error;
+        int status = HttpStatus.BAD_REQUEST_400;
+        boolean denied = false;
         try {
             while (script.hasNext()) {
                 Statement statement = script.next();
                 position = statement.position();
-                Session next = executor.execute(statement, session, events);
+                Session next = executor.execute(statement, session, new Access(login), events);
                 if (!next.equals(session)) {
                     session = next;
                     events.event("session", session);
@@ -115,6 +127,10 @@ final class StatementsRoute {
             throw gone;
         } catch (SqlError failed) {
             error = failed;
+        } catch (AccessFailure refused) {
+            error = new SqlError(String.valueOf(refused.getMessage()));
+            denied = refused.isFinal();
+            status = denied ? HttpStatus.FORBIDDEN_403 : refused.status();
         } catch (StackOverflowError tooDeep) {
             error = new SqlError("the statement is nested too deeply; simplify it");
         } catch (IOException | RuntimeException | AssertionError unexpected) {
@@ -122,9 +138,9 @@ final class StatementsRoute {
             error = new SqlError(FlinkErrors.cause(unexpected));
         }
         if (!response.isCommitted()) {
-            response.setStatus(HttpStatus.BAD_REQUEST_400);
+            response.setStatus(status);
         }
         Script.Position at = script.position(error.position() < 0 ? position : error.position());
-        events.event("error", new Failure(String.valueOf(error.getMessage()), at.line(), at.column()));
+        events.event("error", new Failure(String.valueOf(error.getMessage()), at.line(), at.column(), denied));
     }
 }

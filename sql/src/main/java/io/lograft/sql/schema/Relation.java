@@ -1,5 +1,6 @@
 package io.lograft.sql.schema;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.Serializable;
 import java.util.Comparator;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param time null if ROWTIME is the record's timestamp
  * @param statement that declared it; empty for a topic whose columns were inferred
+ * @param owner the principal that declared it; null without a login
  */
 public record Relation(
         String name,
@@ -26,7 +28,8 @@ public record Relation(
         Encoding value,
         @Nullable EventTime time,
         boolean readOnly,
-        String statement)
+        String statement,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String owner)
         implements Serializable {
     /** The key columns of a windowed table, beside those of its GROUP BY. */
     public static final List<String> WINDOW_BOUNDS = List.of("WINDOWSTART", "WINDOWEND");

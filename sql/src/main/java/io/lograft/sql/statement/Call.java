@@ -2,12 +2,14 @@ package io.lograft.sql.statement;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.lograft.sql.access.Access;
 import io.lograft.sql.catalog.Relations;
 import io.lograft.sql.engine.QueryRunner;
 import io.lograft.sql.engine.Results;
 import io.lograft.sql.engine.Session;
 import io.lograft.sql.engine.TransientQueries;
 import io.lograft.sql.schema.Json;
+import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.Statement;
 import io.lograft.sql.translate.Translation;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.flink.table.types.logical.BigIntType;
 import org.apache.flink.table.types.logical.LogicalType;
@@ -24,8 +27,17 @@ import org.jspecify.annotations.Nullable;
 
 /** One statement while it executes. */
 record Call(Services services, Statement statement, Session session, Relations relations, Results out) {
+    Access access() {
+        return relations.access();
+    }
+
+    /** The declared stream or table, if the caller may describe its topic. */
+    Optional<Relation> declared(String name) {
+        return services.metastore().relations.find(name).filter(relation -> access().sees(relation.topic()));
+    }
+
     TransientQueries.Query admit(boolean push) throws IOException {
-        return services.transients().admit(statement.text(), push, out);
+        return services.transients().admit(statement.text(), push, access(), out);
     }
 
     QueryRunner.Request request(Translation translation, TransientQueries.Query query) {

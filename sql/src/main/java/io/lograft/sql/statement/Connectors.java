@@ -7,6 +7,7 @@ import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.connect.api.ConnectClient;
 import io.lograft.cli.connect.api.ConnectorSettings;
 import io.lograft.cli.connect.api.ConnectorStatus;
+import io.lograft.cli.service.Right;
 import io.lograft.sql.grammar.DialectParser.CreateConnectorContext;
 import io.lograft.sql.grammar.DialectParser.DescribeConnectorContext;
 import io.lograft.sql.grammar.DialectParser.DropConnectorContext;
@@ -30,10 +31,12 @@ final class Connectors {
 
     Connectors(Call call) throws CommandFailure {
         this.call = call;
-        worker = new ConnectClient(call.services().settings().connectUrl());
+        worker = new ConnectClient(
+                call.services().settings().connectUrl(), call.access().security());
     }
 
     void execute(StatementContext tree) throws IOException, CommandFailure {
+        call.access().require(tree instanceof DescribeConnectorContext ? Right.DESCRIBE_CLUSTER : Right.ALTER_CLUSTER);
         if (tree instanceof CreateConnectorContext create) {
             create(create);
         } else if (tree instanceof DropConnectorContext drop) {
@@ -84,6 +87,7 @@ final class Connectors {
     }
 
     void show(ShowContext show) throws IOException, CommandFailure {
+        call.access().require(Right.DESCRIBE_CLUSTER);
         String excluded = show.SOURCE() != null ? "sink" : show.SINK() != null ? "source" : "";
         List<List<@Nullable Object>> rows = new ArrayList<>();
         for (String name : worker.names()) {

@@ -1,6 +1,7 @@
 package io.lograft.sql.statement;
 
 import io.lograft.base.text.Values;
+import io.lograft.cli.service.Right;
 import io.lograft.sql.catalog.Metastore;
 import io.lograft.sql.catalog.Topics;
 import io.lograft.sql.format.AvroCodec;
@@ -82,6 +83,7 @@ final class Create {
             throw new SqlError(
                     create.identifier(), Values.shown(name) + " already exists; drop it, or choose another name");
         }
+        call.access().requireManages(name, existing.get().owner());
         if (create.topQuery() != null
                 || metastore.queries.all().stream().anyMatch(query -> query.reads(name) || query.writes(name))) {
             throw new SqlError(
@@ -94,6 +96,9 @@ final class Create {
 
     private String declare() {
         String topic = with.topic(name);
+        if (!call.access().has(Right.Operation.WRITE.on(topic))) {
+            call.access().require(Right.Operation.READ.on(topic));
+        }
         boolean exists = topicExists(topic);
         if (!exists && with.partitions().isEmpty()) {
             throw new SqlError(
@@ -120,6 +125,7 @@ final class Create {
         }
         Relation relation = relation(topic, columns, value, create.SOURCE() != null);
         if (!exists) {
+            requireCreatable(topic);
             createTopic(relation, with.partitions().orElseThrow(), with.retentionMs());
         }
         metastore.relations.put(name, relation);
@@ -160,6 +166,9 @@ final class Create {
         if (exists) {
             warnings.add("the topic " + relation.topic() + " exists, and its records are part of " + name);
         }
+        if (!exists) {
+            requireCreatable(relation.topic());
+        }
         String id = call.services().persistent().reserve(table ? "CTAS" : "CSAS", name);
         if (!exists) {
             int partitions = with.partitions()
@@ -180,6 +189,10 @@ final class Create {
     }
 
     private Relation relation(String topic, List<Column> columns, Encoding value, boolean readOnly) {
+        if (call.relations().wouldHide(name, topic)) {
+            // Other users' statements would read and write this topic instead.
+            call.access().requireAdministrator("giving a stream or table the name of another topic");
+        }
         for (Column column : columns) {
             for (Pseudocolumn reserved : Pseudocolumn.values()) {
                 if (reserved != Pseudocolumn.ROWKEY && reserved.name().equalsIgnoreCase(column.name())) {
@@ -201,7 +214,8 @@ final class Create {
                 value,
                 with.time(columns),
                 readOnly || value.format() == Format.DEBEZIUM_JSON,
-                call.statement().text());
+                call.statement().text(),
+                call.access().principal());
         RecordDecoder.check(relation);
         return relation;
     }
@@ -219,6 +233,12 @@ final class Create {
                             + with.partitions().get() + "; remove the property partitions");
         }
         return partitions.isPresent();
+    }
+
+    private void requireCreatable(String topic) {
+        if (!call.access().has(new Right(Right.Operation.CREATE, null))) {
+            call.access().require(Right.Operation.CREATE.on(topic));
+        }
     }
 
     private void createTopic(Relation relation, int partitions, Optional<String> retentionMs) {

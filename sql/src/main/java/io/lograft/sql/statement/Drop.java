@@ -1,6 +1,7 @@
 package io.lograft.sql.statement;
 
 import io.lograft.base.text.Values;
+import io.lograft.cli.service.Right;
 import io.lograft.sql.catalog.Metastore;
 import io.lograft.sql.catalog.StoredQuery;
 import io.lograft.sql.engine.TransientQueries;
@@ -33,7 +34,11 @@ record Drop(Call call) {
         String kind = drop.kind.getText().toLowerCase(Locale.ROOT);
         String message = name + " does not exist";
         synchronized (metastore) {
-            Optional<Relation> found = metastore.relations.find(name);
+            Optional<Relation> found = metastore
+                    .relations
+                    .find(name)
+                    .filter(relation -> call.access().manages(relation.owner())
+                            || call.access().sees(relation.topic()));
             if (found.isEmpty() && drop.ifExists() == null) {
                 throw new SqlError(
                         drop.objectName(),
@@ -61,6 +66,10 @@ record Drop(Call call) {
     private void drop(Relation relation, boolean deleteTopic) throws IOException {
         Metastore metastore = call.services().metastore();
         String name = relation.name();
+        call.access().requireManages(name, relation.owner());
+        if (deleteTopic) {
+            call.access().require(Right.Operation.DELETE.on(relation.topic()));
+        }
         List<StoredQuery> own = metastore.queries.all().stream()
                 .filter(query -> query.writes(name) && query.created() != null)
                 .toList();
@@ -105,14 +114,23 @@ record Drop(Call call) {
         if (terminate.ALL() == null) {
             ids.add(Words.upper(terminate.identifier()));
         } else {
-            metastore.queries.all().forEach(query -> ids.add(query.id()));
-            transients.all().forEach(query -> ids.add(query.id()));
+            metastore.queries.all().stream()
+                    .filter(query -> call.access().manages(query.ownerPrincipal()))
+                    .forEach(query -> ids.add(query.id()));
+            transients.all().stream()
+                    .filter(query -> call.access().manages(query.owner()))
+                    .forEach(query -> ids.add(query.id()));
         }
         for (String id : ids) {
             Optional<StoredQuery> stored = metastore.queries.find(id);
+            Optional<TransientQueries.Query> running = transients.find(id);
             if (stored.isPresent()) {
+                call.access().requireManages(id, stored.get().ownerPrincipal());
                 call.services().persistent().terminate(stored.get());
-            } else if (!transients.terminate(id) && terminate.ALL() == null) {
+            } else if (running.isPresent()) {
+                call.access().requireManages(id, running.get().owner());
+                running.get().terminate();
+            } else if (terminate.ALL() == null) {
                 throw new SqlError(
                         terminate.identifier(), "no query has the ID " + Values.shown(id) + "; see SHOW QUERIES");
             }

@@ -1,6 +1,11 @@
 package io.lograft.sql.statement;
 
 import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.service.AccessFailure;
+import io.lograft.cli.service.Right;
+import io.lograft.sql.access.Access;
+import io.lograft.sql.access.Restrictions;
 import io.lograft.sql.engine.FlinkErrors;
 import io.lograft.sql.engine.Results;
 import io.lograft.sql.engine.Session;
@@ -16,6 +21,7 @@ import java.io.IOException;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.internals.Topic;
 
 /** Executes a statement. One that the dialect's grammar does not accept is Flink's. Thread-safe. */
 public final class Executor {
@@ -31,18 +37,24 @@ public final class Executor {
      * Returns the session for the following statements.
      *
      * @throws SqlError if the statement fails
+     * @throws AccessFailure if the caller may not run it
      */
-    public Session execute(Statement statement, Session session, Results out) throws IOException {
+    public Session execute(Statement statement, Session session, Access access, Results out) throws IOException {
         statement.unsupportedKind().ifPresent(kind -> {
             throw new SqlError(kind + " is not supported; docs/sql/reference.md lists the statements");
         });
-        Call call = new Call(services, statement, session, services.planner().relations(session), out);
+        access.confirm();
+        session.restrictedPart().ifPresent(access::useAdministration);
+        Call call = new Call(services, statement, session, services.planner().relations(session, access), out);
         try {
             return execute(call);
         } catch (SqlError error) {
             throw withHint(error, call);
         } catch (CommandFailure connect) {
-            throw new SqlError(String.valueOf(connect.getMessage()));
+            String why = String.valueOf(connect.getMessage());
+            throw connect.exitCode() == ExitCode.NOT_ALLOWED
+                    ? new AccessFailure(AccessFailure.Kind.DENIED, why)
+                    : new SqlError(why);
         } catch (TimeoutException timeout) {
             throw new SqlError("the cluster at " + services.settings().client().get("bootstrap.servers")
                     + " does not respond: " + timeout.getMessage() + "; see `lograft cluster health`");
@@ -66,6 +78,9 @@ public final class Executor {
                 // The parser that got further is the one for which the statement was written.
                 throw flinks.position() > ours.position() ? flinks : ours;
             }
+        }
+        if (call.access().principal() != null) {
+            Restrictions.find(tree).ifPresent(call.access()::useAdministration);
         }
         return dispatch(tree, call);
     }
@@ -107,12 +122,22 @@ public final class Executor {
             call.out().warning(name + " has no effect");
             return call.session();
         }
-        return call.session().with(name, Words.text(set.literal()));
+        Session changed = call.session().with(name, Words.text(set.literal()));
+        changed.restrictedPart().ifPresent(call.access()::useAdministration);
+        return changed;
     }
 
     /** Flink does not say what the alternatives are. */
     private static SqlError withHint(SqlError error, Call call) {
         String message = String.valueOf(error.getMessage());
+        if (message.startsWith("Object '") || message.startsWith("Cannot find table")) {
+            // As in Kafka, the answer is the same whether or not the topic exists.
+            call.relations()
+                    .missing()
+                    .filter(Topic::isValid)
+                    .map(Right.Operation.DESCRIBE::on)
+                    .ifPresent(call.access()::require);
+        }
         if (message.startsWith("Object '") && message.contains("not found")) {
             return new SqlError(error.position(), message + "; see SHOW TOPICS, SHOW STREAMS and SHOW TABLES");
         }

@@ -59,8 +59,12 @@ record Explain(Call call) {
                 .orElseThrow(() -> new SqlError(
                         explain.identifier(),
                         "no persistent query has the ID " + Values.shown(id) + "; see SHOW QUERIES"));
+        call.access().requireManages(query.id(), query.ownerPrincipal());
         PersistentQueries.Report report = call.services().persistent().report(query);
         rows.add(row("id", query.id()));
+        if (query.owner() != null) {
+            rows.add(row("owner", query.ownerPrincipal()));
+        }
         rows.add(row("state", report.state()));
         rows.add(row("error", report.error()));
         rows.add(row("statement", query.statement()));

@@ -3,6 +3,7 @@ package io.lograft.sql.statement;
 import io.lograft.sql.catalog.TopicCatalog;
 import io.lograft.sql.engine.FlinkErrors;
 import io.lograft.sql.engine.FlinkOperations;
+import io.lograft.sql.engine.Planner;
 import io.lograft.sql.engine.Session;
 import io.lograft.sql.engine.TransientQueries;
 import io.lograft.sql.format.JsonWriter;
@@ -52,6 +53,11 @@ record FlinkStatement(Call call) {
                 ? OptionalLong.of(Words.count(statement.tokens().get(end - 1)))
                 : OptionalLong.empty();
         Translation translation = Translation.verbatim(statement.verbatim(push ? emit : end), limit, push);
+        if (!call.access().isAdministrator()) {
+            // A mistyped statement is reported as such.
+            Planner.checkSyntax(translation.sql());
+        }
+        call.access().useAdministration("a statement in Flink's own SQL");
         warnOfMeaning();
         if (statement.word(0).equals("INSERT")) {
             if (limit.isPresent()) {

@@ -15,6 +15,7 @@ import io.lograft.sql.translate.Translation;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.flink.table.catalog.ContextResolvedTable;
 import org.apache.flink.table.operations.SinkModifyOperation;
@@ -109,7 +110,10 @@ record InsertQuery(Call call) {
             return;
         }
         try (TransientQueries.Query admitted = call.admit(false)) {
-            call.services().runner().insert(call.request(translation, admitted), insert, call.out());
+            // The name may have been declared anew since the lock was released.
+            Consumer<ContextResolvedTable> checkSink = sink -> PersistentPlan.relation(sink)
+                    .ifPresent(relation -> InsertValues.requireWritable(relation, call.access()));
+            call.services().runner().insert(call.request(translation, admitted), insert, checkSink, call.out());
         }
         call.out().message("inserted");
     }

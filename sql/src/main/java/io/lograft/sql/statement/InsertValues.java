@@ -3,6 +3,8 @@ package io.lograft.sql.statement;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lograft.base.text.Values;
+import io.lograft.cli.service.Right;
+import io.lograft.sql.access.Access;
 import io.lograft.sql.engine.Results;
 import io.lograft.sql.engine.TransientQueries;
 import io.lograft.sql.format.BadRecord;
@@ -48,7 +50,8 @@ final class InsertValues {
         this.insert = insert;
     }
 
-    static void requireWritable(Relation relation) {
+    static void requireWritable(Relation relation, Access access) {
+        access.use(Right.Operation.WRITE.on(relation.topic()));
         if (relation.readOnly() || relation.topic().startsWith("_lograft-sql-")) {
             throw new SqlError(
                     relation.name() + " is read-only: it is a SOURCE, internal, or in the format DEBEZIUM_JSON");
@@ -71,7 +74,7 @@ final class InsertValues {
             return;
         }
         Relation relation = found.get();
-        requireWritable(relation);
+        requireWritable(relation, call.access());
         List<Column> fields = fields(relation);
         List<Integer> targets = targets(relation, fields);
         evaluate();

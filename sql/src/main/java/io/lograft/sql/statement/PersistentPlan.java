@@ -106,7 +106,7 @@ final class PersistentPlan {
     }
 
     void prepareToWrite(Relation sink) {
-        InsertValues.requireWritable(sink);
+        InsertValues.requireWritable(sink, call.access());
         if (sink.value().avroSchema() != null
                 && !AvroCodec.acceptsNulls(sink.value().avroSchema())) {
             throw new SqlError(
@@ -141,7 +141,8 @@ final class PersistentPlan {
                 plan,
                 options,
                 call.session().setup(),
-                StoredQuery.Phase.ACTIVE);
+                StoredQuery.Phase.ACTIVE,
+                call.access().owner());
         call.services()
                 .persistent()
                 .add(query)

@@ -3,6 +3,7 @@ package io.lograft.sql.statement;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lograft.base.text.Values;
+import io.lograft.cli.service.Right;
 import io.lograft.sql.engine.TransientQueries;
 import io.lograft.sql.grammar.DialectParser.PrintContext;
 import io.lograft.sql.syntax.SqlError;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.flink.table.types.logical.BigIntType;
 import org.apache.flink.table.types.logical.IntType;
 import org.apache.flink.table.types.logical.LogicalType;
@@ -30,10 +32,10 @@ record Print(Call call) {
 
     void execute(PrintContext print) throws IOException {
         String name = Words.text(print.objectName());
-        String topic = call.relations()
-                .topic(name)
-                .orElseThrow(() -> new SqlError(
-                        print.objectName(), "the topic " + Values.shown(name) + " does not exist; see SHOW TOPICS"));
+        Optional<String> found = call.relations().topic(name);
+        call.access().use(Right.Operation.READ.on(found.orElse(name)));
+        String topic = found.orElseThrow(() -> new SqlError(
+                print.objectName(), "the topic " + Values.shown(name) + " does not exist; see SHOW TOPICS"));
         long limit = print.limit() == null
                 ? Long.MAX_VALUE
                 : Words.count(print.limit().NUMBER().getSymbol());

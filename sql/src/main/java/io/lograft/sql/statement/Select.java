@@ -1,5 +1,6 @@
 package io.lograft.sql.statement;
 
+import io.lograft.cli.service.Right;
 import io.lograft.sql.connector.Progress;
 import io.lograft.sql.connector.TableCopy;
 import io.lograft.sql.engine.TransientQueries;
@@ -17,10 +18,10 @@ import org.apache.flink.table.data.utils.ProjectedRowData;
 /** SELECT: from a table's local copy if it asks for keys, and as a job otherwise. */
 record Select(Call call) {
     void execute(TopQueryContext query) throws IOException {
-        Optional<KeyLookup> lookup = call.session().setup().isEmpty()
-                ? KeyLookup.of(query, call.services().metastore().relations::find)
-                : Optional.empty();
+        Optional<KeyLookup> lookup =
+                call.session().setup().isEmpty() ? KeyLookup.of(query, call::declared) : Optional.empty();
         if (lookup.isPresent()) {
+            call.access().use(Right.Operation.READ.on(lookup.get().table().topic()));
             call.services().copies().read(lookup.get().table(), copy -> pull(lookup.get(), copy));
             return;
         }

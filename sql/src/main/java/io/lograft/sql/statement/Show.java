@@ -46,7 +46,7 @@ record Show(Call call) {
     }
 
     private List<String> topicNames(boolean internal) {
-        return call.services().topics().names().stream()
+        return call.access().visible(call.services().topics().names(), name -> name).stream()
                 .filter(name -> internal || !name.startsWith("_lograft-sql-"))
                 .toList();
     }
@@ -63,7 +63,8 @@ record Show(Call call) {
 
     private List<List<@Nullable Object>> declared(Relation.Kind kind) {
         List<List<@Nullable Object>> rows = new ArrayList<>();
-        for (Relation relation : call.services().metastore().relations.all()) {
+        for (Relation relation :
+                call.access().visible(call.services().metastore().relations.all(), Relation::topic)) {
             if (relation.kind() == kind) {
                 rows.add(row(
                         relation.name(),
@@ -80,11 +81,13 @@ record Show(Call call) {
     private void tables() throws IOException {
         Metastore metastore = call.services().metastore();
         List<List<@Nullable Object>> rows = declared(Relation.Kind.TABLE);
-        metastore
-                .flinkObjects
-                .all()
-                .forEach(object -> rows.add(
-                        row(object.name(), object.query() == null ? "FLINK TABLE" : "VIEW", null, null, null)));
+        if (call.access().isAdministrator()) {
+            metastore
+                    .flinkObjects
+                    .all()
+                    .forEach(object -> rows.add(
+                            row(object.name(), object.query() == null ? "FLINK TABLE" : "VIEW", null, null, null)));
+        }
         topicNames(false).stream()
                 .filter(topic -> metastore.relations.find(topic).isEmpty()
                         && metastore.flinkObjects.find(topic).isEmpty())
@@ -95,6 +98,9 @@ record Show(Call call) {
     private void queries() throws IOException {
         List<List<@Nullable Object>> rows = new ArrayList<>();
         for (PersistentQueries.Report report : call.services().persistent().reports()) {
+            if (!call.access().manages(report.query().ownerPrincipal())) {
+                continue;
+            }
             rows.add(row(
                     report.query().id(),
                     "PERSISTENT",
@@ -106,9 +112,8 @@ record Show(Call call) {
                     report.error(),
                     report.query().statement()));
         }
-        call.services()
-                .transients()
-                .all()
+        call.services().transients().all().stream()
+                .filter(query -> call.access().manages(query.owner()))
                 .forEach(query -> rows.add(row(
                         query.id(),
                         query.isPush() ? "PUSH" : "BOUNDED",
@@ -183,8 +188,13 @@ record Show(Call call) {
         rows.add(row("value_format", relation.value().format()));
         rows.add(row(
                 "timestamp", relation.time() == null ? null : relation.time().column()));
-        rows.add(row("statement", relation.statement()));
+        // The statement may name other topics.
+        rows.add(row("statement", call.access().manages(relation.owner()) ? relation.statement() : null));
+        if (relation.owner() != null) {
+            rows.add(row("owner", relation.owner()));
+        }
         call.services().metastore().queries.all().stream()
+                .filter(query -> call.access().manages(query.ownerPrincipal()))
                 .filter(query -> query.reads(relation.name()) || query.writes(relation.name()))
                 .forEach(query -> rows.add(row(query.writes(relation.name()) ? "written by" : "read by", query.id())));
         call.table(List.of("property", "value"), rows);

@@ -24,6 +24,14 @@ final class StoredFormatTest {
     }
 
     @Test
+    void aQueryWithAnOwner() {
+        assertStable(StoredQuery.class, """
+        {"id":"CTAS_T_1","statement":"CREATE TABLE ...","sources":["s"],"sink":"t","created":null,"plan":"{}",\
+        "configuration":{},"setup":[],"phase":"ACTIVE","owner":{"principal":"User:a","password":true,\
+        "rights":[{"operation":"READ","topic":"s"},{"operation":"ALTER","topic":null}]}}""");
+    }
+
+    @Test
     void aFlinkView() {
         assertStable(FlinkObject.class, """
         {"name":"v","properties":{"schema.0.name":"a"},"query":"SELECT 1"}""");

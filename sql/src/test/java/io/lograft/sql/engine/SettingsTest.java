@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,18 @@ final class SettingsTest {
         assertTrue(settings.bindAddress().isLoopbackAddress());
         assertEquals(Map.of("bootstrap.servers", "a:1", "linger.ms", "1"), settings.client());
         assertEquals(Map.of("table.exec.state.ttl", "1 h"), settings.flink());
+    }
+
+    @Test
+    void passwordsAreTakenInPlaintextOnlyOnLoopback() {
+        Map<String, String> given = new HashMap<>(Map.of("kafka.security.protocol", "SSL", "allow.plaintext", "true"));
+        assertTrue(Settings.of(given).isSecure());
+
+        given.put("bind.address", "0.0.0.0");
+        String message = assertThrows(IllegalArgumentException.class, () -> Settings.of(given))
+                .getMessage();
+
+        assertTrue(message.contains("set tls.certificate"), message);
     }
 
     @Test

@@ -12,6 +12,8 @@ import com.google.gson.JsonParser;
 import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.common.ExitCode;
 import io.lograft.cli.output.Table;
+import io.lograft.cli.service.ServiceConnections;
+import io.lograft.security.ClientSecurity;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -43,6 +45,7 @@ public final class ConnectClient {
     private static final Duration POLL = Duration.ofMillis(250);
 
     private final URI url;
+    private final ServiceConnections connections;
 
     private record Response(int status, JsonElement body) {
         String message() {
@@ -60,8 +63,13 @@ public final class ConnectClient {
 
     /** Takes {@code [http[s]://][USER:PASSWORD@]HOST:PORT[/PATH]}. */
     public ConnectClient(String address) throws CommandFailure {
-        String text =
-                (address.contains("://") ? "" : "http://") + address.strip().replaceFirst("/+$", "");
+        this(address, ClientSecurity.PLAINTEXT);
+    }
+
+    /** For a worker of a secure cluster. */
+    public ConnectClient(String address, ClientSecurity security) throws CommandFailure {
+        connections = new ServiceConnections(security);
+        String text = connections.complete(address);
         try {
             url = new URI(text);
         } catch (URISyntaxException malformed) {
@@ -87,7 +95,7 @@ public final class ConnectClient {
     }
 
     public boolean isLoopback() {
-        return url.getHost().matches("localhost|127\\.[0-9.]+|\\[::1]");
+        return ServiceConnections.isLoopback(url.getHost());
     }
 
     public List<String> names() throws CommandFailure {
@@ -173,7 +181,15 @@ public final class ConnectClient {
     }
 
     public ConnectorStatus status(String name) throws CommandFailure {
-        SecretMask mask = mask(config(name));
+        // A caller who may not see the configuration gets no traces that could quote it.
+        SecretMask mask = new SecretMask(Map.of(), Set.of());
+        try {
+            mask = mask(config(name));
+        } catch (CommandFailure failure) {
+            if (failure.exitCode() != ExitCode.NOT_ALLOWED) {
+                throw failure;
+            }
+        }
         Response response = send("GET", path(name) + "/status", null);
         if (response.status == HttpURLConnection.HTTP_NOT_FOUND) {
             // A new connector has a configuration before it has a status.
@@ -218,17 +234,16 @@ public final class ConnectClient {
             case HttpURLConnection.HTTP_NOT_FOUND ->
                 new CommandFailure(
                         ExitCode.NOT_FOUND, message + " at " + this + "; check --url and `lograft connect list`");
-            case HttpURLConnection.HTTP_UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN ->
-                new CommandFailure(
-                        ExitCode.NOT_ALLOWED, message + "; give credentials as http://USER:PASSWORD@HOST:PORT");
+            case HttpURLConnection.HTTP_UNAUTHORIZED ->
+                new CommandFailure(ExitCode.NOT_ALLOWED, message + "; " + connections.loginAdvice(url));
+            case HttpURLConnection.HTTP_FORBIDDEN -> new CommandFailure(ExitCode.NOT_ALLOWED, message);
             default -> new CommandFailure(ExitCode.FAILED, message);
         };
     }
 
     private Response send(String method, String path, @Nullable Object body) throws CommandFailure {
         try {
-            HttpURLConnection http =
-                    (HttpURLConnection) URI.create(url + path).toURL().openConnection();
+            HttpURLConnection http = connections.open(URI.create(url + path));
             http.setConnectTimeout(CONNECT_LIMIT_MS);
             http.setReadTimeout(READ_LIMIT_MS);
             http.setRequestMethod(method);
@@ -252,8 +267,9 @@ public final class ConnectClient {
             throw new CommandFailure(
                     ExitCode.CANNOT_CONNECT,
                     "no Connect worker answers at " + this + ": "
-                            + SecretMask.maskEmbedded(String.valueOf(failure.getMessage()))
-                            + "; start one with `lograft up --with connect`, or give --url");
+                            + SecretMask.maskEmbedded(ServiceConnections.tlsProblem(url, failure)
+                                    .orElse(failure.getMessage()
+                                            + "; start one with `lograft up --with connect`, or give --url")));
         }
     }
 

@@ -15,9 +15,16 @@ public interface Migration extends AutoCloseable {
      *
      * @param source the client properties for Kafka
      * @param target Lograft's bootstrap servers
+     * @param targetSecurity the command's own security properties for Lograft; the connector uses the worker's
      * @param quietPeriod how long Kafka must be unchanged before the switch
      */
-    record Options(Map<String, String> source, String target, Pattern topics, Pattern groups, Duration quietPeriod) {}
+    record Options(
+            Map<String, String> source,
+            String target,
+            Map<String, String> targetSecurity,
+            Pattern topics,
+            Pattern groups,
+            Duration quietPeriod) {}
 
     /**
      * The state after a step.

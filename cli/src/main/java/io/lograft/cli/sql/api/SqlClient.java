@@ -10,6 +10,8 @@ import com.google.gson.JsonParser;
 import io.lograft.base.text.Values;
 import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.service.ServiceConnections;
+import io.lograft.security.ClientSecurity;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,10 +30,15 @@ public final class SqlClient {
     private static final int SILENCE_LIMIT_MS = 300_000;
 
     private final URI url;
+    private final ServiceConnections connections;
     private volatile JsonElement session = JsonNull.INSTANCE;
 
     /** A statement's error. The line and column are in the script and count from 1; both are 0 if the request was refused. */
-    public record Failure(String message, int line, int column) {
+    public record Failure(String message, int line, int column, boolean denied) {
+        public int exitCode() {
+            return denied ? ExitCode.NOT_ALLOWED : ExitCode.FAILED;
+        }
+
         @Override
         public String toString() {
             return line == 0 ? message : "line " + line + ", column " + column + ": " + message;
@@ -63,8 +70,13 @@ public final class SqlClient {
 
     /** Takes {@code [http[s]://]HOST:PORT}. */
     public SqlClient(String address) throws CommandFailure {
-        String text =
-                (address.contains("://") ? "" : "http://") + address.strip().replaceFirst("/+$", "");
+        this(address, ClientSecurity.PLAINTEXT);
+    }
+
+    /** For a server of a secure cluster. */
+    public SqlClient(String address, ClientSecurity security) throws CommandFailure {
+        connections = new ServiceConnections(security);
+        String text = connections.complete(address);
         URI parsed;
         try {
             parsed = new URI(text);
@@ -94,7 +106,10 @@ public final class SqlClient {
                         : JsonParser.parseString(line).getAsJsonObject();
                 if (event.get("error") instanceof JsonObject error) {
                     failure = Optional.of(new Failure(
-                            error.get("message").getAsString(), number(error, "line"), number(error, "column")));
+                            error.get("message").getAsString(),
+                            number(error, "line"),
+                            number(error, "column"),
+                            error.has("denied")));
                 }
                 ended |= failure.isPresent() || event.has("done");
                 deliver(event, listener);
@@ -109,8 +124,11 @@ public final class SqlClient {
         } catch (IOException | JsonParseException | IllegalStateException failure) {
             throw new CommandFailure(
                     ExitCode.CANNOT_CONNECT,
-                    "no complete answer from a SQL server at " + url + ": " + failure.getMessage()
-                            + "; check the URL and the server's log, and whether the statement took effect");
+                    "no complete answer from a SQL server at " + url + ": "
+                            + ServiceConnections.tlsProblem(url, failure)
+                                    .orElse(
+                                            failure.getMessage()
+                                                    + "; check the URL and the server's log, and whether the statement took effect"));
         } finally {
             listener.end();
         }
@@ -121,7 +139,7 @@ public final class SqlClient {
         List<JsonObject> rows = new ArrayList<>();
         Optional<Failure> failure = run(script, (row, deleted) -> rows.add(row));
         if (failure.isPresent()) {
-            throw new CommandFailure(ExitCode.FAILED, failure.get().toString());
+            throw new CommandFailure(failure.get().exitCode(), failure.get().toString());
         }
         return rows;
     }
@@ -156,8 +174,7 @@ public final class SqlClient {
         request.add("session", session);
         byte[] body = request.toString().getBytes(UTF_8);
         try {
-            HttpURLConnection http = (HttpURLConnection)
-                    URI.create(url + "/v1/statements").toURL().openConnection();
+            HttpURLConnection http = connections.open(URI.create(url + "/v1/statements"));
             http.setConnectTimeout(CONNECT_LIMIT_MS);
             http.setReadTimeout(SILENCE_LIMIT_MS);
             http.setRequestProperty("Content-Type", "application/json");
@@ -171,13 +188,22 @@ public final class SqlClient {
         } catch (IOException failure) {
             throw new CommandFailure(
                     ExitCode.CANNOT_CONNECT,
-                    "no SQL server answers at " + url + ": " + failure.getMessage()
-                            + "; start one with `lograft up --with sql` or `lograft sql server`, or give --url");
+                    "no SQL server answers at " + url + ": "
+                            + ServiceConnections.tlsProblem(url, failure)
+                                    .orElse(
+                                            failure.getMessage()
+                                                    + "; start one with `lograft up --with sql` or `lograft sql server`, or give --url"));
         }
     }
 
-    private static InputStream body(HttpURLConnection http) throws IOException {
+    private InputStream body(HttpURLConnection http) throws IOException, CommandFailure {
         int status = http.getResponseCode();
+        // The JDK discards the body of this response to a streamed request.
+        if (status == HttpURLConnection.HTTP_UNAUTHORIZED) {
+            throw new CommandFailure(
+                    ExitCode.NOT_ALLOWED,
+                    "the login to the SQL server at " + url + " failed; " + connections.loginAdvice(url));
+        }
         InputStream body = status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream();
         if (body == null || !String.valueOf(http.getContentType()).contains("json")) {
             throw new IOException("HTTP status " + status + " without JSON");

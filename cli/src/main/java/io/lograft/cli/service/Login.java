@@ -1,0 +1,30 @@
+package io.lograft.cli.service;
+
+import io.lograft.security.ClientSecurity;
+import java.util.Collection;
+import java.util.List;
+
+/** A caller of a service. Each check also checks the login again, and throws {@link AccessFailure} if it fails. Thread-safe. */
+public interface Login {
+    /** The caller, as {@code User:NAME}. */
+    String principal();
+
+    /** Whether it logged in with a password rather than a token. */
+    boolean hasPassword();
+
+    /** The settings with which to call another service as this caller. */
+    ClientSecurity security();
+
+    /** Those of the rights that the caller lacks. The answer may be half a second old. */
+    List<Right> lacking(Collection<Right> rights);
+
+    default boolean has(Right right) {
+        return lacking(List.of(right)).isEmpty();
+    }
+
+    default void require(Right right) {
+        if (!has(right)) {
+            throw AccessFailure.lacking(principal(), right);
+        }
+    }
+}

@@ -1,0 +1,270 @@
+package io.lograft.compat.service;
+
+import static io.lograft.compat.service.Workspace.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lograft.cli.common.CommandFailure;
+import io.lograft.cli.common.ExitCode;
+import io.lograft.cli.common.Target;
+import io.lograft.cli.connect.api.ConnectClient;
+import io.lograft.cli.local.LocalCluster;
+import io.lograft.cli.local.LocalService;
+import io.lograft.cli.local.Service;
+import io.lograft.cli.service.ServiceConnections;
+import io.lograft.cli.sql.api.SqlClient;
+import io.lograft.client.LograftClient;
+import io.lograft.client.NewTopic;
+import io.lograft.proto.v1.Acl;
+import io.lograft.proto.v1.AclOperation;
+import io.lograft.proto.v1.AclResourceType;
+import io.lograft.security.ClientSecurity;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two Connect workers and the SQL server on a secure local cluster. The tests use different users and topics. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class SecureServicesIT {
+    private static final String PASSWORD = "correct-horse";
+
+    private Workspace workspace;
+    private LocalCluster cluster;
+    private ClientSecurity anonymous;
+    private ClientSecurity administrator;
+    private LograftClient client;
+    private String sqlUrl;
+    private List<String> workers;
+
+    @BeforeAll
+    void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+        workspace = new Workspace(directory);
+        int base = Workspace.freeBasePort(25_400);
+        workspace.run("./lograft up --secure --nodes 1 --base-port " + base);
+        cluster = LocalCluster.load(workspace.file(".lograft/local")).orElseThrow();
+        workspace.start("exec ./lograft connect worker --port " + (base + 14));
+        workspace.run("./lograft up --with connect,sql");
+        anonymous = ClientSecurity.tls(cluster.security().caFile());
+        administrator = Target.of(cluster).config().security();
+        client = LograftClient.builder()
+                .bootstrapServers(cluster.bootstrapServer())
+                .security(administrator)
+                .build();
+        sqlUrl = new LocalService(cluster, Service.SQL).url();
+        workers = List.of(new LocalService(cluster, Service.CONNECT).url(), "https://localhost:" + (base + 14));
+        eventually().ignoreExceptions().until(() -> status(anonymous, "GET", workers.get(1) + "/health") == 200);
+    }
+
+    @AfterAll
+    void stop() {
+        workspace.close();
+        Workspace.kill(cluster);
+        client.close();
+    }
+
+    @Test
+    void routesNeedALoginAndARight() throws Exception {
+        ClientSecurity nobody = user("nobody");
+        ClientSecurity watcher = user("watcher");
+        grant("watcher", "", AclOperation.ACL_OPERATION_DESCRIBE);
+        String worker = workers.get(0);
+        // Anonymous, without rights, with Describe, as administrator.
+        Map<String, String> expected = new TreeMap<>(Map.of(
+                "GET " + sqlUrl + "/health", "200 200 200 200",
+                "GET " + sqlUrl + "/metrics", "401 403 200 200",
+                "POST " + sqlUrl + "/v1/statements", "401 400 400 400",
+                "GET " + worker + "/health", "200 200 200 200",
+                "GET " + worker + "/metrics", "401 403 200 200",
+                "GET " + worker + "/connectors?expand=status", "401 403 200 200",
+                "GET " + worker + "/connectors?expand=status&expand=info", "401 403 403 200",
+                "GET " + worker + "/connectors/a/config", "401 403 403 404",
+                "DELETE " + worker + "/connectors/a", "401 403 403 404",
+                "PUT " + worker + "/connectors/a/fence", "401 403 403 400"));
+
+        Map<String, String> actual = new TreeMap<>();
+        for (String route : expected.keySet()) {
+            for (ClientSecurity caller : List.of(anonymous, nobody, watcher, administrator)) {
+                int status = status(caller, route.split(" ", 2)[0], route.split(" ", 2)[1]);
+                actual.merge(route, Integer.toString(status), (earlier, next) -> earlier + " " + next);
+            }
+        }
+
+        assertEquals(expected, actual);
+        assertDenied(
+                "check the user and password",
+                () -> sql(anonymous.withPassword("nobody", "wrong")).rows("SHOW TOPICS"));
+        assertDenied("client certificate", () -> new ConnectClient(worker, anonymous).names());
+    }
+
+    @Test
+    void connectorsRunOnBothWorkersAndTheirFailuresAreForAdministrators() throws Exception {
+        client.admin().createTopic(new NewTopic("lines", 1, 1)).join();
+        Path input = Files.writeString(workspace.file("in.txt"), "a\n");
+        // One worker is not the leader, and forwards the request. Each then runs one of the sources.
+        for (int i = 0; i < workers.size(); i++) {
+            new ConnectClient(workers.get(i), administrator)
+                    .create(
+                            "in" + i,
+                            Map.of("connector.class", "FileStreamSource", "file", input.toString(), "topic", "lines"),
+                            "RUNNING");
+        }
+        String sink =
+                "CREATE SINK CONNECTOR %s WITH ('connector.class' = 'FileStreamSink', 'topics' = 'lines', 'file' = '%s');";
+        Path output = workspace.file("out.txt");
+        sql(administrator)
+                .rows(sink.formatted("copy", output) + sink.formatted("broken", workspace.file("secret/out")));
+        eventually().ignoreExceptions().until(() -> Files.readString(output).equals("a\na\n"));
+        eventually()
+                .until(() -> workspace.run("./lograft connect list").output().contains("secret"));
+
+        ClientSecurity operator = user("operator");
+        grant("operator", "", AclOperation.ACL_OPERATION_DESCRIBE);
+
+        assertEquals(
+                Optional.of("seeing the cause needs Alter on the cluster"),
+                new ConnectClient(workers.get(0), operator).status("broken").firstError());
+        assertDenied("lacks Alter on the cluster", () -> sql(operator).rows("DROP CONNECTOR copy"));
+    }
+
+    @Test
+    void statementsHaveTheCallersRights() throws Exception {
+        workspace.run("""
+        ./lograft sql -e "CREATE STREAM open (n INT) WITH (partitions = 1); INSERT INTO open VALUES (1);
+          CREATE TABLE pay (id INT PRIMARY KEY, amount INT) WITH (partitions = 1); INSERT INTO pay VALUES (1, 5);
+          CREATE STREAM hidden (n INT) WITH (partitions = 1); SELECT * FROM pay WHERE id = 1;
+          CREATE VIEW pay_view AS SELECT amount FROM pay;
+          CREATE TABLE generated (n INT) WITH ('connector' = 'datagen', 'number-of-rows' = '1')"
+        """);
+        SqlClient alice = sql(user("alice"));
+        grant("alice", "open", AclOperation.ACL_OPERATION_READ);
+        grant("alice", "pay", AclOperation.ACL_OPERATION_DESCRIBE);
+
+        assertEquals("[{\"n\":1}]", alice.rows("SELECT n FROM open").toString());
+        assertEquals(List.of("open", "pay"), column(alice, "SHOW TOPICS", "name"));
+        assertEquals(List.of("open"), column(alice, "SHOW STREAMS", "name"));
+        """
+        SELECT * FROM pay WHERE id = 1 | Read on the topic 'pay'
+        SELECT * FROM open JOIN pay ON n = id | Read on the topic 'pay'
+        SELECT * FROM open WHERE n IN (SELECT amount FROM pay_view) | Read on the topic 'pay'
+        PRINT pay | Read on the topic 'pay'
+        SELECT * FROM hidden | Describe on the topic 'hidden'
+        SELECT * FROM absent | Describe on the topic 'absent'
+        INSERT INTO hidden VALUES (2) | Describe on the topic 'hidden'
+        INSERT INTO open VALUES (2) | Write on the topic 'open'
+        INSERT INTO open (n) SELECT n FROM open | Write on the topic 'open'
+        CREATE STREAM copied AS SELECT * FROM open | Write on the topic 'copied'
+        CREATE STREAM alias (n INT) WITH (kafka_topic = 'hidden') | Read on the topic 'hidden'
+        CREATE STREAM `lograft-connect-config` (n INT) WITH (kafka_topic = 'open') | the name of another topic
+        CREATE OR REPLACE STREAM open (m INT) | did not create 'open'
+        DROP STREAM open | did not create 'open'
+        SELECT * FROM generated | the Flink table 'generated' needs Alter
+        CREATE TABLE f (n INT) WITH ('connector' = 'filesystem', 'path' = 'f') | Flink's own SQL needs Alter
+        ADD JAR 'a.jar' | Flink's own SQL needs Alter
+        SELECT * FROM open /*+ OPTIONS('end' = '0:1') */ | a hint needs Alter
+        SET 'table.resources.download-dir' = 'd' | needs Alter
+        SHOW CONNECTORS | Describe on the cluster
+        """.lines()
+                .map(line -> line.split(" \\| ", 2))
+                .forEach(parts -> assertDenied(parts[1], () -> alice.rows(parts[0])));
+        assertEquals(
+                ExitCode.FAILED,
+                assertThrows(CommandFailure.class, () -> alice.rows("SELEC 1")).exitCode());
+    }
+
+    @Test
+    void queriesStopWhenTheirOwnersLoseARight() throws Exception {
+        SqlClient admin = sql(administrator);
+        admin.rows("CREATE STREAM clicks (n INT) WITH (partitions = 1); INSERT INTO clicks VALUES (1)");
+        SqlClient bob = sql(user("bob"));
+        Acl read = grant("bob", "clicks", AclOperation.ACL_OPERATION_READ);
+        grant("bob", "bobs", AclOperation.ACL_OPERATION_ALL);
+        bob.rows("SET 'auto.offset.reset' = 'earliest'; CREATE STREAM bobs AS SELECT n FROM clicks");
+        assertEquals(List.of("1"), column(bob, "SELECT n FROM bobs EMIT CHANGES LIMIT 1", "n"));
+        String id = column(bob, "SHOW QUERIES", "id").get(0);
+        SqlClient carol = sql(user("carol"));
+        assertEquals(List.of(), carol.rows("TERMINATE ALL; SHOW QUERIES"));
+        assertDenied("did not create", () -> carol.rows("TERMINATE " + id));
+
+        Optional<SqlClient.Failure> ended = bob.run(
+                "SELECT n FROM clicks EMIT CHANGES",
+                (row, deleted) ->
+                        client.admin().security().deleteAcls(List.of(read)).join());
+
+        assertTrue(ended.orElseThrow().message().contains("lacks Read on the topic 'clicks'"), ended.toString());
+        eventually().until(() -> bob.rows("SHOW QUERIES").toString().contains("its owner User:bob lacks Read"));
+
+        admin.rows("INSERT INTO clicks VALUES (2)");
+        grant("bob", "clicks", AclOperation.ACL_OPERATION_READ);
+        eventually().until(() -> bob.rows("SHOW QUERIES").toString().contains("RUNNING"));
+        assertEquals(List.of("1", "2"), column(bob, "SELECT n FROM bobs EMIT CHANGES LIMIT 2", "n"));
+
+        ended = bob.run(
+                "PRINT clicks FROM BEGINNING INTERVAL 2",
+                (row, deleted) -> client.admin().security().deleteUser("bob").join());
+
+        assertTrue(ended.orElseThrow().denied(), ended.toString());
+        eventually().until(() -> admin.rows("SHOW QUERIES").toString().contains("its owner User:bob was deleted"));
+        String stored = admin.rows("EXPLAIN " + id + "; PRINT `_lograft-sql-default` FROM BEGINNING LIMIT 4")
+                + Files.readString(new LocalService(cluster, Service.SQL).logFile());
+        assertFalse(
+                stored.contains(PASSWORD) || stored.contains(cluster.security().adminPassword()), stored);
+    }
+
+    private ClientSecurity user(String name) {
+        client.admin().security().createUser(name, PASSWORD).join();
+        return anonymous.withPassword(name, PASSWORD);
+    }
+
+    /** On the cluster if the topic is empty. */
+    private Acl grant(String user, String topic, AclOperation operation) {
+        Acl acl = Acl.newBuilder()
+                .setPrincipal("User:" + user)
+                .setResourceType(
+                        topic.isEmpty()
+                                ? AclResourceType.ACL_RESOURCE_TYPE_CLUSTER
+                                : AclResourceType.ACL_RESOURCE_TYPE_TOPIC)
+                .setResourceName(topic)
+                .setOperation(operation)
+                .build();
+        client.admin().security().createAcls(List.of(acl)).join();
+        return acl;
+    }
+
+    private SqlClient sql(ClientSecurity caller) throws CommandFailure {
+        return new SqlClient(sqlUrl, caller);
+    }
+
+    private static List<String> column(SqlClient caller, String statement, String name) throws CommandFailure {
+        return caller.rows(statement).stream()
+                .map(row -> row.get(name).getAsString())
+                .toList();
+    }
+
+    private static int status(ClientSecurity caller, String method, String url) throws IOException {
+        HttpURLConnection http = new ServiceConnections(caller).open(URI.create(url));
+        http.setRequestMethod(method);
+        http.setRequestProperty("Content-Type", "application/json");
+        return http.getResponseCode();
+    }
+
+    private static void assertDenied(String reason, Executable call) {
+        CommandFailure failure = assertThrows(CommandFailure.class, call, reason);
+        assertTrue(failure.getMessage().contains(reason), failure.getMessage() + " lacks: " + reason);
+        assertEquals(ExitCode.NOT_ALLOWED, failure.exitCode(), failure.getMessage());
+    }
+}

@@ -1,0 +1,88 @@
+package io.lograft.connect.security;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lograft.cli.service.AccessFailure;
+import io.lograft.cli.service.Login;
+import io.lograft.cli.service.Logins;
+import io.lograft.cli.service.Right;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.container.ContainerResponseFilter;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.connect.runtime.rest.InternalRequestSignature;
+
+/** Applies a {@link Rule} to the requests of one route. Thread-safe. */
+final class RouteGuard implements ContainerRequestFilter, ContainerResponseFilter {
+    /** Kafka reads the whole body before it checks the signature. */
+    private static final int SIGNED_BYTES_MAX = 8 << 20;
+
+    private static final String HIDE_TRACES = "lograft.hide.traces";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Rule rule;
+    private final Logins logins;
+
+    RouteGuard(Rule rule, Logins logins) {
+        this.rule = rule;
+        this.logins = logins;
+    }
+
+    @Override
+    public void filter(ContainerRequestContext request) {
+        if (rule == Rule.ANYONE || (rule == Rule.WORKER && isSigned(request))) {
+            return;
+        }
+        try {
+            Login login = logins.check(request.getHeaderString(HttpHeaders.AUTHORIZATION));
+            if (!login.has(Right.ALTER_CLUSTER)) {
+                // With expand=info, the list of connectors includes their configurations.
+                boolean expanded = request.getUriInfo().getQueryParameters().getOrDefault("expand", List.of()).stream()
+                        .anyMatch(part -> !part.equals("status"));
+                login.require(rule == Rule.DESCRIBE && !expanded ? Right.DESCRIBE_CLUSTER : Right.ALTER_CLUSTER);
+                request.setProperty(HIDE_TRACES, true);
+            }
+        } catch (AccessFailure failure) {
+            request.abortWith(Response.status(failure.status())
+                    .header(HttpHeaders.WWW_AUTHENTICATE, failure.status() == 401 ? AccessFailure.CHALLENGE : null)
+                    .type(MediaType.APPLICATION_JSON)
+                    .entity(Map.of("error_code", failure.status(), "message", String.valueOf(failure.getMessage())))
+                    .build());
+        }
+    }
+
+    /** A stack trace may quote the configuration. */
+    @Override
+    public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+        if (request.getProperty(HIDE_TRACES) == null
+                || !response.hasEntity()
+                || !MediaType.APPLICATION_JSON_TYPE.isCompatible(response.getMediaType())) {
+            return;
+        }
+        JsonNode body = JSON.valueToTree(response.getEntity());
+        hideTraces(body);
+        response.setEntity(body);
+    }
+
+    private static boolean isSigned(ContainerRequestContext request) {
+        String length = Objects.requireNonNullElse(request.getHeaderString(HttpHeaders.CONTENT_LENGTH), "0");
+        return request.getHeaderString(InternalRequestSignature.SIGNATURE_HEADER) != null
+                && request.getHeaderString("Transfer-Encoding") == null
+                && length.matches("[0-9]{1,9}")
+                && Integer.parseInt(length) <= SIGNED_BYTES_MAX;
+    }
+
+    private static void hideTraces(JsonNode node) {
+        if (node instanceof ObjectNode object && object.path("trace").isTextual()) {
+            object.put("trace", "seeing the cause needs " + Right.ALTER_CLUSTER);
+        }
+        node.forEach(RouteGuard::hideTraces);
+    }
+}

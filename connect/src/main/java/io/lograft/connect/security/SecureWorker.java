@@ -1,0 +1,94 @@
+package io.lograft.connect.security;
+
+import io.lograft.base.text.Values;
+import io.lograft.cli.common.CommandConfig;
+import io.lograft.cli.service.Logins;
+import io.lograft.cli.service.ServiceConnections;
+import io.lograft.cli.service.ServiceTls;
+import java.security.Security;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.connect.runtime.rest.RestServer;
+import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
+
+/** Completes and checks a worker's security properties. */
+public final class SecureWorker {
+    private static final List<String> CLIENTS = List.of("producer.", "consumer.", "admin.");
+
+    private SecureWorker() {}
+
+    /** Throws {@code ConfigException} for properties that would leave the REST API open, or expose passwords. */
+    public static void configure(Map<String, String> properties) {
+        if (Logins.areRequired(properties)) {
+            requireProtectedApi(properties);
+            shareLogin(properties);
+            append(properties, "rest.extension.classes", LoginExtension.class.getName());
+        }
+        ServiceTls.watch(properties).ifPresent(tls -> {
+            boolean anyHost = properties
+                    .getOrDefault("listeners.https.ssl.endpoint.identification.algorithm", "https")
+                    .isBlank();
+            Security.addProvider(new TlsProvider(anyHost ? tls.withoutHostVerification() : tls));
+            properties.put("listeners.https.ssl.provider", TlsProvider.NAME);
+            properties.put("listeners.https.ssl.protocol", "TLS");
+            properties.put("listeners.https.ssl.cipher.suites", String.join(",", tls.cipherSuites()));
+        });
+    }
+
+    /** Jetty would refuse probes and scrapers, which call a worker by an address that its certificate does not name. */
+    public static void acceptAnyHostHeader(RestServer rest) {
+        // An unused connector is Kafka's only way to its server.
+        for (Connector connector :
+                rest.createConnector("http://127.0.0.1:0").getServer().getConnectors()) {
+            SecureRequestCustomizer tls = connector
+                    .getConnectionFactory(HttpConnectionFactory.class)
+                    .getHttpConfiguration()
+                    .getCustomizer(SecureRequestCustomizer.class);
+            if (tls != null) {
+                tls.setSniHostCheck(false);
+            }
+        }
+    }
+
+    private static void requireProtectedApi(Map<String, String> properties) {
+        for (String listener : properties.getOrDefault("listeners", "").split(",", -1)) {
+            String url = listener.strip().toLowerCase(Locale.ROOT);
+            if (url.startsWith("https://")) {
+                if (!properties.containsKey(ServiceTls.CERTIFICATE)
+                        && !properties.containsKey("listeners.https.ssl.keystore.location")) {
+                    throw new ConfigException("listeners has " + url + ", but no certificate; set tls.certificate");
+                }
+            } else if (!ServiceConnections.isLoopback(url.replaceAll("^http://|:[0-9]+$", ""))) {
+                throw new ConfigException("listeners has " + Values.shown(url)
+                        + ", where passwords would arrive unencrypted; use https:// and set tls.certificate");
+            }
+        }
+        if (!properties.getOrDefault("admin.listeners", "").isBlank()) {
+            throw new ConfigException("admin.listeners cannot require a login; remove it");
+        }
+        if (!properties.getOrDefault("connect.protocol", "sessioned").strip().equalsIgnoreCase("sessioned")) {
+            throw new ConfigException("with this connect.protocol, requests between workers are not signed; remove it");
+        }
+    }
+
+    /** Kafka gives the worker's own settings only to its internal clients. */
+    private static void shareLogin(Map<String, String> properties) {
+        new TreeMap<>(properties).forEach((name, value) -> {
+            if (CommandConfig.isSecuritySetting(name)) {
+                CLIENTS.forEach(client -> properties.putIfAbsent(client + name, value));
+                properties.put("config.providers.worker.param." + name, value);
+            }
+        });
+        append(properties, "config.providers", "worker");
+        properties.put("config.providers.worker.class", WorkerConfigProvider.class.getName());
+    }
+
+    private static void append(Map<String, String> properties, String list, String element) {
+        properties.merge(list, element, (others, added) -> others.isBlank() ? added : others + "," + added);
+    }
+}

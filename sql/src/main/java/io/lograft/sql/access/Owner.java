@@ -1,0 +1,32 @@
+package io.lograft.sql.access;
+
+import io.lograft.cli.service.AccessFailure;
+import io.lograft.cli.service.Right;
+import io.lograft.cli.service.SecurityCalls;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Who created a persistent query, and the rights that it took. Stored as JSON: add only fields that may be absent.
+ *
+ * @param password whether the owner logged in with a password, and so is a user that can be deleted
+ */
+public record Owner(String principal, boolean password, List<Right> rights) {
+    /** Why the owner's query must not run. Throws {@link AccessFailure} if the cluster does not answer. */
+    public Optional<String> objection(SecurityCalls cluster) {
+        try {
+            // A deleted user's ACLs remain.
+            if (password && !cluster.hasPassword(principal)) {
+                return Optional.of("its owner " + principal + " was deleted");
+            }
+            return cluster.lacking(principal, rights).stream()
+                    .findFirst()
+                    .map(right -> "its owner " + principal + " lacks " + right);
+        } catch (AccessFailure failure) {
+            if (!failure.isFinal()) {
+                throw failure;
+            }
+            return Optional.of("the server cannot check its owner's rights: " + failure.getMessage());
+        }
+    }
+}

@@ -68,10 +68,11 @@ public final class ServiceConnections {
             return Optional.of(TlsErrors.explain(failure).orElse("TLS failed: " + failure.getMessage())
                     + "; check --command-config, and whether the URL needs http:// or https://");
         }
-        boolean garbled =
-                String.valueOf(failure.getMessage()).matches("(?is).*(invalid http response|HTTP status -1).*");
+        boolean garbled = String.valueOf(failure.getMessage())
+                .matches("(?is).*(invalid http response|unexpected end of file|HTTP status -1).*");
         return garbled && url.getScheme().equalsIgnoreCase("http")
-                ? Optional.of("the response is not HTTP, so the port may use TLS; use https:// and --command-config")
+                ? Optional.of("there was no HTTP response; if the port has TLS, use https:// and --command-config."
+                        + " Otherwise check the service's log, and whether the request took effect")
                 : Optional.empty();
     }
 }

@@ -235,7 +235,10 @@ public final class ConnectClient {
                 new CommandFailure(
                         ExitCode.NOT_FOUND, message + " at " + this + "; check --url and `lograft connect list`");
             case HttpURLConnection.HTTP_UNAUTHORIZED ->
-                new CommandFailure(ExitCode.NOT_ALLOWED, message + "; " + connections.loginAdvice(url));
+                new CommandFailure(
+                        ExitCode.NOT_ALLOWED,
+                        "the login to the worker at " + this + " failed; " + connections.loginAdvice(url)
+                                + ". It says: " + message);
             case HttpURLConnection.HTTP_FORBIDDEN -> new CommandFailure(ExitCode.NOT_ALLOWED, message);
             default -> new CommandFailure(ExitCode.FAILED, message);
         };

@@ -10,6 +10,9 @@ package io.lograft.base;
 public record Peer(String address, String principal, String clientId) {
     public static final String ANONYMOUS = "anonymous";
 
+    /** On the node port, a node that calls for itself. No login has this name. */
+    public static final String NODE = "";
+
     public Peer(String address, String principal) {
         this(address, principal, "");
     }

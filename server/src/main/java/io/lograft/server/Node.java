@@ -3,6 +3,7 @@ package io.lograft.server;
 import io.lograft.base.Address;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
+import io.lograft.base.Peer;
 import io.lograft.base.Version;
 import io.lograft.base.real.SystemClock;
 import io.lograft.broker.request.Listener;
@@ -313,7 +314,7 @@ final class Node {
         GroupLag lag = new GroupLag(
                 coordinator,
                 broker.view()::image,
-                parts.net().clients(),
+                parts.net().clients().onBehalfOf(Peer.NODE),
                 httpLoop(),
                 () -> new LagSettings(live.get(GroupOptions.LAG_OF_PARTITIONS), live.get(GroupOptions.LAGS_MAX)),
                 parts.metrics().groups()::show);

@@ -5,6 +5,7 @@ import io.lograft.base.Peer;
 import io.lograft.base.text.Values;
 import io.lograft.broker.request.Authorizer;
 import io.lograft.broker.request.Caller;
+import io.lograft.broker.request.Listener;
 import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
@@ -48,6 +49,10 @@ public final class AclAuthorizer implements Authorizer {
         }
         return switch (kind) {
             case CREATE_TOPIC -> allows(caller, AclOperation.ACL_OPERATION_CREATE, new Resource.Cluster());
+            // A coordinator reads end offsets for its lag metrics.
+            case LIST_OFFSETS ->
+                caller.listener().equals(Listener.NODE)
+                        && caller.peer().principal().equals(Peer.NODE);
             case INIT_PRODUCER ->
                 images.get()
                         .security()

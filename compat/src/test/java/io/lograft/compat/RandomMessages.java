@@ -90,6 +90,7 @@ record RandomMessages(Random random, String topic, Uuid topicId) {
             case "short", "Short" -> (Object) (short) number;
             case "int", "Integer" -> (Object) (int) number;
             case "long", "Long" -> (Object) number;
+            case "double" -> (Object) pick(1.0, 0.0, -1.0, 1e300, Double.NaN, Double.POSITIVE_INFINITY);
             case "String" ->
                 pick(
                         topic,

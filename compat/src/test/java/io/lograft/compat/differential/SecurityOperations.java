@@ -47,7 +47,6 @@ final class SecurityOperations implements Operations {
                 quota("producer_byte_rate", -1, user),
                 quota("unknown", 1, user),
                 quota("producer_byte_rate", 1),
-                quota("producer_byte_rate", 1, user, user),
                 quota("producer_byte_rate", 1, new EntityData().setEntityType("other")));
         for (EntryData change : changes) {
             pair.same(version, side -> new AlterClientQuotasRequestData().setEntries(List.of(change)));

@@ -32,12 +32,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.CreateAclsResponseData;
+import org.apache.kafka.common.message.DeleteAclsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,9 +78,8 @@ class AccessMatrixIT {
 
         boolean denies(String answer);
 
-        default boolean deniesResource(String answer, Rule rule, String type) {
-            return denies(answer);
-        }
+        /** Whether a denial blames this type of resource. Only Kafka has a code for each. */
+        boolean deniesResource(String answer, Rule rule, String type);
     }
 
     @BeforeAll
@@ -113,7 +116,9 @@ class AccessMatrixIT {
                     @Override
                     public String call(ClientSecurity caller, Rule rule, String request) throws Exception {
                         try (var call = (caller.equals(user) ? asUser : asNobody)
-                                .start(rule.method(), request.replace("$ID", id))) {
+                                .start(
+                                        rule.method(),
+                                        request.equals("$TRANSACTION") ? transaction() : request.replace("$ID", id))) {
                             // A subscription can be refused after it has started.
                             return call.next(answer -> !rule.method().endsWith("/Subscribe")
                                     || denies(answer)
@@ -130,9 +135,23 @@ class AccessMatrixIT {
                     public boolean denies(String answer) {
                         return GrpcProbe.isDenial(answer);
                     }
+
+                    @Override
+                    public boolean deniesResource(String answer, Rule rule, String type) {
+                        return true;
+                    }
                 })
                 .onClose(asUser::close)
                 .onClose(asNobody::close);
+    }
+
+    private static String transaction() throws Exception {
+        try (GrpcProbe admin = new GrpcProbe(cluster.nodes.bootstrapServers(), cluster.withCertificate("admin"));
+                var open = admin.start(
+                        "MessagingService/OpenTransactionalProducer",
+                        "transactional_id: 'payments' topics: 'orders'")) {
+            return open.next(answer -> true) + " publish { topic: 'orders' records { value: 'x' } }";
+        }
     }
 
     @TestFactory
@@ -208,7 +227,53 @@ class AccessMatrixIT {
             public boolean denies(String answer) {
                 return answer.startsWith("403");
             }
+
+            @Override
+            public boolean deniesResource(String answer, Rule rule, String type) {
+                return true;
+            }
         });
+    }
+
+    @Test
+    void kafkasAclRequestsHaveAResultPerItemAndAnEmptyFilterMatchesNothing() throws Exception {
+        String acl =
+                "{resourceType: 2, resourceName: 't', principal: '%s', host: '*', operation: 3, permissionType: 3}";
+        String filter =
+                "{resourceTypeFilter: 1, resourceNameFilter: null, principalFilter: '%s', hostFilter: null, operation: 1, permissionType: 1}";
+        try (WireClient admin = new WireClient(cluster.nodes.bootstrapServers(), cluster.withCertificate("admin"))) {
+            String creations = "creations: [" + acl.formatted("no-type") + ", " + acl.formatted("User:item") + "]";
+            assertEquals(
+                    List.of(Errors.INVALID_REQUEST, Errors.NONE),
+                    admin
+                            .call(
+                                    KafkaMessages.request(ApiKeys.CREATE_ACLS, creations),
+                                    3,
+                                    CreateAclsResponseData.class)
+                            .results()
+                            .stream()
+                            .map(result -> Errors.forCode(result.errorCode()))
+                            .toList());
+            String filters = "filters: [" + filter.formatted("") + ", " + filter.formatted("User:item") + "]";
+            assertEquals(
+                    List.of(0, 1),
+                    admin
+                            .call(KafkaMessages.request(ApiKeys.DELETE_ACLS, filters), 3, DeleteAclsResponseData.class)
+                            .filterResults()
+                            .stream()
+                            .map(result -> result.matchingAcls().size())
+                            .toList());
+        }
+    }
+
+    @Test
+    void theNodeNeedsNoAclToMeasureLag() throws IOException {
+        ClientSecurity admin = cluster.withCertificate("admin");
+        await().pollInterval(Duration.ofSeconds(1))
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> get(admin, "/metrics")
+                        .lines()
+                        .anyMatch(line -> line.matches("lograft_group_lag.*\"billing\".*\"orders\".*")));
     }
 
     private static String get(ClientSecurity caller, String path) throws IOException, InterruptedException {
@@ -237,7 +302,12 @@ class AccessMatrixIT {
                             protocol.asksForLogin(unknown),
                             rule + " without a login: " + unknown);
                     for (String right : rule.rights()) {
-                        assertNeeded(right, rule, protocol);
+                        if (rule.method().startsWith("MessagingService/Open")) {
+                            // The gateway looks topics up in a metadata watch, which follows the ACLs with a delay.
+                            await().atMost(Duration.ofMinutes(1)).untilAsserted(deny(right, rule, protocol));
+                        } else {
+                            deny(right, rule, protocol).run();
+                        }
                         assertExistenceIsHidden(right, rule, protocol);
                     }
                     setAcls(rule.rights().stream().map(right -> SecureCluster.acl(USER, right)));
@@ -248,8 +318,8 @@ class AccessMatrixIT {
                 }));
     }
 
-    /** No other operation on the resource is a substitute. */
-    private static void assertNeeded(String right, Rule rule, Protocol protocol) throws Exception {
+    /** Allows every other operation on the resource, and returns the check that none is a substitute. */
+    private static ThrowingRunnable deny(String right, Rule rule, Protocol protocol) {
         Acl needed = SecureCluster.acl(USER, right);
         setAcls(Stream.concat(
                 rule.rights().stream().map(each -> SecureCluster.acl(USER, each)),
@@ -260,12 +330,14 @@ class AccessMatrixIT {
                         needed.toBuilder()
                                 .setPermission(AclPermission.ACL_PERMISSION_DENY)
                                 .build())));
-        String answer = protocol.call(user, rule, rule.request());
-        assertTrue(
-                protocol.denies(answer)
-                        ? protocol.deniesResource(answer, rule, right.split(" ", -1)[1])
-                        : !answer.contains(rule.shown()),
-                rule + " without " + right + ": " + answer);
+        return () -> {
+            String answer = protocol.call(user, rule, rule.request());
+            assertTrue(
+                    protocol.denies(answer)
+                            ? protocol.deniesResource(answer, rule, right.split(" ", -1)[1])
+                            : !answer.contains(rule.shown()),
+                    rule + " without " + right + ": " + answer);
+        };
     }
 
     /** Without any right on a resource, the answer is the same as for a name that does not exist. */

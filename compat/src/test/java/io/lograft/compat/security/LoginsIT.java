@@ -107,10 +107,7 @@ class LoginsIT {
                         .formatted(cluster.certificate(USER))
                 : "security.protocol=sasl_ssl\nsasl.mechanism=%s\nsasl.username=%s\nsasl.password=%s\n"
                         .formatted(mechanism, USER, PASSWORD);
-        // The librdkafka of this kcat compares IP addresses with a certificate's DNS names.
-        Path config = Files.writeString(
-                scratch.resolve(topic),
-                login + "ssl.endpoint.identification.algorithm=none\nssl.ca.location=" + cluster.caFile + "\n");
+        Path config = Files.writeString(scratch.resolve(topic), login + "ssl.ca.location=" + cluster.caFile + "\n");
         List<String> kcat = List.of("kcat", "-F", config.toString(), "-b", servers, "-t", topic);
         Programs.run(scratch, mechanism + "\n", kcat, "-P");
         assertEquals(mechanism + "\n", Programs.run(scratch, "", kcat, "-C", "-c", "1"));

@@ -22,10 +22,14 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -197,6 +201,41 @@ class RevocationIT {
             own.pause(own.assignment());
             cluster.revoke("own", "Read topic match-a");
             awaitEquals("[] [match-b, match-c]", assigned);
+        }
+    }
+
+    @Test
+    void aClassicConsumerLosesItsTopicAndOthersDoNotSeeIt() throws Exception {
+        cluster.nodes.createTopic("classic", 1);
+        cluster.grant("old", "Read group classic", "Read topic classic");
+        cluster.grant("watcher", "Describe group classic");
+        Map<String, Object> properties = cluster.kafkaProperties("old");
+        properties.putAll(Map.of("group.id", "classic", "enable.auto.commit", false));
+        try (var consumer = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer());
+                Admin watcher = Admin.create(cluster.kafkaProperties("watcher"))) {
+            consumer.subscribe(List.of("classic"));
+            awaitEquals(1, () -> {
+                consumer.poll(POLL);
+                return consumer.assignment().size();
+            });
+            Callable<Integer> shown = () -> watcher.describeConsumerGroups(List.of("classic"))
+                    .all()
+                    .get()
+                    .get("classic")
+                    .members()
+                    .iterator()
+                    .next()
+                    .assignment()
+                    .topicPartitions()
+                    .size();
+            assertEquals(0, shown.call());
+            cluster.grant("watcher", "Describe topic classic");
+            assertEquals(1, shown.call());
+
+            cluster.revoke("old", "Read topic classic");
+            assertThrows(TopicAuthorizationException.class, () -> consumer.poll(LIMIT));
+            // Closing can report the same error again.
+            Utils.closeQuietly(consumer, "consumer");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.lograft.bench.security;
 
+import com.google.common.util.concurrent.Futures;
 import com.google.protobuf.ByteString;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
@@ -21,12 +22,15 @@ import io.lograft.proto.v1.PublishRequest;
 import io.lograft.proto.v1.PublishStatus;
 import io.lograft.proto.v1.QuotaEntity;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -44,6 +48,8 @@ final class QuotaAccuracy implements Callable<Integer> {
     private static final double TOLERANCE = 0.1;
     private static final int RECORD_BYTES = 1_024;
     private static final int BATCH_BYTES = 64 << 10;
+    private static final int CALLS_IN_FLIGHT = 16;
+    private static final int UNTHROTTLED_SECONDS = 3;
     private static final int MIB = 1 << 20;
 
     /** One partition, so one node's quota applies. */
@@ -124,10 +130,11 @@ final class QuotaAccuracy implements Callable<Integer> {
             cluster.createTopic(ALL_LEADERS, SecureCluster.NODES);
             cluster.createTopic(BACKLOG, 1);
             fillBacklog(cluster.nodes().admin());
-            System.out.println("| Load | Quota | Nodes | Measured | Deviation |\n|---|---|---|---|---|");
+            System.out.println(
+                    "| Load | Quota | Nodes | Measured | Deviation | Without a quota, at least |\n|---|---|---|---|---|---|");
             boolean held = true;
             for (int i = 0; i < loads.size(); i++) {
-                held &= measure(loads.get(i), users.get(i));
+                held &= measure(loads.get(i), users.get(i), cluster.nodes().admin());
             }
             return held ? 0 : 1;
         }
@@ -137,18 +144,22 @@ final class QuotaAccuracy implements Callable<Integer> {
         return load.countsRequests() ? requests : Math.rint(mib * MIB);
     }
 
-    private boolean measure(Load load, ClientAccess user) {
+    private boolean measure(Load load, ClientAccess user, ClientAccess unthrottled) {
+        // Warms up the code, and shows whether the machine could exceed the quota.
+        RateMeter free = new RateMeter(0, UNTHROTTLED_SECONDS);
+        load.run().accept(unthrottled, free);
         RateMeter meter = new RateMeter(warmUp, seconds);
         load.run().accept(user, meter);
         double deviation = meter.perSecond() / (quota(load) * load.nodes()) - 1;
         System.out.printf(
                 Locale.ROOT,
-                "| %s | %s | %d | %s | %+.1f%% |%n",
+                "| %s | %s | %d | %s | %+.1f%% | %s |%n",
                 load.title(),
                 shown(load, quota(load)),
                 load.nodes(),
                 shown(load, meter.perSecond()),
-                100 * deviation);
+                100 * deviation,
+                shown(load, free.total() / UNTHROTTLED_SECONDS));
         return Math.abs(deviation) <= TOLERANCE;
     }
 
@@ -230,10 +241,15 @@ final class QuotaAccuracy implements Callable<Integer> {
     private static void describe(ClientAccess access, RateMeter meter) {
         ManagedChannel channel = firstNode(access);
         try {
+            // Each call waits for the controller, so a single caller might not reach the quota.
+            var stub = ClusterServiceGrpc.newFutureStub(channel);
+            Queue<Future<?>> calls = new ArrayDeque<>();
             while (meter.isRunning()) {
-                var unused = ClusterServiceGrpc.newBlockingStub(channel)
-                        .describeCluster(DescribeClusterRequest.getDefaultInstance());
-                meter.add(1);
+                calls.add(stub.describeCluster(DescribeClusterRequest.getDefaultInstance()));
+                if (calls.size() == CALLS_IN_FLIGHT) {
+                    Futures.getUnchecked(calls.remove());
+                    meter.add(1);
+                }
             }
         } finally {
             channel.shutdownNow();

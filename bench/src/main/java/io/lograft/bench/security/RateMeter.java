@@ -27,6 +27,11 @@ final class RateMeter {
         total += amount;
     }
 
+    /** The total when the measured interval ended. */
+    synchronized double total() {
+        return totals[totals.length - 1];
+    }
+
     synchronized boolean isRunning() {
         sample();
         return samples < totals.length;

@@ -28,7 +28,8 @@ final class SecureCluster implements AutoCloseable {
                 Path.of(System.getProperty("lograft.distribution")),
                 new SystemClock(),
                 keys);
-        this.client = nodes.admin().connect();
+        // Does not wait for a connection: a failure here would leave the nodes running.
+        this.client = nodes.admin().builder().build();
     }
 
     LograftCluster nodes() {

@@ -25,7 +25,7 @@ import java.util.Properties;
  */
 public record ClientAccess(String bootstrapServers, Map<String, String> login) {
     private static final String BOOTSTRAP = "bootstrap.servers";
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
+    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(60);
 
     public static ClientAccess plaintext(String bootstrapServers) {
         return new ClientAccess(bootstrapServers, Map.of());

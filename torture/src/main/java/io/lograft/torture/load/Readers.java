@@ -59,7 +59,12 @@ public final class Readers implements AutoCloseable {
             latestFailure.set(e.toString());
             closeReader();
         }
-        loop.schedule(reader == null ? POLL_MS : 0, this::pollOnce);
+        if (reader == null) {
+            loop.schedule(POLL_MS, this::pollOnce);
+        } else {
+            // A timer that is always due would keep the loop from running other tasks.
+            loop.execute(this::pollOnce);
+        }
     }
 
     private void poll(RecordReader from, int as, long limitMs) throws Exception {

@@ -64,6 +64,9 @@ final class SecureCluster implements AutoCloseable {
                         caFile.toString(),
                         "super.users",
                         "admin",
+                        // AccessMatrixIT has members that send no heartbeats.
+                        "group.consumer.session.timeout.ms",
+                        "1800000",
                         "group.consumer.heartbeat.interval.ms",
                         "500",
                         "advertised.host",

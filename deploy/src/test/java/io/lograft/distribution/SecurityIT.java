@@ -170,19 +170,10 @@ final class SecurityIT {
                 assertFalse(Stream.of("horse", admin, key).anyMatch(text::contains), entry.getName());
             }
         }
-        try (Stream<Path> files = Stream.concat(
-                Files.walk(cluster.resolve("security")),
-                Stream.of(
-                        cluster.resolve("node-1"),
-                        cluster.resolve("node-1/audit.log"),
-                        shell.home().resolve("alice.properties")))) {
-            for (Path file : files.toList()) {
-                assertTrue(
-                        PosixFilePermissions.toString(Files.getPosixFilePermissions(file))
-                                .endsWith("------"),
-                        file::toString);
-            }
-        }
+        String shared = "find .lograft/local/{security,node-1/audit.log} alice.properties -perm /077";
+        assertEquals("", run(shared, 0).out());
+        assertEquals(
+                "rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(cluster.resolve("node-1"))));
     }
 
     @Test

@@ -1,5 +1,9 @@
 package io.lograft.security;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.lograft.base.LograftException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,31 +11,42 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+
 class ClientSecurityTest {
     private static ClientSecurity sasl(String mechanism, String key, String value) {
-        return ClientSecurity.fromProperties(Map.of("security.protocol", "sasl_ssl ", "sasl.mechanism", mechanism, key, value));
+        return ClientSecurity.fromProperties(
+                Map.of("security.protocol", "sasl_ssl ", "sasl.mechanism", mechanism, key, value));
     }
 
     @Test
     void jaasOptionsAreUnquoted() {
-        ClientSecurity security = sasl("SCRAM-SHA-512", "sasl.jaas.config", "a.ScramLoginModule required password=\"p \\\"username=x;\" username='al ice';");
+        ClientSecurity security = sasl(
+                "SCRAM-SHA-512",
+                "sasl.jaas.config",
+                "a.ScramLoginModule required password=\"p \\\"username=x;\" username='al ice';");
 
-        assertEquals(Credentials.password("al ice", "p \"username=x;").authorization(), security.credentials().authorization());
+        assertEquals(
+                Credentials.password("al ice", "p \"username=x;").authorization(),
+                security.credentials().authorization());
     }
 
     @Test
     void aTokenIsReadFromItsFile(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("token"), "a.b.c\n");
 
-        assertEquals("Bearer a.b.c", sasl("OAUTHBEARER", "sasl.oauthbearer.token.endpoint.url", "file://" + file).credentials().authorization());
+        assertEquals(
+                "Bearer a.b.c",
+                sasl("OAUTHBEARER", "sasl.oauthbearer.token.endpoint.url", "file://" + file)
+                        .credentials()
+                        .authorization());
     }
 
     @Test
     void anErrorDoesNotQuoteThePassword() {
-        String message = assertThrows(LograftException.class, () -> sasl("PLAIN", "sasl.jaas.config", "M required password=\"hunter2\";")).getMessage();
+        String message = assertThrows(
+                        LograftException.class,
+                        () -> sasl("PLAIN", "sasl.jaas.config", "M required password=\"hunter2\";"))
+                .getMessage();
 
         assertTrue(message.contains("has no username") && !message.contains("hunter2"), message);
     }
@@ -39,6 +54,8 @@ class ClientSecurityTest {
     @Test
     void aPasswordIsNeverSentInPlaintext() {
         assertThrows(LograftException.class, () -> ClientSecurity.PLAINTEXT.withPassword("alice", "secret"));
-        assertThrows(LograftException.class, () -> ClientSecurity.fromProperties(Map.of("security.protocol", "SASL_PLAINTEXT")));
+        assertThrows(
+                LograftException.class,
+                () -> ClientSecurity.fromProperties(Map.of("security.protocol", "SASL_PLAINTEXT")));
     }
 }

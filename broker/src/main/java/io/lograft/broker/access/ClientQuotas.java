@@ -3,6 +3,7 @@ package io.lograft.broker.access;
 import io.lograft.base.Clock;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Listener;
+import io.lograft.broker.request.Pacer;
 import io.lograft.broker.request.Quotas;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.metadata.image.ClusterImage;
@@ -30,7 +31,6 @@ public final class ClientQuotas implements Quotas {
     private static final long REFUSAL_DEBT_NS = 30_000_000_000L;
 
     private static final long REFUSAL_PAUSE_MS = 1_000;
-    private static final long PAUSE_MAX_MS = 30_000;
     private static final double REQUESTS_PER_PERCENT = 100;
     private static final int BUCKETS_MAX = 20_000;
 
@@ -146,7 +146,7 @@ public final class ClientQuotas implements Quotas {
 
     /** Returns the pause in ms. */
     private long take(@Nullable Bucket bucket, long amount) {
-        return bucket == null || amount == 0
+        return bucket == null
                 ? 0
                 : (buckets.take(bucket, 1e9 * (double) amount / bucket.perSecond(), clock.monotonicNs()) - BURST_NS)
                         / 1_000_000;
@@ -154,8 +154,8 @@ public final class ClientQuotas implements Quotas {
 
     private void pause(Caller caller, long delayMs) {
         if (delayMs > 0) {
-            pausedMs.add(Math.min(PAUSE_MAX_MS, delayMs));
-            caller.pacer().pause(Math.min(PAUSE_MAX_MS, delayMs));
+            pausedMs.add(Math.min(Pacer.DELAY_MAX_MS, delayMs));
+            caller.pacer().pause(Math.min(Pacer.DELAY_MAX_MS, delayMs));
         }
     }
 }

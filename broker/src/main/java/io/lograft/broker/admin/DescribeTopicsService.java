@@ -1,5 +1,6 @@
 package io.lograft.broker.admin;
 
+import io.lograft.broker.request.RequestKind;
 import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
@@ -9,6 +10,7 @@ import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Handler;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Request;
+import io.lograft.proto.v1.Topic;
 import io.lograft.broker.request.Resource;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.PartitionImage;
@@ -46,7 +48,7 @@ public final class DescribeTopicsService implements Handler<DescribeTopicsReques
         if (request.getNamesCount() == 0) {
             image.topics().stream()
                     .filter(topic -> context.allows(new Resource.Topic(topic.name())))
-                    .forEach(topic -> add(response, topic, request.getSummary()));
+                    .forEach(topic -> add(response, topic, request.getSummary(), context));
             return response.build();
         }
         for (String name : new TreeSet<>(request.getNamesList())) {
@@ -54,7 +56,7 @@ public final class DescribeTopicsService implements Handler<DescribeTopicsReques
             if (topic == null) {
                 response.addUnknown(name);
             } else {
-                add(response, topic, request.getSummary());
+                add(response, topic, request.getSummary(), context);
             }
         }
         if (response.getUnknownCount() > 0) {
@@ -68,13 +70,13 @@ public final class DescribeTopicsService implements Handler<DescribeTopicsReques
         return "no topic is called '" + response.getUnknown(0) + "'" + others + "; create it, or check the spelling";
     }
 
-    private static void add(DescribeTopicsResponse.Builder response, TopicImage topic, boolean summary) {
+    private static void add(DescribeTopicsResponse.Builder response, TopicImage topic, boolean summary, Request context) {
+        Topic message = summary ? ClusterMessages.summary(topic).build() : ClusterMessages.topic(topic);
+        response.addTopics(context.allows(RequestKind.DESCRIBE_CONFIG, new Resource.Topic(topic.name())) ? message : ClusterMessages.withoutPrivateConfigs(message));
         if (!summary) {
-            response.addTopics(ClusterMessages.topic(topic));
             return;
         }
         PartitionImage first = topic.partition(0);
-        response.addTopics(ClusterMessages.summary(topic));
         response.addPartitionCounts(topic.partitions().size());
         response.addReplicationFactors(
                 first == null ? 0 : first.targetReplicas().size());

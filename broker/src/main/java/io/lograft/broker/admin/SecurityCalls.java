@@ -1,5 +1,7 @@
 package io.lograft.broker.admin;
 
+import com.google.protobuf.ByteString;
+import io.lograft.security.Secrets;
 import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
@@ -46,7 +48,9 @@ import java.util.function.Function;
 
 /** The table of calls about users, ACLs and quotas. */
 public final class SecurityCalls {
-    private final ControllerAccess controller;
+    private static final int DECOY_KEY_BYTES = 32;
+
+ private final ControllerAccess controller;
     private final MetadataView view;
     private final Barrier barrier;
     private final Authorizer authorizer;
@@ -143,7 +147,7 @@ public final class SecurityCalls {
             try {
                 UserChange change = UserChange.newBuilder()
                         .setRequest(message.toBuilder().clearPassword().clearSaltedPasswords())
-                        .addAllVerifiers(Verifiers.of(message))
+                        .addAllVerifiers(Verifiers.of(message)).setDecoyKey(ByteString.copyFrom(Secrets.bytes(DECOY_KEY_BYTES)))
                         .build();
                 request.loop().execute(() -> forward.handle(change, request, reply));
             } catch (LograftException malformed) {

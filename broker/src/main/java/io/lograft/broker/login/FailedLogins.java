@@ -31,16 +31,29 @@ final class FailedLogins {
         Key key = new Key(host, user);
         return failures.usedNs(key, nowNs) + NAME_COST_NS <= BURST_NS
                 && (known.contains(key)
-                        || (failures.usedNs(new Key(host, null), nowNs) + HOST_COST_NS <= BURST_NS
+                        || (!isLimited(host, nowNs)
                                 && failures.hasRoomFor(key, nowNs)));
+    }
+
+    /** Whether the address is over its limit for all names. */
+    synchronized boolean isLimited(String host, long nowNs) {
+        return failures.usedNs(new Key(host, null), nowNs) + HOST_COST_NS > BURST_NS;
+    }
+
+    /** For a failure without a name. */
+    synchronized void onFailure(String host, long nowNs) {
+        Key key = new Key(host, null);
+        if (failures.hasRoomFor(key, nowNs)) {
+            failures.take(key, HOST_COST_NS, nowNs);
+        }
     }
 
     synchronized void onFailure(String host, String user, long nowNs) {
         Key key = new Key(host, user);
         failures.take(key, NAME_COST_NS, nowNs);
-        if (!known.contains(key)) {
-            failures.take(new Key(host, null), HOST_COST_NS, nowNs);
-        }
+        if (!isLimited(host, nowNs)) {
+ onFailure(host, nowNs);
+ }
     }
 
     synchronized void onSuccess(String host, String user) {

@@ -43,6 +43,7 @@ public final class Logins {
     private final Executor hashing;
     private final LoginAudit audit;
     private final FailedLogins failures = new FailedLogins();
+ private final FailedLogins tokenFailures = new FailedLogins();
 
     /**
      * Creates the logins of one node.
@@ -159,12 +160,18 @@ public final class Logins {
                     loop);
         }
         Attempt attempt = new Attempt(from, OAUTH, "", loop);
+        String host = attempt.peer.host();
+        if (tokenFailures.isLimited(host, loop.clock().monotonicNs())) {
+            attempt.fail(tooManyFailures(host));
+            return attempt.result;
+        }
         var unused = tokens.verify(token).whenComplete((login, failure) -> {
             if (failure != null) {
-                attempt.fail(
-                        failure instanceof LograftException known
-                                ? known
-                                : refused("the token is malformed; get a new one"));
+                LograftException why = failure instanceof LograftException known ? known : refused("the token is malformed; get a new one");
+                if (!why.code().retriable()) {
+                    tokenFailures.onFailure(host, loop.clock().monotonicNs());
+                }
+                attempt.fail(why);
             } else if (isName(login.user())) {
                 attempt.succeed(login);
             } else {
@@ -200,6 +207,10 @@ public final class Logins {
                         ErrorCode.UNAUTHENTICATED,
                         "user " + Values.shown(login.user())
                                 + " was deleted, or its password was changed; log in again");
+    }
+
+    private static LograftException tooManyFailures(String host) {
+        return new LograftException(ErrorCode.THROTTLED, "authentication failed: too many failed logins from " + host + "; correct the user name, password or token, and wait a few seconds");
     }
 
     private static LograftException refused(String why) {
@@ -267,16 +278,15 @@ public final class Logins {
                 fail(new LograftException(
                         ErrorCode.NOT_READY, "the node has no metadata yet, and cannot check passwords; retry"));
             } else if (!failures.admits(peer.host(), user, loop.clock().monotonicNs())) {
-                fail(new LograftException(
-                        ErrorCode.THROTTLED,
-                        "authentication failed: too many failed logins from " + peer.host()
-                                + "; correct the user name or password, and wait a few seconds"));
+                fail(tooManyFailures(peer.host()));
             } else if (knowsPassword.getAsBoolean() && Verifiers.isCurrent(image, user, verifier)) {
                 failures.onSuccess(peer.host(), user);
                 succeed(new Login(user, Long.MAX_VALUE, verifier));
             } else {
+                // At a limited address only known users get here, which the answer must not show.
+                boolean limited = failures.isLimited(peer.host(), loop.clock().monotonicNs());
                 failures.onFailure(peer.host(), user, loop.clock().monotonicNs());
-                fail(refused("wrong user name or password; check both"));
+                fail(limited ? tooManyFailures(peer.host()) : refused("wrong user name or password; check both"));
             }
         }
 

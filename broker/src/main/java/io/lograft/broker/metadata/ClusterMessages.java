@@ -68,6 +68,17 @@ public final class ClusterMessages {
         return message.build();
     }
 
+    /** With only the settings that producers must obey, for a caller without the right to describe them all. */
+    public static Topic withoutPrivateConfigs(Topic topic) {
+        Topic.Builder visible = topic.toBuilder().clearConfigs();
+        topic.getConfigsMap().forEach((key, value) -> {
+            if (key.equals("max.message.bytes") || key.equals("cleanup.policy") || key.startsWith("message.timestamp.")) {
+                visible.putConfigs(key, value);
+            }
+        });
+        return visible.build();
+    }
+
     /** The topic without its partitions. */
     public static Topic.Builder summary(TopicImage topic) {
         return Topic.newBuilder()

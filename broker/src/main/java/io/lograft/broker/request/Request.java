@@ -52,7 +52,12 @@ public final class Request {
         return chain.authorizer().allows(caller, kind, resource);
     }
 
-    /** Authorizes a resource that the request names; null if the caller is allowed. */
+    /** As {@link #allows(Resource)}, for another kind of request. */
+ public boolean allows(RequestKind other, Resource resource) {
+ return chain.authorizer().allows(caller, other, resource);
+ }
+
+ /** Authorizes a resource that the request names; null if the caller is allowed. */
     public @Nullable Refusal denial(Resource resource) {
         return chain.authorize(caller, kind, resource);
     }

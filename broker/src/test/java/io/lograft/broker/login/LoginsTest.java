@@ -73,7 +73,10 @@ class LoginsTest {
         List<CompletableFuture<Login>> guesses = IntStream.range(0, 100).mapToObj(i -> attempt(HERE, "user" + i, "secret")).toList();
         CompletableFuture<Login> known = attempt(HERE, "alice", "secret");
 
-        assertEquals(ErrorCode.THROTTLED, outcome(attempt(HERE, "bob", "secret")));
+        CompletableFuture<Login> probe = attempt(HERE, "alice", "wrong");
+
+ assertEquals(ErrorCode.THROTTLED, outcome(attempt(HERE, "bob", "secret")));
+ assertEquals(ErrorCode.THROTTLED, outcome(probe), "a known name must not stand out");
         assertEquals(ErrorCode.NONE, outcome(known));
         assertEquals(ErrorCode.UNAUTHENTICATED, outcome(guesses.get(99)));
     }
@@ -89,7 +92,9 @@ class LoginsTest {
             return text;
         };
 
-        assertEquals(salt.apply("nobody"), salt.apply("nobody"));
+        String before = salt.apply("nobody");
+ setPassword("alice", "changed");
+ assertEquals(before, salt.apply("nobody"), "a decoy must not depend on a password");
         assertEquals(3, Stream.of("alice", "nobody", "other").map(salt).distinct().count());
     }
 

@@ -44,7 +44,7 @@ abstract class SaslMechanism {
 
     /** RFC 4616. */
     private static CompletableFuture<Login> plain(String message, Logins logins, Transport from, EventLoop loop) {
-        String[] parts = message.split("\0", -1);
+        String[] parts = message.split("\0", 4);
         if (parts.length != 3 || !(parts[0].isEmpty() || parts[0].equals(parts[1]))) {
             throw new IllegalArgumentException(
                     "the PLAIN message is malformed, or its authorization id differs from the user name");

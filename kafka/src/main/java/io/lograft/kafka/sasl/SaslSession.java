@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SaslSession implements ConnectionState {
     private static final long LOGIN_TIMEOUT_MS = 30_000;
+ private static final int MESSAGE_BYTES_MAX = 4 << 10;
+ private static final int TOKEN_BYTES_MAX = 64 << 10;
 
     private final ClientConnection connection;
     private final @Nullable Logins logins;
@@ -58,11 +60,14 @@ public final class SaslSession implements ConnectionState {
         this.disconnect = disconnect;
         if (logins == null) {
             peer = new Peer(transport.address(), Peer.ANONYMOUS);
-        } else {
-            deadline = connection
-                    .loop()
-                    .schedule(LOGIN_TIMEOUT_MS, () -> disconnect.accept(ErrorCode.NONE, "it did not log in"));
+        } else if (!logins.admitsWithoutCredentials(transport)) {
+            startDeadline();
         }
+    }
+
+    private void startDeadline() {
+        deadline.cancel();
+        deadline = connection.loop().schedule(LOGIN_TIMEOUT_MS, () -> disconnect.accept(ErrorCode.NONE, "it did not log in"));
     }
 
     public static List<Route<?>> routes() {
@@ -130,6 +135,7 @@ public final class SaslSession implements ConnectionState {
             mechanismName = message.mechanism();
             mechanism = SaslMechanism.of(mechanismName, logins, transport, request.loop());
             bareTokens = request.version() == 0;
+ startDeadline();
         } else {
             response.setErrorCode(request.error(Errors.UNSUPPORTED_SASL_MECHANISM));
             request.whenFinished(() -> disconnect.accept(
@@ -158,6 +164,9 @@ public final class SaslSession implements ConnectionState {
         }
         CompletableFuture<SaslMechanism.Step> step;
         try {
+            if (message.authBytes().length > (mechanismName.equals(Logins.OAUTH) ? TOKEN_BYTES_MAX : MESSAGE_BYTES_MAX)) {
+                throw new IllegalArgumentException("the SASL message is too long (" + message.authBytes().length + " bytes)");
+            }
             step = mechanism.next(new String(message.authBytes(), StandardCharsets.UTF_8));
         } catch (IllegalArgumentException malformed) {
             step = logins.fail(transport, mechanismName, malformed.getMessage() + "; check the client", request.loop())

@@ -1,5 +1,6 @@
 package io.lograft.metadata.image;
 
+import com.google.protobuf.ByteString;
 import io.lograft.proto.metadata.v1.QuotaRecord;
 import io.lograft.proto.metadata.v1.SecurityRecord;
 import io.lograft.proto.metadata.v1.UserRecord;
@@ -16,14 +17,18 @@ import org.pcollections.TreePMap;
 /** Users, ACLs and quotas. An unchanged one is the same object in the next {@link ClusterImage}. Immutable. */
 @NullMarked
 public record SecurityImage(
-        PSortedMap<String, UserRecord> users, AclTable acls, PSortedMap<QuotaEntity, QuotaRecord> quotas) {
+        PSortedMap<String, UserRecord> users,
+        AclTable acls,
+        PSortedMap<QuotaEntity, QuotaRecord> quotas,
+        ByteString decoyKey) {
     public static final SecurityImage EMPTY = new SecurityImage(
             TreePMap.empty(),
             AclTable.EMPTY,
             TreePMap.empty(Comparator.comparing(QuotaEntity::hasUser)
                     .thenComparing(QuotaEntity::getUser)
                     .thenComparing(QuotaEntity::hasClientId)
-                    .thenComparing(QuotaEntity::getClientId)));
+                    .thenComparing(QuotaEntity::getClientId)),
+            ByteString.EMPTY);
 
     private static final int RUN_LENGTH = 128;
 
@@ -47,12 +52,16 @@ public record SecurityImage(
                     ? newQuotas.minus(quota.getEntity())
                     : newQuotas.plus(quota.getEntity(), quota);
         }
-        return new SecurityImage(newUsers, newAcls, newQuotas);
+        return new SecurityImage(
+                newUsers, newAcls, newQuotas, record.getDecoyKey().isEmpty() ? decoyKey : record.getDecoyKey());
     }
 
     /** The items of a snapshot. */
     List<SecurityRecord> records() {
         List<SecurityRecord> records = new ArrayList<>();
+        if (!decoyKey.isEmpty()) {
+            records.add(SecurityRecord.newBuilder().setDecoyKey(decoyKey).build());
+        }
         addRuns(records, List.copyOf(users.values()), SecurityRecord.Builder::addAllUsers);
         addRuns(records, acls.stream().toList(), SecurityRecord.Builder::addAllAddedAcls);
         addRuns(records, List.copyOf(quotas.values()), SecurityRecord.Builder::addAllQuotas);
@@ -70,7 +79,7 @@ public record SecurityImage(
         }
     }
 
-    /** Leaves out the verifiers. */
+    /** Leaves out the secrets. */
     @Override
     public String toString() {
         return users.size() + " users, " + acls.size() + " ACLs, " + quotas.size() + " quotas";

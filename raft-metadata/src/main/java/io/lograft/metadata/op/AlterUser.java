@@ -1,5 +1,6 @@
 package io.lograft.metadata.op;
 
+import com.google.protobuf.ByteString;
 import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.Peer;
@@ -40,6 +41,7 @@ public final class AlterUser {
         }
         return SecurityRecords.write(
                 SecurityRecord.newBuilder()
+                        .setDecoyKey(image.security().decoyKey().isEmpty() ? change.getDecoyKey() : ByteString.EMPTY)
                         .addUsers(UserRecord.newBuilder()
                                 .setName(request.getName())
                                 .addAllVerifiers(verifiers.values())),

@@ -142,7 +142,7 @@ final class ControlClient {
 
         @Override
         public void onFailure(Closed cause) {
-            if (cause.refused()) {
+            if (cause.refused() || cause.code() == ErrorCode.UNAUTHENTICATED) {
                 again(-1, cause.message());
             } else {
                 unknown(cause.message());

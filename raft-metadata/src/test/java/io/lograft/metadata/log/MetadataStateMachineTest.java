@@ -1,5 +1,12 @@
 package io.lograft.metadata.log;
 
+import io.lograft.proto.metadata.v1.QuotaLimit;
+import io.lograft.proto.metadata.v1.QuotaRecord;
+import io.lograft.proto.metadata.v1.ScramVerifier;
+import io.lograft.proto.metadata.v1.SecurityRecord;
+import io.lograft.proto.metadata.v1.UserRecord;
+import io.lograft.proto.v1.Acl;
+import io.lograft.proto.v1.QuotaEntity;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -124,7 +131,7 @@ class MetadataStateMachineTest {
     void everyKindOfRecordStaysWhatItIs() {
         List<MetadataRecord> records = everyKind();
         assertEquals(
-                MetadataRecord.RecordCase.values().length - 5,
+                MetadataRecord.RecordCase.values().length - 6,
                 records.stream().map(MetadataRecord::getRecordCase).distinct().count());
         byte[] bytes = EntryCodec.encode(5, 0, records);
         byte[] expected = Golden.expected("entry-v1", bytes);
@@ -135,6 +142,19 @@ class MetadataStateMachineTest {
         aFeatureLevelStaysWhatItIs();
         theRemovalOfABrokerStaysWhatItIs();
         listenersKeepTheirEncoding();
+        securityKeepsItsEncoding();
+    }
+
+    private static void securityKeepsItsEncoding() {
+        ByteString key = ByteString.copyFromUtf8("key");
+        Acl acl = Acl.newBuilder().setPrincipal("User:a").setHost("*").setResourceTypeValue(2).setResourceName("t").setPatternTypeValue(4).setOperationValue(5).setPermissionValue(3).build();
+        MetadataRecord security = record().setSecurity(SecurityRecord.newBuilder()
+                .addUsers(UserRecord.newBuilder().setName("a").addVerifiers(ScramVerifier.newBuilder().setMechanismValue(1).setIterations(4096).setSalt(key).setStoredKey(key).setServerKey(key)))
+                .addAddedAcls(acl).addRemovedAcls(acl)
+                .addQuotas(QuotaRecord.newBuilder().setEntity(QuotaEntity.newBuilder().setUser("").setClientId("c")).addLimits(QuotaLimit.newBuilder().setKey("request_rate").setValue(5)))
+                .setDecoyKey(key)).build();
+        byte[] bytes = EntryCodec.encode(5, 17, List.of(security));
+        assertArrayEquals(Golden.expected("entry-v1-security", bytes), bytes);
     }
 
     /** A kind that came later than the first golden file. */

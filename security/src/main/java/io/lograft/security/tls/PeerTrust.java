@@ -1,5 +1,6 @@
 package io.lograft.security.tls;
 
+import io.lograft.base.real.SystemClock;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -7,6 +8,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.apache.logging.log4j.LogManager;
 import org.jspecify.annotations.Nullable;
 
 /** Checks peers against the current CA certificates, and explains refusals. Thread-safe. */
@@ -15,6 +17,9 @@ final class PeerTrust extends X509ExtendedTrustManager {
     private final String caName;
     private final boolean verifiesHost;
     private final @Nullable NodeSubject nodes;
+
+    private final ThrottledWarning warning =
+            new ThrottledWarning(LogManager.getLogger(PeerTrust.class), new SystemClock());
 
     private interface Check {
         void run(X509ExtendedTrustManager trust) throws CertificateException;
@@ -39,7 +44,12 @@ final class PeerTrust extends X509ExtendedTrustManager {
         try {
             check.run(material.get().trust());
         } catch (CertificateException refused) {
-            throw TlsErrors.ofChain(chain, refused, host, caName);
+            CertificateException explained = TlsErrors.ofChain(chain, refused, host, caName);
+            // Nodes redial quietly, and the other side learns only that its certificate was refused.
+            if (nodes != null && host != null) {
+                warning.warn("Cannot connect to the node at " + host + ": " + explained.getMessage());
+            }
+            throw explained;
         }
         if (nodes != null) {
             nodes.check(chain[0]);

@@ -1,5 +1,10 @@
 package io.lograft.security.tls;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.lograft.base.LograftException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,19 +19,15 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.openssl.PKCS8Generator;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.openssl.jcajce.JceOpenSSLPKCS8EncryptorBuilder;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TlsTest {
     private static final Duration DAY = Duration.ofDays(1);
@@ -42,11 +43,15 @@ class TlsTest {
     }
 
     private TlsFiles withKey(KeyFile key) {
-        return new TlsFiles(KeyFile.ofPem("ca", ca.own().certificatePem()), KeyFile.ofPem("certificate", node.certificatePem()), key);
+        return new TlsFiles(
+                KeyFile.ofPem("ca", ca.own().certificatePem()),
+                KeyFile.ofPem("certificate", node.certificatePem()),
+                key);
     }
 
     private static void assertRefused(String expected, TlsFiles files) {
-        String message = assertThrows(LograftException.class, () -> Tls.load(files)).getMessage();
+        String message =
+                assertThrows(LograftException.class, () -> Tls.load(files)).getMessage();
         assertTrue(message.contains(expected), message);
     }
 
@@ -63,39 +68,63 @@ class TlsTest {
     void aKeyStoreNeedsItsPassword(String type) throws Exception {
         KeyStore store = KeyStore.getInstance(type);
         store.load(null, null);
-        store.setKeyEntry("node", node.key(), "secret".toCharArray(), new Certificate[] {node.certificate(), ca.own().certificate()});
+        store.setKeyEntry("node", node.key(), "secret".toCharArray(), new Certificate[] {
+            node.certificate(), ca.own().certificate()
+        });
         Path file = directory.resolve("store");
         try (OutputStream out = Files.newOutputStream(file)) {
             store.store(out, "secret".toCharArray());
         }
 
-        assertEquals(List.of(node.certificate(), ca.own().certificate()), Tls.load(new TlsFiles(null, KeyFile.of(file).withPassword(() -> "secret"), null)).material().chain());
-        assertRefused("does not open with the given password", new TlsFiles(null, KeyFile.of(file).withPassword(() -> "wrong"), null));
+        assertEquals(
+                List.of(node.certificate(), ca.own().certificate()),
+                Tls.load(new TlsFiles(null, KeyFile.of(file).withPassword(() -> "secret"), null))
+                        .material()
+                        .chain());
+        assertRefused(
+                "does not open with the given password",
+                new TlsFiles(null, KeyFile.of(file).withPassword(() -> "wrong"), null));
     }
 
     @Test
     void openSslsKeyFormatsAreRead() throws Exception {
-        String encrypted = pem(new JcaPKCS8Generator(node.key(), new JceOpenSSLPKCS8EncryptorBuilder(PKCS8Generator.AES_256_CBC).setProvider(new BouncyCastleProvider()).setPassword("secret".toCharArray()).build()));
+        String encrypted = pem(new JcaPKCS8Generator(
+                node.key(),
+                new JceOpenSSLPKCS8EncryptorBuilder(PKCS8Generator.AES_256_CBC)
+                        .setProvider(new BouncyCastleProvider())
+                        .setPassword("secret".toCharArray())
+                        .build()));
         KeyPairGenerator rsa = KeyPairGenerator.getInstance("RSA");
         rsa.initialize(1024);
         PrivateKey rsaKey = rsa.generateKeyPair().getPrivate();
         KeyFile pkcs1 = KeyFile.ofPem("key", pem(rsaKey));
 
-        assertEquals(node.key(), Tls.load(withKey(KeyFile.ofPem("key", encrypted).withPassword(() -> "secret"))).material().key());
-        assertRefused("check its password", withKey(KeyFile.ofPem("key", encrypted).withPassword(() -> "wrong")));
+        assertEquals(
+                node.key(),
+                Tls.load(withKey(KeyFile.ofPem("key", encrypted).withPassword(() -> "secret")))
+                        .material()
+                        .key());
+        assertRefused(
+                "check its password", withKey(KeyFile.ofPem("key", encrypted).withPassword(() -> "wrong")));
         assertEquals(rsaKey, pkcs1.privateKey(pkcs1.read()));
     }
 
     @Test
     void pemSurvivesEditorsAndPropertiesFiles() {
-        for (String key : List.of("\uFEFFBag Attributes\r\n" + node.keyPem().replace("\n", "\r\n"), node.keyPem().replace('\n', ' '))) {
-            assertEquals(node.key(), Tls.load(withKey(KeyFile.ofPem("key", key))).material().key());
+        for (String key : List.of(
+                "\uFEFFBag Attributes\r\n" + node.keyPem().replace("\n", "\r\n"),
+                node.keyPem().replace('\n', ' '))) {
+            assertEquals(
+                    node.key(),
+                    Tls.load(withKey(KeyFile.ofPem("key", key))).material().key());
         }
     }
 
     @Test
     void anUnusableFileIsNamed() throws Exception {
-        assertRefused("does not belong to the private key", withKey(KeyFile.ofPem("key", ca.own().keyPem())));
+        assertRefused(
+                "does not belong to the private key",
+                withKey(KeyFile.ofPem("key", ca.own().keyPem())));
         assertRefused("key has no private key", withKey(KeyFile.ofPem("key", node.certificatePem())));
         assertRefused("absent cannot be read", TlsFiles.trusting(directory.resolve("absent")));
         assertRefused("empty is neither PEM nor PKCS#12", TlsFiles.trusting(write("empty", "")));
@@ -104,7 +133,10 @@ class TlsTest {
 
     @Test
     void aReloadKeepsThePreviousFilesUntilTheNewOnesFit() throws Exception {
-        Tls tls = Tls.load(TlsFiles.of(write("ca", ca.own().certificatePem()), write("certificate", node.certificatePem()), write("key", node.keyPem())));
+        Tls tls = Tls.load(TlsFiles.of(
+                write("ca", ca.own().certificatePem()),
+                write("certificate", node.certificatePem()),
+                write("key", node.keyPem())));
         CertifiedKey renewed = ca.issueNode("a", List.of("a.example.org"), DAY);
         String alias = tls.keyManager().chooseEngineServerAlias("EC", null, null);
         assertFalse(tls.reload());
@@ -124,7 +156,9 @@ class TlsTest {
         X509Certificate[] chain = {ca.issueClient("old", Duration.ofMinutes(-1)).certificate()};
         Tls tls = Tls.load(withKey(KeyFile.ofPem("key", node.keyPem())));
 
-        String why = TlsErrors.explain(assertThrows(CertificateException.class, () -> tls.trustManager().checkClientTrusted(chain, "UNKNOWN"))).orElseThrow();
+        String why = TlsErrors.explain(assertThrows(
+                        CertificateException.class, () -> tls.trustManager().checkClientTrusted(chain, "UNKNOWN")))
+                .orElseThrow();
 
         assertTrue(why.contains("'CN=old' expired at"), why);
     }

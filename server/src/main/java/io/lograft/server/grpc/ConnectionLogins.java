@@ -2,7 +2,7 @@ package io.lograft.server.grpc;
 
 import io.grpc.Context;
 import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
+
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
@@ -80,14 +80,9 @@ final class ConnectionLogins implements ServerInterceptor {
     }
 
     private <Q, P> void start(LoginCall<Q, P> call, Login login, Metadata headers, ServerCallHandler<Q, P> next) {
-        if (call.start(login.user(), headers, next)
-                && call.getMethodDescriptor().getType() != MethodDescriptor.MethodType.UNARY) {
-            call.whenOver(new LoginWatch(
-                    logins,
-                    login,
-                    loop,
-                    accessChanges,
-                    ended -> call.end(ErrorCode.UNAUTHENTICATED, ended.code(), ended.message()))::cancel);
+        if (call.start(login.user(), headers, next)) {
+            // Also a unary call, whose request may follow its headers at any time.
+            call.whenOver(new LoginWatch(logins, login, loop, accessChanges, ended -> call.end(ErrorCode.UNAUTHENTICATED, ended.code(), ended.message()))::cancel);
         }
     }
 

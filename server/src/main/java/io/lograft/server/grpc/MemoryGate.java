@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class MemoryGate extends ChannelInboundHandlerAdapter implements ServerInterceptor {
     private static final Logger LOG = LogManager.getLogger(MemoryGate.class);
     private static final int CONNECTION_BYTES = 8 << 10;
-    private static final int TLS_CONNECTION_BYTES = 32 << 10;
+    private static final int TLS_CONNECTION_BYTES = 48 << 10;
     private static final int CALL_BYTES = 4 << 10;
     private static final long WARNING_INTERVAL_MS = 60_000;
 
@@ -56,7 +56,7 @@ final class MemoryGate extends ChannelInboundHandlerAdapter implements ServerInt
         this.messageBytesMax = messageBytesMax;
     }
 
-    /** Connections also hold a TLS engine, and up to one unfinished record. */
+    /** Connections also hold a TLS engine, and up to two records that were read ahead. */
     void chargeForTls() {
         connectionBytes = TLS_CONNECTION_BYTES;
     }

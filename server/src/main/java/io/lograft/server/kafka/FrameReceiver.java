@@ -30,7 +30,7 @@ final class FrameReceiver {
     private final EventLoop loop;
     private final Runnable onGranted;
 
-    /** TLS delivers whole records, so the last one of a frame may reach beyond the lookahead. */
+    /** With TLS a read may go one record too far, and complete one that had begun. The connection's own charge covers that. */
     private final int slackBytes;
 
     private ByteBuf received = Unpooled.EMPTY_BUFFER;
@@ -59,7 +59,7 @@ final class FrameReceiver {
 
     FrameReceiver(
             ByteBufAllocator allocator, ReceiveMemory memory, EventLoop loop, boolean encrypted, Runnable onGranted) {
-        this.slackBytes = encrypted ? TLS_RECORD_BYTES : 0;
+        this.slackBytes = encrypted ? 2 * TLS_RECORD_BYTES : 0;
         this.allocator = allocator;
         this.memory = memory;
         this.loop = loop;
@@ -73,7 +73,10 @@ final class FrameReceiver {
     ByteBuf nextBuffer() {
         lent = null;
         int bytes = hasRoom() ? Math.min(READ_BYTES_MAX, coveredBytes() - received.readableBytes()) : READ_BYTES_MAX;
-        if (!hasRoom() || !holdsMemory()) {
+        if (slackBytes > 0) {
+ return allocator.ioBuffer(Math.max(TLS_RECORD_BYTES, bytes));
+ }
+ if (!hasRoom() || !holdsMemory()) {
             return allocator.ioBuffer(bytes);
         }
         if (received.writableBytes() < bytes) {
@@ -115,9 +118,9 @@ final class FrameReceiver {
         return chargeExcess();
     }
 
-    /** When the peer closes, Netty reads all that is left in the socket; and TLS decrypts all that one read has brought. */
+    /** When the peer closes, Netty reads all that is left in the socket. */
     private boolean chargeExcess() {
-        long excess = Math.max(0, received.readableBytes() - coveredBytes());
+        long excess = Math.max(0, received.readableBytes() - coveredBytes() - slackBytes);
         long more = excess - excessBytes;
         excessBytes = excess;
         if (more < 0) {
@@ -151,7 +154,7 @@ final class FrameReceiver {
         next.stall.reset();
         ByteBuf frame = received.readRetainedSlice(next.length);
         if (!received.isReadable()
-                || (received.capacity() > LOOKAHEAD_BYTES && received.readableBytes() <= LOOKAHEAD_BYTES)) {
+                || (received.capacity() > LOOKAHEAD_BYTES + slackBytes && received.readableBytes() <= LOOKAHEAD_BYTES + slackBytes)) {
             moveTo(received.readableBytes());
         }
         var unused = chargeExcess();

@@ -57,9 +57,7 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements Link<Li
                 new FrameReceiver(channel.alloc(), memory.clientRequests(), loop, transport.encrypted(), this::deliver);
         this.responses = new ResponseSender(channel, memory.responses(), () -> loop.execute(this::onReady));
         this.handler = frontEnd.apply(this);
-        if (!transport.encrypted()) {
-            channel.config().<ReadSizes>getRecvByteBufAllocator().set(requests::nextBuffer);
-        }
+        channel.config().<ReadSizes>getRecvByteBufAllocator().set(requests::nextBuffer);
     }
 
     @Override

@@ -16,6 +16,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import io.lograft.base.Clock;
+import io.lograft.security.tls.ThrottledWarning;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.broker.login.Login;

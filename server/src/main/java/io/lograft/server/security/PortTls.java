@@ -1,6 +1,8 @@
 package io.lograft.server.security;
 
+import io.netty.channel.ChannelFutureListener;
 import io.lograft.base.Clock;
+import io.lograft.security.tls.ThrottledWarning;
 import io.lograft.broker.login.Transport;
 import io.lograft.security.tls.Certificates;
 import io.lograft.security.tls.Tls;
@@ -113,7 +115,9 @@ public final class PortTls {
         if (peer != null && kind != Kind.NODES) {
             long leftMs = Certificates.expiry(peer).toEpochMilli() - clock.wallMs();
             Future<?> timer = channel.eventLoop()
-                    .schedule(() -> channel.pipeline().firstContext().close(), leftMs, TimeUnit.MILLISECONDS);
+                    .schedule(() -> {
+ channel.pipeline().firstContext().close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
+ }, leftMs, TimeUnit.MILLISECONDS);
             var unused = channel.closeFuture().addListener(closed -> timer.cancel(false));
         }
     }

@@ -1,5 +1,6 @@
 package io.lograft.server.service;
 
+import io.lograft.broker.request.Request;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
@@ -89,9 +90,10 @@ final class FetchStream implements LinkHandler<FetchRequest> {
     @Override
     public void onMessage(FetchRequest request) {
         request.getUnsubscribeList().forEach(this::unsubscribe);
-        for (Subscribe subscribe : request.getSubscribeList()) {
+        Request admitted = request.getSubscribeCount() == 0 ? null : partitions.admitFetch(caller, loop);
+ for (Subscribe subscribe : request.getSubscribeList()) {
             if (!closed) {
-                subscribe(subscribe);
+                subscribe(subscribe, admitted);
             }
         }
         credit += Integer.toUnsignedLong(request.getCreditBytes());
@@ -140,7 +142,7 @@ final class FetchStream implements LinkHandler<FetchRequest> {
         }
     }
 
-    private void subscribe(Subscribe subscribe) {
+    private void subscribe(Subscribe subscribe, Request admitted) {
         TopicIdPartition id = Messages.partition(subscribe.getTopicId(), subscribe.getPartition());
         if (id == null || subscribe.getOffset() < 0) {
             end(ErrorCode.INVALID_REQUEST, "a subscription needs a topic_id of 16 bytes and an offset of 0 or more");
@@ -165,7 +167,7 @@ final class FetchStream implements LinkHandler<FetchRequest> {
             return;
         }
         FetchPosition position =
-                new FetchPosition(this, partitions, partitions.admitFetch(caller, loop), subscribe, id);
+                new FetchPosition(this, partitions, admitted, subscribe, id);
         positions.put(subscribe.getSubscriptionId(), position);
         turns.add(position);
     }

@@ -27,7 +27,7 @@ record GatewayQuotas(BrokerApi broker, Listener listener, NetServer port) implem
         boolean publishes =
                 type.name().equals(Rpc.PUBLISH.name()) || type.name().equals(Rpc.PUBLISH_TRANSACTION.name());
         port.serve(type, (message, peer, loop, reply) -> {
-            PacedReply<P> paced = new PacedReply<>(reply, loop);
+            PacedReply<P> paced = new PacedReply<>(reply, loop, broker.memory().connections());
             Refusal refusal = broker.admitToGateway(
                     new Caller(peer, listener, peer.clientId(), paced),
                     publishes ? RequestKind.PUBLISH : RequestKind.OPEN_PRODUCER,
@@ -45,52 +45,33 @@ record GatewayQuotas(BrokerApi broker, Listener listener, NetServer port) implem
     public <Q, P> void serve(StreamType<Q, P> type, StreamAcceptor<Q, P> acceptor) {
         boolean subscribes = type.name().equals(Rpc.SUBSCRIBE.name());
         port.serve(type, (link, peer, loop) -> {
-            PacedLink<P> paced = new PacedLink<>(link, loop);
+            PacedLink<P> paced = new PacedLink<>(link, loop, !subscribes);
             Caller caller = new Caller(peer, listener, peer.clientId(), paced);
             if (subscribes) {
+                Refusal refusal = broker.admitToGateway(caller, RequestKind.SUBSCRIBE, 0, loop);
+                if (refusal != null) {
+                    return LinkHandler.refusing(paced, refusal.code(), refusal.message());
+                }
                 paced.onSent(message -> broker.quotas().onFetched(caller, size(message)));
+                paced.fetchesFor(caller, broker.quotas());
+                return paced.serve(acceptor.accept(paced, peer, loop));
             }
-            return new Counted<>(
-                    paced.serve(acceptor.accept(paced, peer, loop)),
-                    link,
-                    message -> broker.admitToGateway(
-                            caller,
-                            subscribes ? RequestKind.SUBSCRIBE : RequestKind.PUBLISH_STREAM,
-                            subscribes ? 0 : size(message),
-                            loop));
+            return new ForwardingHandler<Q>(paced.serve(acceptor.accept(paced, peer, loop))) {
+                @Override
+                public void onMessage(Q message) {
+                    Refusal refusal = broker.admitToGateway(caller, RequestKind.PUBLISH_STREAM, size(message), loop);
+                    if (refusal == null) {
+                        super.onMessage(message);
+                    } else {
+                        paced.closeWithError(refusal.code(), refusal.message());
+                        onClosed(new Closed(refusal.code(), false, refusal.message()));
+                    }
+                }
+            };
         });
     }
 
     private static int size(Object message) {
         return ((MessageLite) message).getSerializedSize();
-    }
-
-    private record Counted<Q>(LinkHandler<Q> handler, Link<?> link, Function<Q, @Nullable Refusal> admit)
-            implements LinkHandler<Q> {
-        @Override
-        public void onMessage(Q message) {
-            Refusal refusal = admit.apply(message);
-            if (refusal == null) {
-                handler.onMessage(message);
-            } else {
-                link.closeWithError(refusal.code(), refusal.message());
-                handler.onClosed(new Closed(refusal.code(), false, refusal.message()));
-            }
-        }
-
-        @Override
-        public void onReady() {
-            handler.onReady();
-        }
-
-        @Override
-        public boolean onHalfClosed() {
-            return handler.onHalfClosed();
-        }
-
-        @Override
-        public void onClosed(Closed cause) {
-            handler.onClosed(cause);
-        }
     }
 }

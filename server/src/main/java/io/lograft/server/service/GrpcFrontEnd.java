@@ -52,7 +52,7 @@ public final class GrpcFrontEnd {
 
     public <Q extends Message, P extends Message> CallAcceptor<Q, P> acceptor(CallType<Q, P> type) {
         return (message, peer, loop, reply) -> {
-            PacedReply<P> paced = new PacedReply<>(reply, loop);
+            PacedReply<P> paced = new PacedReply<>(reply, loop, broker.memory().connections());
             broker.call(caller(peer, paced), type, message, loop, paced);
         };
     }
@@ -79,8 +79,12 @@ public final class GrpcFrontEnd {
 
     private <Q, P> void serveStream(NetServer port, StreamType<Q, P> type, Streams<Q, P> streams) {
         port.serve(type, (link, peer, loop) -> {
-            PacedLink<P> paced = new PacedLink<>(link, loop);
-            return paced.serve(streams.open(paced, caller(peer, paced), loop));
+            PacedLink<P> paced = new PacedLink<>(link, loop, true);
+ Caller caller = caller(peer, paced);
+ if (type.name().equals(Rpc.FETCH.name())) {
+ paced.fetchesFor(caller, broker.quotas());
+ }
+ return paced.serve(streams.open(paced, caller, loop));
         });
     }
 

@@ -21,6 +21,7 @@ import io.lograft.metadata.image.AclTable;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.ImageDelta;
 import io.lograft.metadata.image.TopicImage;
+import io.lograft.proto.v1.Topic;
 import io.lograft.proto.v1.WatchMetadataRequest;
 import io.lograft.proto.v1.WatchMetadataResponse;
 import java.util.List;
@@ -171,6 +172,10 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
         sent = newest;
     }
 
+    private Topic visible(Topic topic) {
+        return broker.allows(caller, RequestKind.DESCRIBE_CONFIG, new Resource.Topic(topic.getName())) ? topic : ClusterMessages.withoutPrivateConfigs(topic);
+    }
+
     private boolean mayDescribe(String topic) {
         return broker.allows(caller, RequestKind.WATCH_METADATA, new Resource.Topic(topic));
     }
@@ -190,7 +195,7 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
         if (allTopics) {
             newest.topics().stream()
                     .filter(this::wants)
-                    .forEach(topic -> response.addTopics(ClusterMessages.topic(topic)));
+                    .forEach(topic -> response.addTopics(visible(ClusterMessages.topic(topic))));
             return response.build();
         }
         for (String name : names) {
@@ -200,7 +205,7 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
             } else if (topic == null) {
                 response.addUnknownTopics(name);
             } else {
-                response.addTopics(ClusterMessages.topic(topic));
+                response.addTopics(visible(ClusterMessages.topic(topic)));
             }
         }
         return response.build();
@@ -218,7 +223,7 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
         for (TopicId id : delta.changedTopics()) {
             TopicImage topic = newest.topic(id);
             if (wants(topic)) {
-                response.addTopics(ClusterMessages.topic(topic, delta.changedPartitions(id)));
+                response.addTopics(visible(ClusterMessages.topic(topic, delta.changedPartitions(id))));
                 any = true;
             }
         }

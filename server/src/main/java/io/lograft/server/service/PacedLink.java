@@ -1,46 +1,69 @@
 package io.lograft.server.service;
 
+import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
+import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Pacer;
 import io.lograft.broker.request.QuotaPause;
+import io.lograft.broker.request.Quotas;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
-
-/** A client's stream that neither reads nor is ready while its caller is paused by a quota. Owned by its loop. */
+/** A client's stream that is not ready while its caller is paused by a quota. Owned by its loop. */
 @NullMarked
 final class PacedLink<P> implements Link<P>, Pacer {
     private final Link<P> link;
     private final QuotaPause pause;
+    private final boolean pausesReading;
     private Runnable onReady = () -> {};
+    private Runnable afterLongestPause = () -> {};
     private Consumer<P> onSent = message -> {};
     private boolean reading = true;
+    private boolean longest;
 
-    PacedLink(Link<P> link, EventLoop loop) {
+    /** {@code pausesReading} is false for a subscriber, whose acknowledgements must not wait. */
+    PacedLink(Link<P> link, EventLoop loop, boolean pausesReading) {
         this.link = link;
         this.pause = new QuotaPause(loop, this::resume);
+        this.pausesReading = pausesReading;
     }
 
-    /** Tells the handler when a pause ends, and returns it. */
+    /** Returns the handler to register. {@code handler} is told when a pause ends. */
     <Q> LinkHandler<Q> serve(LinkHandler<Q> handler) {
         onReady = handler::onReady;
-        return handler;
+        return new ForwardingHandler<>(handler) {
+            @Override
+            public void onClosed(Closed cause) {
+                pause.cancel();
+                super.onClosed(cause);
+            }
+        };
     }
 
     void onSent(Consumer<P> listener) {
         onSent = listener;
     }
 
+    /** The stream sends records without further requests, so it must not resume while its fetch quota is still exceeded. */
+    void fetchesFor(Caller caller, Quotas quotas) {
+        afterLongestPause = () -> quotas.onFetched(caller, 0);
+    }
+
     @Override
     public void pause(long delayMs) {
+        longest |= delayMs >= DELAY_MAX_MS;
         pause.pause(delayMs);
-        link.setReading(false);
+        setReading(reading);
     }
 
     private void resume() {
-        link.setReading(reading);
+        if (longest) {
+            longest = false;
+            afterLongestPause.run();
+        }
+        setReading(reading);
         if (isReady()) {
             onReady.run();
         }
@@ -60,16 +83,18 @@ final class PacedLink<P> implements Link<P>, Pacer {
     @Override
     public void setReading(boolean read) {
         reading = read;
-        link.setReading(read && !pause.isActive());
+        link.setReading(read && !(pausesReading && pause.isActive()));
     }
 
     @Override
     public void close() {
+        pause.cancel();
         link.close();
     }
 
     @Override
     public void closeWithError(ErrorCode code, String message) {
+        pause.cancel();
         link.closeWithError(code, message);
     }
 }

@@ -1,19 +1,26 @@
 package io.lograft.server.service;
 
+import com.google.protobuf.MessageLite;
+import io.lograft.broker.memory.InFlightBudget;
+import java.util.function.IntSupplier;
 import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.broker.request.Pacer;
 import org.jspecify.annotations.NullMarked;
 
-/** A reply that waits until its caller's pause is over. */
+/** A reply that waits until its caller's pause is over, if there is memory to hold it. */
 @NullMarked
 final class PacedReply<P> implements CallReply<P>, Pacer {
-    private final CallReply<P> reply;
+    private static final int TIMER_BYTES = 512;
+
+ private final CallReply<P> reply;
+ private final InFlightBudget memory;
     private final EventLoop loop;
     private volatile long endMs = Long.MIN_VALUE;
 
-    PacedReply(CallReply<P> reply, EventLoop loop) {
+    PacedReply(CallReply<P> reply, EventLoop loop, InFlightBudget memory) {
+ this.memory = memory;
         this.reply = reply;
         this.loop = loop;
     }
@@ -25,20 +32,25 @@ final class PacedReply<P> implements CallReply<P>, Pacer {
 
     @Override
     public void reply(P response) {
-        afterPause(() -> reply.reply(response));
+        afterPause(() -> ((MessageLite) response).getSerializedSize(), () -> reply.reply(response));
     }
 
     @Override
     public void fail(ErrorCode code, String message) {
-        afterPause(() -> reply.fail(code, message));
+        afterPause(message::length, () -> reply.fail(code, message));
     }
 
-    private void afterPause(Runnable answer) {
+    private void afterPause(IntSupplier size, Runnable answer) {
         long nowMs = loop.clock().monotonicMs();
-        if (endMs > nowMs) {
-            loop.schedule(endMs - nowMs, answer);
-        } else {
+        long bytes = endMs > nowMs ? (long) TIMER_BYTES + size.getAsInt() : 0;
+        // Half of the pool stays free for connections.
+        if (bytes == 0 || memory.bytesInFlight() + bytes > memory.bytesMax() / 2 || !memory.tryTake(bytes)) {
             answer.run();
+            return;
         }
+        loop.schedule(endMs - nowMs, () -> {
+            memory.release(bytes);
+            answer.run();
+        });
     }
 }

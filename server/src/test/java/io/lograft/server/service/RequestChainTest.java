@@ -1,5 +1,6 @@
 package io.lograft.server.service;
 
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
@@ -135,7 +136,7 @@ class RequestChainTest {
                         listed.getResults(0).getError(),
                         deleted.getResults(0).getError())
                 .forEach(error -> assertEquals(ErrorCode.NOT_ALLOWED, Messages.code(error)));
-        assertEquals(ErrorCode.NOT_ALLOWED, watch.closed.code());
+        assertNull(watch.closed, "a watch is filtered, not refused");
         assertEquals(List.of(), bench.dataPlane.opened);
     }
 }

@@ -1,4 +1,5 @@
 # Adds TLS and logins to compose-connect.yaml; docs/connect/README.md shows how to create the two files in ../tls. Then:
+#   chmod a+r tls/connect.properties tls/services/connect.pem   # the container has its own user; the directories stay private
 #   docker compose -f docker/compose.yaml -f docker/compose-secure.yaml \
 #     -f docker/compose-connect.yaml -f docker/compose-connect-secure.yaml up --build --wait
 services:

@@ -1,4 +1,5 @@
 # Adds TLS and logins to compose-sql.yaml; docs/sql/server.md shows how to create the two files in ../tls. Then:
+#   chmod a+r tls/sql.properties tls/services/sql.pem   # the container has its own user; the directories stay private
 #   docker compose -f docker/compose.yaml -f docker/compose-secure.yaml \
 #     -f docker/compose-sql.yaml -f docker/compose-sql-secure.yaml up --build --wait
 services:

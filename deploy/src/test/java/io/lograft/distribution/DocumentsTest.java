@@ -40,12 +40,12 @@ final class DocumentsTest {
 
     /** Pages about Kafka name Kafka's settings as well. */
     private static final Set<String> ABOUT_KAFKA =
-            Set.of("coming-from-kafka.md", "comparison.md", "connect", "kafka-compatibility.md", "sql");
+            Set.of("coming-from-kafka.md", "comparison.md", "connect", "kafka-compatibility.md", "security.md", "sql");
 
     private static final Pattern SETTING = Pattern.compile("[a-z]+(\\.[a-z]+)+(=.*)?");
     private static final Pattern FILE = Pattern.compile(".*\\.(properties|bat|sh|reserve|md|json|yml|log|org|pem)");
     private static final Pattern CODE = Pattern.compile("[A-Z]+(_[A-Z]+)+");
-    private static final Pattern ENVIRONMENT = Pattern.compile("(LOGRAFT|JAVA)_.*");
+    private static final Pattern ENVIRONMENT = Pattern.compile("(LOGRAFT|JAVA|SASL)_.*");
     private static final Pattern TORTURE = Pattern.compile("torture/run [^-].*");
     private static final Pattern TEST = Pattern.compile("[A-Z][a-z][A-Za-z]*(Test|IT)");
 

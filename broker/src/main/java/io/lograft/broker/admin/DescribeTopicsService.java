@@ -1,6 +1,5 @@
 package io.lograft.broker.admin;
 
-import io.lograft.broker.request.RequestKind;
 import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
@@ -10,13 +9,14 @@ import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Handler;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Request;
-import io.lograft.proto.v1.Topic;
+import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.v1.DescribeTopicsRequest;
 import io.lograft.proto.v1.DescribeTopicsResponse;
+import io.lograft.proto.v1.Topic;
 import java.util.TreeSet;
 
 /** Describes topics as of everything committed, if a controller can be asked. Thread-safe. */
@@ -70,9 +70,13 @@ public final class DescribeTopicsService implements Handler<DescribeTopicsReques
         return "no topic is called '" + response.getUnknown(0) + "'" + others + "; create it, or check the spelling";
     }
 
-    private static void add(DescribeTopicsResponse.Builder response, TopicImage topic, boolean summary, Request context) {
+    private static void add(
+            DescribeTopicsResponse.Builder response, TopicImage topic, boolean summary, Request context) {
         Topic message = summary ? ClusterMessages.summary(topic).build() : ClusterMessages.topic(topic);
-        response.addTopics(context.allows(RequestKind.DESCRIBE_CONFIG, new Resource.Topic(topic.name())) ? message : ClusterMessages.withoutPrivateConfigs(message));
+        response.addTopics(
+                context.allows(RequestKind.DESCRIBE_CONFIG, new Resource.Topic(topic.name()))
+                        ? message
+                        : ClusterMessages.withoutPrivateConfigs(message));
         if (!summary) {
             return;
         }

@@ -1,7 +1,6 @@
 package io.lograft.broker.admin;
 
 import com.google.protobuf.ByteString;
-import io.lograft.security.Secrets;
 import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
@@ -42,6 +41,7 @@ import io.lograft.proto.v1.ListQuotasResponse;
 import io.lograft.proto.v1.ListUsersResponse;
 import io.lograft.proto.v1.Quota;
 import io.lograft.proto.v1.User;
+import io.lograft.security.Secrets;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -50,7 +50,7 @@ import java.util.function.Function;
 public final class SecurityCalls {
     private static final int DECOY_KEY_BYTES = 32;
 
- private final ControllerAccess controller;
+    private final ControllerAccess controller;
     private final MetadataView view;
     private final Barrier barrier;
     private final Authorizer authorizer;
@@ -147,7 +147,8 @@ public final class SecurityCalls {
             try {
                 UserChange change = UserChange.newBuilder()
                         .setRequest(message.toBuilder().clearPassword().clearSaltedPasswords())
-                        .addAllVerifiers(Verifiers.of(message)).setDecoyKey(ByteString.copyFrom(Secrets.bytes(DECOY_KEY_BYTES)))
+                        .addAllVerifiers(Verifiers.of(message))
+                        .setDecoyKey(ByteString.copyFrom(Secrets.bytes(DECOY_KEY_BYTES)))
                         .build();
                 request.loop().execute(() -> forward.handle(change, request, reply));
             } catch (LograftException malformed) {

@@ -43,6 +43,10 @@ record AuthorizedOffsets(List<GroupOffset> allowed, List<RefusedOffset> denied) 
     void commit(
             BiConsumer<List<GroupOffset>, GroupReply<List<RefusedOffset>>> commit,
             GroupReply<List<RefusedOffset>> reply) {
+        if (allowed.isEmpty() && !denied.isEmpty()) {
+            reply.onReply(denied);
+            return;
+        }
         commit.accept(allowed, new GroupReply<>() {
             @Override
             public void onReply(List<RefusedOffset> refused) {

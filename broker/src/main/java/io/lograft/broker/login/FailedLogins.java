@@ -30,9 +30,7 @@ final class FailedLogins {
     synchronized boolean admits(String host, String user, long nowNs) {
         Key key = new Key(host, user);
         return failures.usedNs(key, nowNs) + NAME_COST_NS <= BURST_NS
-                && (known.contains(key)
-                        || (!isLimited(host, nowNs)
-                                && failures.hasRoomFor(key, nowNs)));
+                && (known.contains(key) || (!isLimited(host, nowNs) && failures.hasRoomFor(key, nowNs)));
     }
 
     /** Whether the address is over its limit for all names. */
@@ -52,8 +50,8 @@ final class FailedLogins {
         Key key = new Key(host, user);
         failures.take(key, NAME_COST_NS, nowNs);
         if (!isLimited(host, nowNs)) {
- onFailure(host, nowNs);
- }
+            onFailure(host, nowNs);
+        }
     }
 
     synchronized void onSuccess(String host, String user) {

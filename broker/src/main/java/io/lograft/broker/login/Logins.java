@@ -43,7 +43,7 @@ public final class Logins {
     private final Executor hashing;
     private final LoginAudit audit;
     private final FailedLogins failures = new FailedLogins();
- private final FailedLogins tokenFailures = new FailedLogins();
+    private final FailedLogins tokenFailures = new FailedLogins();
 
     /**
      * Creates the logins of one node.
@@ -167,7 +167,9 @@ public final class Logins {
         }
         var unused = tokens.verify(token).whenComplete((login, failure) -> {
             if (failure != null) {
-                LograftException why = failure instanceof LograftException known ? known : refused("the token is malformed; get a new one");
+                LograftException why = failure instanceof LograftException known
+                        ? known
+                        : refused("the token is malformed; get a new one");
                 if (!why.code().retriable()) {
                     tokenFailures.onFailure(host, loop.clock().monotonicNs());
                 }
@@ -210,7 +212,10 @@ public final class Logins {
     }
 
     private static LograftException tooManyFailures(String host) {
-        return new LograftException(ErrorCode.THROTTLED, "authentication failed: too many failed logins from " + host + "; correct the user name, password or token, and wait a few seconds");
+        return new LograftException(
+                ErrorCode.THROTTLED,
+                "authentication failed: too many failed logins from " + host
+                        + "; correct the user name, password or token, and wait a few seconds");
     }
 
     private static LograftException refused(String why) {

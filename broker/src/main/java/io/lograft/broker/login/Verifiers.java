@@ -91,9 +91,14 @@ public final class Verifiers {
     static ScramVerifier find(ClusterImage image, String user, @Nullable ScramMechanism mechanism) {
         PSortedMap<String, UserRecord> users = image.security().users();
         ScramMechanism decoyed = Objects.requireNonNullElse(mechanism, ScramMechanism.SCRAM_MECHANISM_SHA_256);
-        int iterations = users.isEmpty() ? ScramHash.ITERATIONS : users.firstEntry().getValue().getVerifiers(0).getIterations();
-        // The key must not derive from a password: the salt is public, and would allow guessing it offline. It is empty only without users.
-        byte[] secret = ByteString.copyFromUtf8("decoy").concat(image.security().decoyKey()).toByteArray();
+        int iterations = users.isEmpty()
+                ? ScramHash.ITERATIONS
+                : users.firstEntry().getValue().getVerifiers(0).getIterations();
+        // The key must not derive from a password: the salt is public, and would allow guessing it offline. It is empty
+        // only without users.
+        byte[] secret = ByteString.copyFromUtf8("decoy")
+                .concat(image.security().decoyKey())
+                .toByteArray();
         byte[] seed = ScramHash.SHA_256.hmac(secret, decoyed + user);
         ByteString key = ByteString.copyFrom(Secrets.bytes(hash(decoyed).bytes()));
         ScramVerifier decoy = ScramVerifier.newBuilder()

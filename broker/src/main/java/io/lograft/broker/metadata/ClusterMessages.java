@@ -72,7 +72,9 @@ public final class ClusterMessages {
     public static Topic withoutPrivateConfigs(Topic topic) {
         Topic.Builder visible = topic.toBuilder().clearConfigs();
         topic.getConfigsMap().forEach((key, value) -> {
-            if (key.equals("max.message.bytes") || key.equals("cleanup.policy") || key.startsWith("message.timestamp.")) {
+            if (key.equals("max.message.bytes")
+                    || key.equals("cleanup.policy")
+                    || key.startsWith("message.timestamp.")) {
                 visible.putConfigs(key, value);
             }
         });

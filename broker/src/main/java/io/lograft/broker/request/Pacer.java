@@ -4,8 +4,8 @@ package io.lograft.broker.request;
 public interface Pacer {
     Pacer NONE = delayMs -> {};
 
- /** No pause is longer, so that a lifted quota takes effect. A caller may still be over its quota after such a pause. */
- long DELAY_MAX_MS = 30_000;
+    /** No pause is longer, so that a lifted quota takes effect. A caller may still be over its quota after such a pause. */
+    long DELAY_MAX_MS = 30_000;
 
     /** Holds the caller's next requests back for this long. Called on the loop of its connection. */
     void pause(long delayMs);

@@ -53,11 +53,11 @@ public final class Request {
     }
 
     /** As {@link #allows(Resource)}, for another kind of request. */
- public boolean allows(RequestKind other, Resource resource) {
- return chain.authorizer().allows(caller, other, resource);
- }
+    public boolean allows(RequestKind other, Resource resource) {
+        return chain.authorizer().allows(caller, other, resource);
+    }
 
- /** Authorizes a resource that the request names; null if the caller is allowed. */
+    /** Authorizes a resource that the request names; null if the caller is allowed. */
     public @Nullable Refusal denial(Resource resource) {
         return chain.authorize(caller, kind, resource);
     }

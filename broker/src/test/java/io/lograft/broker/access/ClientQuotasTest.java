@@ -1,5 +1,8 @@
 package io.lograft.broker.access;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.lograft.base.Peer;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
@@ -16,8 +19,7 @@ import io.lograft.proto.v1.QuotaEntity;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+
 class ClientQuotasTest {
     private final SimScheduler scheduler = new SimScheduler(1);
     private ClusterImage image = ClusterImage.EMPTY;
@@ -25,8 +27,17 @@ class ClientQuotasTest {
     private long pauseMs;
 
     private void limit(QuotaEntity.Builder entity, QuotaKey key, double value) {
-        image = image.apply(List.of(MetadataRecord.newBuilder().setSecurity(SecurityRecord.newBuilder()
-                .addQuotas(QuotaRecord.newBuilder().setEntity(entity).addLimits(QuotaLimit.newBuilder().setKey(key.key()).setValue(value)))).build()), image.version() + 1, 1);
+        image = image.apply(
+                List.of(MetadataRecord.newBuilder()
+                        .setSecurity(SecurityRecord.newBuilder()
+                                .addQuotas(QuotaRecord.newBuilder()
+                                        .setEntity(entity)
+                                        .addLimits(QuotaLimit.newBuilder()
+                                                .setKey(key.key())
+                                                .setValue(value))))
+                        .build()),
+                image.version() + 1,
+                1);
     }
 
     private Caller caller(String user, String clientId) {
@@ -70,7 +81,11 @@ class ClientQuotasTest {
     void aCallerThatIgnoresItsPausesIsRefusedButMayStillLiftTheQuota() {
         limit(QuotaEntity.newBuilder().setUser("alice"), QuotaKey.REQUEST_RATE, 10);
 
-        assertEquals(301, IntStream.range(0, 1_000).filter(i -> quotas.admit(caller("alice", "c" + i), RequestKind.DESCRIBE_TOPICS, 0)).count());
+        assertEquals(
+                301,
+                IntStream.range(0, 1_000)
+                        .filter(i -> quotas.admit(caller("alice", "c" + i), RequestKind.DESCRIBE_TOPICS, 0))
+                        .count());
         assertTrue(quotas.admit(caller("alice", ""), RequestKind.ALTER_QUOTA, 0));
     }
 

@@ -1,5 +1,9 @@
 package io.lograft.broker.login;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
@@ -22,9 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertNull;
+
 class LoginsTest {
     private static final Transport HERE = new Transport("/10.0.0.1:1", true, null);
     private static final Transport ELSEWHERE = new Transport("/10.0.0.2:1", true, null);
@@ -35,8 +37,17 @@ class LoginsTest {
     private final Logins logins = new Logins(() -> image, false, null, Runnable::run, (peer, mechanism, failure) -> {});
 
     private void setPassword(String user, String password) {
-        UserRecord record = UserRecord.newBuilder().setName(user).addAllVerifiers(Verifiers.of(AlterUserRequest.newBuilder().setPassword(password).build())).build();
-        image = image.apply(List.of(MetadataRecord.newBuilder().setSecurity(SecurityRecord.newBuilder().addUsers(record)).build()), image.version() + 1, 1);
+        UserRecord record = UserRecord.newBuilder()
+                .setName(user)
+                .addAllVerifiers(Verifiers.of(
+                        AlterUserRequest.newBuilder().setPassword(password).build()))
+                .build();
+        image = image.apply(
+                List.of(MetadataRecord.newBuilder()
+                        .setSecurity(SecurityRecord.newBuilder().addUsers(record))
+                        .build()),
+                image.version() + 1,
+                1);
     }
 
     private CompletableFuture<Login> attempt(Transport from, String user, String password) {
@@ -45,7 +56,8 @@ class LoginsTest {
 
     private ErrorCode outcome(CompletableFuture<Login> login) {
         scheduler.runUntil(login::isDone, 1_000);
-        return login.handle((done, failure) -> failure == null ? ErrorCode.NONE : ((LograftException) failure).code()).join();
+        return login.handle((done, failure) -> failure == null ? ErrorCode.NONE : ((LograftException) failure).code())
+                .join();
     }
 
     @Test
@@ -56,9 +68,12 @@ class LoginsTest {
     @Test
     void guessingLocksOneNameAtOneAddressForAWhile() {
         setPassword("alice", "secret");
-        List<CompletableFuture<Login>> guesses = IntStream.range(0, 10).mapToObj(i -> attempt(HERE, "alice", "guess" + i)).toList();
+        List<CompletableFuture<Login>> guesses = IntStream.range(0, 10)
+                .mapToObj(i -> attempt(HERE, "alice", "guess" + i))
+                .toList();
 
-        assertEquals(ErrorCode.THROTTLED, outcome(attempt(HERE, "alice", "secret")), "the right guess must not stand out");
+        assertEquals(
+                ErrorCode.THROTTLED, outcome(attempt(HERE, "alice", "secret")), "the right guess must not stand out");
         guesses.forEach(guess -> assertEquals(ErrorCode.UNAUTHENTICATED, outcome(guess)));
         assertEquals(ErrorCode.NONE, outcome(attempt(ELSEWHERE, "alice", "secret")));
         scheduler.runFor(1_000);
@@ -70,13 +85,15 @@ class LoginsTest {
         setPassword("alice", "secret");
         setPassword("bob", "secret");
         assertEquals(ErrorCode.NONE, outcome(attempt(HERE, "alice", "secret")));
-        List<CompletableFuture<Login>> guesses = IntStream.range(0, 100).mapToObj(i -> attempt(HERE, "user" + i, "secret")).toList();
+        List<CompletableFuture<Login>> guesses = IntStream.range(0, 100)
+                .mapToObj(i -> attempt(HERE, "user" + i, "secret"))
+                .toList();
         CompletableFuture<Login> known = attempt(HERE, "alice", "secret");
 
         CompletableFuture<Login> probe = attempt(HERE, "alice", "wrong");
 
- assertEquals(ErrorCode.THROTTLED, outcome(attempt(HERE, "bob", "secret")));
- assertEquals(ErrorCode.THROTTLED, outcome(probe), "a known name must not stand out");
+        assertEquals(ErrorCode.THROTTLED, outcome(attempt(HERE, "bob", "secret")));
+        assertEquals(ErrorCode.THROTTLED, outcome(probe), "a known name must not stand out");
         assertEquals(ErrorCode.NONE, outcome(known));
         assertEquals(ErrorCode.UNAUTHENTICATED, outcome(guesses.get(99)));
     }
@@ -85,7 +102,9 @@ class LoginsTest {
     void anUnknownUserGetsAStableChallengeOfTheSameForm() {
         setPassword("alice", "secret");
         Function<String, String> salt = user -> {
-            Matcher challenge = Pattern.compile("r=x\\w{32},s=(.+),i=4096").matcher(logins.scram(HERE, ScramMechanism.SCRAM_MECHANISM_SHA_512, "n,,n=" + user + ",r=x").challenge());
+            Matcher challenge = Pattern.compile("r=x\\w{32},s=(.+),i=4096")
+                    .matcher(logins.scram(HERE, ScramMechanism.SCRAM_MECHANISM_SHA_512, "n,,n=" + user + ",r=x")
+                            .challenge());
             assertTrue(challenge.matches());
             String text = new String(Base64.getDecoder().decode(challenge.group(1)), StandardCharsets.US_ASCII);
             assertTrue(text.matches("[0-9a-z]{15,25}"), text);
@@ -93,9 +112,10 @@ class LoginsTest {
         };
 
         String before = salt.apply("nobody");
- setPassword("alice", "changed");
- assertEquals(before, salt.apply("nobody"), "a decoy must not depend on a password");
-        assertEquals(3, Stream.of("alice", "nobody", "other").map(salt).distinct().count());
+        setPassword("alice", "changed");
+        assertEquals(before, salt.apply("nobody"), "a decoy must not depend on a password");
+        assertEquals(
+                3, Stream.of("alice", "nobody", "other").map(salt).distinct().count());
     }
 
     @Test
@@ -118,6 +138,9 @@ class LoginsTest {
         Transport plaintext = Transport.plaintext("/10.0.0.1:1");
 
         assertEquals(List.of("SCRAM-SHA-256", "SCRAM-SHA-512"), logins.mechanisms(plaintext));
-        assertEquals(ErrorCode.UNAUTHENTICATED, outcome(logins.header(plaintext, Credentials.password("alice", "secret").authorization(), loop)));
+        assertEquals(
+                ErrorCode.UNAUTHENTICATED,
+                outcome(logins.header(
+                        plaintext, Credentials.password("alice", "secret").authorization(), loop)));
     }
 }

@@ -72,8 +72,8 @@ public final class ConnectionOptions {
     /** Sets a service's {@code bootstrap.servers} and, after the prefix, its security properties. Only flags override its own. */
     public void applyTo(Map<String, String> settings, String prefix) throws IOException {
         CommandConfig config;
-        if (!settings.containsKey("bootstrap.servers") || servers != null || profile != null) {
-            settings.put(
+        if (!settings.containsKey("bootstrap.servers") || servers != null || profile != null || (commandConfig != null && CommandConfig.read(commandConfig).servers() != null)) {
+ settings.put(
                     "bootstrap.servers",
                     addresses().stream().map(Address::toString).collect(Collectors.joining(",")));
             config = resolved().config();
@@ -81,6 +81,9 @@ public final class ConnectionOptions {
             config = commandConfig == null ? CommandConfig.NONE : CommandConfig.read(commandConfig);
         }
         if (commandConfig != null || profile != null || !settings.containsKey(prefix + "security.protocol")) {
+            if (!config.securityProperties().isEmpty()) {
+                settings.keySet().removeIf(name -> name.startsWith(prefix + "sasl.") || name.startsWith(prefix + "ssl.key"));
+            }
             config.securityProperties().forEach((name, value) -> settings.put(prefix + name, value));
         }
     }

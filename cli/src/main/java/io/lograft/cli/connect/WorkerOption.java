@@ -2,6 +2,7 @@ package io.lograft.cli.connect;
 
 import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.connect.api.ConnectClient;
+import io.lograft.cli.local.Service;
 import io.lograft.cli.service.LoginOptions;
 import java.io.IOException;
 import picocli.CommandLine.Mixin;
@@ -15,6 +16,6 @@ final class WorkerOption {
     private LoginOptions login;
 
     ConnectClient client() throws IOException, CommandFailure {
-        return url.client(login.security());
+        return url.client(login.security(Service.CONNECT, url.named()));
     }
 }

@@ -29,7 +29,11 @@ final class WorkerUrl {
         return LocalCluster.current().map(cluster -> new LocalService(cluster, Service.CONNECT));
     }
 
-    ConnectClient client(ClientSecurity security) throws IOException, CommandFailure {
+    @Nullable String named() {
+ return url;
+ }
+
+ ConnectClient client(ClientSecurity security) throws IOException, CommandFailure {
         if (url != null && !url.isBlank()) {
             return new ConnectClient(url, security);
         }

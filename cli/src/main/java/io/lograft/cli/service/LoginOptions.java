@@ -5,6 +5,9 @@ import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.common.ExitCode;
 import io.lograft.cli.common.Target;
 import io.lograft.cli.completion.ProfileNames;
+import io.lograft.cli.local.LocalCluster;
+import io.lograft.cli.local.LocalService;
+import io.lograft.cli.local.Service;
 import io.lograft.security.ClientSecurity;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,13 +30,20 @@ public final class LoginOptions {
                     + "$LOGRAFT_COMMAND_CONFIG, those of `lograft up --secure`.")
     private @Nullable Path file;
 
-    public ClientSecurity security() throws IOException, CommandFailure {
+    /** {@code url} is what the user named, if anything. Only the local cluster's own service gets its administrator's password unasked. */
+    public ClientSecurity security(Service service, @Nullable String url) throws IOException, CommandFailure {
         try {
-            return Target.resolve(null, profile, file == null ? null : CommandConfig.read(file))
-                    .config()
-                    .security();
+            CommandConfig config = Target.resolve(null, profile, file == null ? null : CommandConfig.read(file)).config();
+            LocalCluster local = LocalCluster.current().orElse(null);
+            boolean unasked = file == null && profile == null && local != null && config.origin().equals(local.security().adminConfig().toString());
+            boolean elsewhere = local != null && url != null && !url.isBlank() && !authority(url).equals(authority(new LocalService(local, service).url()));
+            return unasked && elsewhere ? ClientSecurity.PLAINTEXT : config.security();
         } catch (IllegalArgumentException invalid) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));
         }
+    }
+
+    private static String authority(String url) {
+        return url.strip().replaceFirst("^\\w+://", "").replaceFirst("/+$", "").replace("localhost", "127.0.0.1");
     }
 }

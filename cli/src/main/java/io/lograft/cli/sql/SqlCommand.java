@@ -5,6 +5,7 @@ import io.lograft.cli.common.ExitCode;
 import io.lograft.cli.common.InputFile;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.output.Terminal;
+import io.lograft.cli.local.Service;
 import io.lograft.cli.service.LoginOptions;
 import io.lograft.cli.sql.api.SqlClient;
 import io.lograft.security.ClientSecurity;
@@ -69,7 +70,7 @@ public final class SqlCommand implements Callable<Integer> {
             scripts.add(InputFile.read(file).text());
         }
         scripts.addAll(statements);
-        ClientSecurity security = login.security();
+        ClientSecurity security = login.security(Service.SQL, url);
         SqlClient client = new SqlClient(url == null || url.isBlank() ? LocalServer.url() : url, security);
         if (interactive) {
             new SqlShell(client, output.json()).run();

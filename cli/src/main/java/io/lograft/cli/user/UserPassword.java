@@ -1,5 +1,6 @@
 package io.lograft.cli.user;
 
+import io.lograft.base.Address;
 import io.lograft.cli.common.Connection;
 import io.lograft.cli.common.ConnectionOptions;
 import io.lograft.cli.common.DryRunOption;
@@ -58,7 +59,7 @@ public final class UserPassword implements Callable<Integer> {
         if (name.equals(CertificateDirectory.ADMIN)
                 && local != null
                 && local.isSecure()
-                && local.clientAddresses().containsAll(target.addresses())) {
+                && target.addresses().stream().allMatch(address -> local.clientAddresses().contains(Address.parse(address.toString().replace("localhost", "127.0.0.1"))))) {
             local.security().storeAdminPassword(secret);
             terminal.say("updated " + local.security().adminConfig());
         }

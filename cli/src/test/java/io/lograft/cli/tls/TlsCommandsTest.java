@@ -62,7 +62,7 @@ final class TlsCommandsTest {
         "init ../a, is not a host name",
         "init 10.0.0.256, is not a host name",
         "init a --days 0, --days must be 1 or more",
-        "issue, either --node HOST or --user NAME",
+        "issue, give one of --node HOST",
         "issue --user ../a, cannot name a certificate",
         "issue --user alice, lograft tls init"
     })

@@ -87,7 +87,7 @@ final class ChannelSecurity {
                         try {
                             headers.put(Peers.AUTHORIZATION, credentials.authorization());
                         } catch (RuntimeException failed) {
-                            applier.fail(Status.UNAUTHENTICATED
+                            applier.fail(Status.UNAVAILABLE
                                     .withDescription("the application gave no credentials")
                                     .withCause(failed));
                             return;

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SaslSession implements ConnectionState {
     private static final long LOGIN_TIMEOUT_MS = 30_000;
- private static final int MESSAGE_BYTES_MAX = 4 << 10;
- private static final int TOKEN_BYTES_MAX = 64 << 10;
+    private static final int MESSAGE_BYTES_MAX = 4 << 10;
+    private static final int TOKEN_BYTES_MAX = 64 << 10;
 
     private final ClientConnection connection;
     private final @Nullable Logins logins;
@@ -67,7 +67,9 @@ public final class SaslSession implements ConnectionState {
 
     private void startDeadline() {
         deadline.cancel();
-        deadline = connection.loop().schedule(LOGIN_TIMEOUT_MS, () -> disconnect.accept(ErrorCode.NONE, "it did not log in"));
+        deadline = connection
+                .loop()
+                .schedule(LOGIN_TIMEOUT_MS, () -> disconnect.accept(ErrorCode.NONE, "it did not log in"));
     }
 
     public static List<Route<?>> routes() {
@@ -135,7 +137,7 @@ public final class SaslSession implements ConnectionState {
             mechanismName = message.mechanism();
             mechanism = SaslMechanism.of(mechanismName, logins, transport, request.loop());
             bareTokens = request.version() == 0;
- startDeadline();
+            startDeadline();
         } else {
             response.setErrorCode(request.error(Errors.UNSUPPORTED_SASL_MECHANISM));
             request.whenFinished(() -> disconnect.accept(
@@ -164,8 +166,10 @@ public final class SaslSession implements ConnectionState {
         }
         CompletableFuture<SaslMechanism.Step> step;
         try {
-            if (message.authBytes().length > (mechanismName.equals(Logins.OAUTH) ? TOKEN_BYTES_MAX : MESSAGE_BYTES_MAX)) {
-                throw new IllegalArgumentException("the SASL message is too long (" + message.authBytes().length + " bytes)");
+            if (message.authBytes().length
+                    > (mechanismName.equals(Logins.OAUTH) ? TOKEN_BYTES_MAX : MESSAGE_BYTES_MAX)) {
+                throw new IllegalArgumentException(
+                        "the SASL message is too long (" + message.authBytes().length + " bytes)");
             }
             step = mechanism.next(new String(message.authBytes(), StandardCharsets.UTF_8));
         } catch (IllegalArgumentException malformed) {

@@ -1,12 +1,5 @@
 package io.lograft.metadata.log;
 
-import io.lograft.proto.metadata.v1.QuotaLimit;
-import io.lograft.proto.metadata.v1.QuotaRecord;
-import io.lograft.proto.metadata.v1.ScramVerifier;
-import io.lograft.proto.metadata.v1.SecurityRecord;
-import io.lograft.proto.metadata.v1.UserRecord;
-import io.lograft.proto.v1.Acl;
-import io.lograft.proto.v1.QuotaEntity;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -38,13 +31,20 @@ import io.lograft.proto.metadata.v1.PartitionChange;
 import io.lograft.proto.metadata.v1.PartitionChangesRecord;
 import io.lograft.proto.metadata.v1.PartitionsRecord;
 import io.lograft.proto.metadata.v1.ProducerIdsRecord;
+import io.lograft.proto.metadata.v1.QuotaLimit;
+import io.lograft.proto.metadata.v1.QuotaRecord;
 import io.lograft.proto.metadata.v1.RemoveBrokerRecord;
 import io.lograft.proto.metadata.v1.RemoveTopicRecord;
 import io.lograft.proto.metadata.v1.ReplicaChange;
 import io.lograft.proto.metadata.v1.ReplicaChangesRecord;
 import io.lograft.proto.metadata.v1.ReplicaFault;
+import io.lograft.proto.metadata.v1.ScramVerifier;
+import io.lograft.proto.metadata.v1.SecurityRecord;
 import io.lograft.proto.metadata.v1.Setting;
 import io.lograft.proto.metadata.v1.TopicRecord;
+import io.lograft.proto.metadata.v1.UserRecord;
+import io.lograft.proto.v1.Acl;
+import io.lograft.proto.v1.QuotaEntity;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -147,12 +147,33 @@ class MetadataStateMachineTest {
 
     private static void securityKeepsItsEncoding() {
         ByteString key = ByteString.copyFromUtf8("key");
-        Acl acl = Acl.newBuilder().setPrincipal("User:a").setHost("*").setResourceTypeValue(2).setResourceName("t").setPatternTypeValue(4).setOperationValue(5).setPermissionValue(3).build();
+        Acl acl = Acl.newBuilder()
+                .setPrincipal("User:a")
+                .setHost("*")
+                .setResourceTypeValue(2)
+                .setResourceName("t")
+                .setPatternTypeValue(4)
+                .setOperationValue(5)
+                .setPermissionValue(3)
+                .build();
         MetadataRecord security = record().setSecurity(SecurityRecord.newBuilder()
-                .addUsers(UserRecord.newBuilder().setName("a").addVerifiers(ScramVerifier.newBuilder().setMechanismValue(1).setIterations(4096).setSalt(key).setStoredKey(key).setServerKey(key)))
-                .addAddedAcls(acl).addRemovedAcls(acl)
-                .addQuotas(QuotaRecord.newBuilder().setEntity(QuotaEntity.newBuilder().setUser("").setClientId("c")).addLimits(QuotaLimit.newBuilder().setKey("request_rate").setValue(5)))
-                .setDecoyKey(key)).build();
+                        .addUsers(UserRecord.newBuilder()
+                                .setName("a")
+                                .addVerifiers(ScramVerifier.newBuilder()
+                                        .setMechanismValue(1)
+                                        .setIterations(4096)
+                                        .setSalt(key)
+                                        .setStoredKey(key)
+                                        .setServerKey(key)))
+                        .addAddedAcls(acl)
+                        .addRemovedAcls(acl)
+                        .addQuotas(QuotaRecord.newBuilder()
+                                .setEntity(QuotaEntity.newBuilder().setUser("").setClientId("c"))
+                                .addLimits(QuotaLimit.newBuilder()
+                                        .setKey("request_rate")
+                                        .setValue(5)))
+                        .setDecoyKey(key))
+                .build();
         byte[] bytes = EntryCodec.encode(5, 17, List.of(security));
         assertArrayEquals(Golden.expected("entry-v1-security", bytes), bytes);
     }

@@ -103,9 +103,14 @@ final class ConnectionLogins implements ServerInterceptor {
             return CompletableFuture.failedFuture(refused);
         }
         remembered.put(header, login);
-        if (remembered.size() > REMEMBERED_MAX) {
-            remembered.remove(remembered.keySet().iterator().next());
-        }
+        // Only a success displaces another, so that wrong passwords behind a proxy do not cost the other users their logins.
+        var unused = login.whenComplete((done, failure) -> {
+            if (failure != null) {
+                remembered.remove(header);
+            } else if (remembered.size() > REMEMBERED_MAX) {
+                remembered.remove(remembered.keySet().iterator().next());
+            }
+        });
         return login;
     }
 }

@@ -1,5 +1,6 @@
 package io.lograft.server.grpc;
 
+import io.grpc.MethodDescriptor;
 import io.grpc.Attributes;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
@@ -54,7 +55,8 @@ final class LoginCall<Q, P> extends SimpleForwardingServerCall<Q, P> {
 
     /** Ends the call with the gRPC status of {@code status}, and {@code code} in the trailer. */
     void end(ErrorCode status, ErrorCode code, String why) {
-        if (over) {
+        // A unary call that is executing gets its answer, so that this status always means that nothing was done.
+        if (over || (handler != null && halfClosed && getMethodDescriptor().getType() == MethodDescriptor.MethodType.UNARY)) {
             return;
         }
         if (!closed && !isCancelled()) {

@@ -1,5 +1,6 @@
 package io.lograft.server.options;
 
+import io.lograft.proto.v1.Acl;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -103,10 +104,10 @@ final class KafkaNamesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "listeners=SSL://:9092 | line 1: listeners: Lograft has no TLS",
-                "listeners=OUT://:9092 listener.security.protocol.map=OUT:SASL_SSL | no TLS",
-                "ssl.keystore.password=secret | no TLS",
-                "authorizer.class.name=Acl | ACLs",
+                "listeners=SSL://:9092 | line 1: listeners: Kafka",
+                "listeners=OUT://:9092 listener.security.protocol.map=OUT:SASL_SSL | use tls.certificate",
+                "ssl.keystore.password=secret | use tls.certificate",
+                "authorizer.class.name=Acl | acl.enable",
                 "listeners=A://:1,a://:2 | names A twice",
                 "listeners=A://:1,B://:1 | is also the client.port",
                 "listeners=A://:1,B://:70000 | B has port 70000",

@@ -74,8 +74,8 @@ class LayersTest {
                 .layer("proto")
                 .definedBy("io.lograft.proto..")
                 .layer("security")
-.definedBy("io.lograft.security..")
-.layer("raft-metadata")
+                .definedBy("io.lograft.security..")
+                .layer("raft-metadata")
                 .definedBy(resideInAPackage("io.lograft.metadata..").and(not(SNAPSHOTS)))
                 .layer("metadata for a look")
                 .definedBy(SNAPSHOTS)
@@ -98,8 +98,8 @@ class LayersTest {
                 .whereLayer("proto")
                 .mayOnlyAccessLayers("base")
                 .whereLayer("security")
-.mayOnlyAccessLayers("base")
-.whereLayer("raft-metadata")
+                .mayOnlyAccessLayers("base")
+                .whereLayer("raft-metadata")
                 .mayOnlyAccessLayers("security", "proto", "base", "metadata for a look")
                 .whereLayer("metadata for a look")
                 .mayOnlyAccessLayers("raft-metadata", "proto", "base")
@@ -112,9 +112,11 @@ class LayersTest {
                 .whereLayer("broker")
                 .mayOnlyAccessLayers("security", "raft-metadata", "metadata for a look", "data-plane", "proto", "base")
                 .whereLayer("kafka")
-                .mayOnlyAccessLayers("security", "broker", "raft-metadata", "metadata for a look", "data-plane", "proto", "base")
+                .mayOnlyAccessLayers(
+                        "security", "broker", "raft-metadata", "metadata for a look", "data-plane", "proto", "base")
                 .whereLayer("server")
-                .mayOnlyAccessLayers("security", 
+                .mayOnlyAccessLayers(
+                        "security",
                         "kafka",
                         "broker",
                         "raft-metadata",

@@ -17,7 +17,12 @@ final class ProductClasses {
 
     /** The thin shells that implement the seam: real clocks, disks, threads and sockets are theirs to touch. */
     static final String[] SHELLS = {
-        "io.lograft.base.real..", "io.lograft.security", "io.lograft.security.tls", "io.lograft.metadata.ratis..", "io.lograft.client.grpc..", "io.lograft.server..",
+        "io.lograft.base.real..",
+        "io.lograft.security",
+        "io.lograft.security.tls",
+        "io.lograft.metadata.ratis..",
+        "io.lograft.client.grpc..",
+        "io.lograft.server..",
     };
 
     private static JavaClasses imported;

@@ -149,11 +149,12 @@ public final class FlinkSqlRuntime implements SqlRuntime {
                 settings.bindAddress().getHostAddress(),
                 http.port());
         // Supervision can wait for a statement's planning, which must not delay this.
-        ScheduledExecutorService rights =
-                Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "rights"));
+        ScheduledExecutorService rights = Executors.newScheduledThreadPool(2, task -> new Thread(task, "rights"));
         try {
             var unused = rights.scheduleWithFixedDelay(
                     services.transients()::confirmRights, 0, RIGHTS_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+            unused = rights.scheduleWithFixedDelay(
+                    services.persistent()::confirmRights, 0, RIGHTS_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
             supervise(services);
         } finally {
             rights.shutdownNow();

@@ -72,8 +72,11 @@ public final class ConnectionOptions {
     /** Sets a service's {@code bootstrap.servers} and, after the prefix, its security properties. Only flags override its own. */
     public void applyTo(Map<String, String> settings, String prefix) throws IOException {
         CommandConfig config;
-        if (!settings.containsKey("bootstrap.servers") || servers != null || profile != null || (commandConfig != null && CommandConfig.read(commandConfig).servers() != null)) {
- settings.put(
+        if (!settings.containsKey("bootstrap.servers")
+                || servers != null
+                || profile != null
+                || (commandConfig != null && CommandConfig.read(commandConfig).servers() != null)) {
+            settings.put(
                     "bootstrap.servers",
                     addresses().stream().map(Address::toString).collect(Collectors.joining(",")));
             config = resolved().config();
@@ -82,7 +85,8 @@ public final class ConnectionOptions {
         }
         if (commandConfig != null || profile != null || !settings.containsKey(prefix + "security.protocol")) {
             if (!config.securityProperties().isEmpty()) {
-                settings.keySet().removeIf(name -> name.startsWith(prefix + "sasl.") || name.startsWith(prefix + "ssl.key"));
+                settings.keySet()
+                        .removeIf(name -> name.startsWith(prefix + "sasl.") || name.startsWith(prefix + "ssl.key"));
             }
             config.securityProperties().forEach((name, value) -> settings.put(prefix + name, value));
         }

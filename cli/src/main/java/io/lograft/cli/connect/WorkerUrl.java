@@ -29,11 +29,12 @@ final class WorkerUrl {
         return LocalCluster.current().map(cluster -> new LocalService(cluster, Service.CONNECT));
     }
 
-    @Nullable String named() {
- return url;
- }
+    @Nullable
+    String named() {
+        return url;
+    }
 
- ConnectClient client(ClientSecurity security) throws IOException, CommandFailure {
+    ConnectClient client(ClientSecurity security) throws IOException, CommandFailure {
         if (url != null && !url.isBlank()) {
             return new ConnectClient(url, security);
         }

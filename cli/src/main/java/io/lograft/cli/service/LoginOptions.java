@@ -33,10 +33,17 @@ public final class LoginOptions {
     /** {@code url} is what the user named, if anything. Only the local cluster's own service gets its administrator's password unasked. */
     public ClientSecurity security(Service service, @Nullable String url) throws IOException, CommandFailure {
         try {
-            CommandConfig config = Target.resolve(null, profile, file == null ? null : CommandConfig.read(file)).config();
+            CommandConfig config = Target.resolve(null, profile, file == null ? null : CommandConfig.read(file))
+                    .config();
             LocalCluster local = LocalCluster.current().orElse(null);
-            boolean unasked = file == null && profile == null && local != null && config.origin().equals(local.security().adminConfig().toString());
-            boolean elsewhere = local != null && url != null && !url.isBlank() && !authority(url).equals(authority(new LocalService(local, service).url()));
+            boolean unasked = file == null
+                    && profile == null
+                    && local != null
+                    && config.origin().equals(local.security().adminConfig().toString());
+            boolean elsewhere = local != null
+                    && url != null
+                    && !url.isBlank()
+                    && !authority(url).equals(authority(new LocalService(local, service).url()));
             return unasked && elsewhere ? ClientSecurity.PLAINTEXT : config.security();
         } catch (IllegalArgumentException invalid) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));

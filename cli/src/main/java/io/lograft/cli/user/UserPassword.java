@@ -59,7 +59,9 @@ public final class UserPassword implements Callable<Integer> {
         if (name.equals(CertificateDirectory.ADMIN)
                 && local != null
                 && local.isSecure()
-                && target.addresses().stream().allMatch(address -> local.clientAddresses().contains(Address.parse(address.toString().replace("localhost", "127.0.0.1"))))) {
+                && target.addresses().stream()
+                        .allMatch(address -> local.clientAddresses()
+                                .contains(Address.parse(address.toString().replace("localhost", "127.0.0.1"))))) {
             local.security().storeAdminPassword(secret);
             terminal.say("updated " + local.security().adminConfig());
         }

@@ -17,16 +17,20 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Semaphore;
 import org.apache.kafka.connect.runtime.rest.InternalRequestSignature;
 
 /** Applies a {@link Rule} to the requests of one route. Thread-safe. */
 final class RouteGuard implements ContainerRequestFilter, ContainerResponseFilter {
-    /** Kafka reads the whole body before it checks the signature. */
-    private static final int SIGNED_BYTES_MAX = 8 << 20;
+    /** Kafka parses the whole body before it checks the signature, so this bounds all such requests of a route together. */
+    private static final int SIGNED_BYTES_MAX = 4 << 20;
+
+    private static final String SIGNED_BYTES = "lograft.signed.bytes";
 
     private static final String HIDE_TRACES = "lograft.hide.traces";
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    private final Semaphore signedBytes = new Semaphore(SIGNED_BYTES_MAX);
     private final Rule rule;
     private final Logins logins;
 
@@ -37,7 +41,7 @@ final class RouteGuard implements ContainerRequestFilter, ContainerResponseFilte
 
     @Override
     public void filter(ContainerRequestContext request) {
-        if (rule == Rule.ANYONE || (rule == Rule.WORKER && isSigned(request))) {
+        if (rule == Rule.ANYONE || (rule == Rule.WORKER && admitSigned(request))) {
             return;
         }
         try {
@@ -61,6 +65,10 @@ final class RouteGuard implements ContainerRequestFilter, ContainerResponseFilte
     /** A stack trace may quote the configuration. */
     @Override
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+        if (request.getProperty(SIGNED_BYTES) instanceof Integer bytes) {
+            request.removeProperty(SIGNED_BYTES);
+            signedBytes.release(bytes);
+        }
         if (request.getProperty(HIDE_TRACES) == null
                 || !response.hasEntity()
                 || !MediaType.APPLICATION_JSON_TYPE.isCompatible(response.getMediaType())) {
@@ -71,12 +79,16 @@ final class RouteGuard implements ContainerRequestFilter, ContainerResponseFilte
         response.setEntity(body);
     }
 
-    private static boolean isSigned(ContainerRequestContext request) {
+    private boolean admitSigned(ContainerRequestContext request) {
         String length = Objects.requireNonNullElse(request.getHeaderString(HttpHeaders.CONTENT_LENGTH), "0");
-        return request.getHeaderString(InternalRequestSignature.SIGNATURE_HEADER) != null
+        boolean admitted = request.getHeaderString(InternalRequestSignature.SIGNATURE_HEADER) != null
                 && request.getHeaderString("Transfer-Encoding") == null
                 && length.matches("[0-9]{1,9}")
-                && Integer.parseInt(length) <= SIGNED_BYTES_MAX;
+                && signedBytes.tryAcquire(Integer.parseInt(length));
+        if (admitted) {
+            request.setProperty(SIGNED_BYTES, Integer.valueOf(length));
+        }
+        return admitted;
     }
 
     private static void hideTraces(JsonNode node) {

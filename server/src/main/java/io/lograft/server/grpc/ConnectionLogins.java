@@ -2,7 +2,6 @@ package io.lograft.server.grpc;
 
 import io.grpc.Context;
 import io.grpc.Metadata;
-
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
@@ -82,7 +81,12 @@ final class ConnectionLogins implements ServerInterceptor {
     private <Q, P> void start(LoginCall<Q, P> call, Login login, Metadata headers, ServerCallHandler<Q, P> next) {
         if (call.start(login.user(), headers, next)) {
             // Also a unary call, whose request may follow its headers at any time.
-            call.whenOver(new LoginWatch(logins, login, loop, accessChanges, ended -> call.end(ErrorCode.UNAUTHENTICATED, ended.code(), ended.message()))::cancel);
+            call.whenOver(new LoginWatch(
+                    logins,
+                    login,
+                    loop,
+                    accessChanges,
+                    ended -> call.end(ErrorCode.UNAUTHENTICATED, ended.code(), ended.message()))::cancel);
         }
     }
 
@@ -103,7 +107,8 @@ final class ConnectionLogins implements ServerInterceptor {
             return CompletableFuture.failedFuture(refused);
         }
         remembered.put(header, login);
-        // Only a success displaces another, so that wrong passwords behind a proxy do not cost the other users their logins.
+        // Only a success displaces another, so that wrong passwords behind a proxy do not cost the other users their
+        // logins.
         var unused = login.whenComplete((done, failure) -> {
             if (failure != null) {
                 remembered.remove(header);

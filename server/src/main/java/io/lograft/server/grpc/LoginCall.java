@@ -1,9 +1,9 @@
 package io.lograft.server.grpc;
 
-import io.grpc.MethodDescriptor;
 import io.grpc.Attributes;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
@@ -56,7 +56,10 @@ final class LoginCall<Q, P> extends SimpleForwardingServerCall<Q, P> {
     /** Ends the call with the gRPC status of {@code status}, and {@code code} in the trailer. */
     void end(ErrorCode status, ErrorCode code, String why) {
         // A unary call that is executing gets its answer, so that this status always means that nothing was done.
-        if (over || (handler != null && halfClosed && getMethodDescriptor().getType() == MethodDescriptor.MethodType.UNARY)) {
+        if (over
+                || (handler != null
+                        && halfClosed
+                        && getMethodDescriptor().getType() == MethodDescriptor.MethodType.UNARY)) {
             return;
         }
         if (!closed && !isCancelled()) {

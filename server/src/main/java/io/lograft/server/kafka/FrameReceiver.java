@@ -74,9 +74,9 @@ final class FrameReceiver {
         lent = null;
         int bytes = hasRoom() ? Math.min(READ_BYTES_MAX, coveredBytes() - received.readableBytes()) : READ_BYTES_MAX;
         if (slackBytes > 0) {
- return allocator.ioBuffer(Math.max(TLS_RECORD_BYTES, bytes));
- }
- if (!hasRoom() || !holdsMemory()) {
+            return allocator.ioBuffer(Math.max(TLS_RECORD_BYTES, bytes));
+        }
+        if (!hasRoom() || !holdsMemory()) {
             return allocator.ioBuffer(bytes);
         }
         if (received.writableBytes() < bytes) {
@@ -154,7 +154,8 @@ final class FrameReceiver {
         next.stall.reset();
         ByteBuf frame = received.readRetainedSlice(next.length);
         if (!received.isReadable()
-                || (received.capacity() > LOOKAHEAD_BYTES + slackBytes && received.readableBytes() <= LOOKAHEAD_BYTES + slackBytes)) {
+                || (received.capacity() > LOOKAHEAD_BYTES + slackBytes
+                        && received.readableBytes() <= LOOKAHEAD_BYTES + slackBytes)) {
             moveTo(received.readableBytes());
         }
         var unused = chargeExcess();

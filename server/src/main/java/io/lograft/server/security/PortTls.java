@@ -1,15 +1,15 @@
 package io.lograft.server.security;
 
-import io.netty.channel.ChannelFutureListener;
 import io.lograft.base.Clock;
-import io.lograft.security.tls.ThrottledWarning;
 import io.lograft.broker.login.Transport;
 import io.lograft.security.tls.Certificates;
+import io.lograft.security.tls.ThrottledWarning;
 import io.lograft.security.tls.Tls;
 import io.lograft.security.tls.TlsErrors;
 import io.lograft.security.tls.TlsMode;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
@@ -115,9 +115,15 @@ public final class PortTls {
         if (peer != null && kind != Kind.NODES) {
             long leftMs = Certificates.expiry(peer).toEpochMilli() - clock.wallMs();
             Future<?> timer = channel.eventLoop()
-                    .schedule(() -> {
- channel.pipeline().firstContext().close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
- }, leftMs, TimeUnit.MILLISECONDS);
+                    .schedule(
+                            () -> {
+                                channel.pipeline()
+                                        .firstContext()
+                                        .close()
+                                        .addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
+                            },
+                            leftMs,
+                            TimeUnit.MILLISECONDS);
             var unused = channel.closeFuture().addListener(closed -> timer.cancel(false));
         }
     }

@@ -1,6 +1,5 @@
 package io.lograft.server.service;
 
-import io.lograft.broker.request.Request;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
@@ -14,6 +13,7 @@ import io.lograft.broker.partition.PartitionApi;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Quotas;
+import io.lograft.broker.request.Request;
 import io.lograft.proto.v1.FetchData;
 import io.lograft.proto.v1.FetchRequest;
 import io.lograft.proto.v1.FetchResponse;
@@ -91,7 +91,7 @@ final class FetchStream implements LinkHandler<FetchRequest> {
     public void onMessage(FetchRequest request) {
         request.getUnsubscribeList().forEach(this::unsubscribe);
         Request admitted = request.getSubscribeCount() == 0 ? null : partitions.admitFetch(caller, loop);
- for (Subscribe subscribe : request.getSubscribeList()) {
+        for (Subscribe subscribe : request.getSubscribeList()) {
             if (!closed) {
                 subscribe(subscribe, admitted);
             }
@@ -166,8 +166,7 @@ final class FetchStream implements LinkHandler<FetchRequest> {
             end(ErrorCode.THROTTLED, memory.connectionsFull());
             return;
         }
-        FetchPosition position =
-                new FetchPosition(this, partitions, admitted, subscribe, id);
+        FetchPosition position = new FetchPosition(this, partitions, admitted, subscribe, id);
         positions.put(subscribe.getSubscriptionId(), position);
         turns.add(position);
     }

@@ -3,6 +3,7 @@ package io.lograft.server.service;
 import io.lograft.base.Closed;
 import io.lograft.base.LinkHandler;
 import org.jspecify.annotations.NullMarked;
+
 /** Passes everything on to another handler. */
 @NullMarked
 abstract class ForwardingHandler<Q> implements LinkHandler<Q> {

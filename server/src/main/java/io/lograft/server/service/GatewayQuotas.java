@@ -4,7 +4,6 @@ import com.google.protobuf.MessageLite;
 import io.lograft.base.CallAcceptor;
 import io.lograft.base.CallType;
 import io.lograft.base.Closed;
-import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.NetServer;
 import io.lograft.base.StreamAcceptor;
@@ -15,9 +14,7 @@ import io.lograft.broker.request.Listener;
 import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.proto.Rpc;
-import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** A port for the gateway's services that counts their messages against the caller's quota, on the node where they enter. */
 @NullMarked

@@ -80,11 +80,11 @@ public final class GrpcFrontEnd {
     private <Q, P> void serveStream(NetServer port, StreamType<Q, P> type, Streams<Q, P> streams) {
         port.serve(type, (link, peer, loop) -> {
             PacedLink<P> paced = new PacedLink<>(link, loop, true);
- Caller caller = caller(peer, paced);
- if (type.name().equals(Rpc.FETCH.name())) {
- paced.fetchesFor(caller, broker.quotas());
- }
- return paced.serve(streams.open(paced, caller, loop));
+            Caller caller = caller(peer, paced);
+            if (type.name().equals(Rpc.FETCH.name())) {
+                paced.fetchesFor(caller, broker.quotas());
+            }
+            return paced.serve(streams.open(paced, caller, loop));
         });
     }
 

@@ -173,7 +173,9 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
     }
 
     private Topic visible(Topic topic) {
-        return broker.allows(caller, RequestKind.DESCRIBE_CONFIG, new Resource.Topic(topic.getName())) ? topic : ClusterMessages.withoutPrivateConfigs(topic);
+        return broker.allows(caller, RequestKind.DESCRIBE_CONFIG, new Resource.Topic(topic.getName()))
+                ? topic
+                : ClusterMessages.withoutPrivateConfigs(topic);
     }
 
     private boolean mayDescribe(String topic) {

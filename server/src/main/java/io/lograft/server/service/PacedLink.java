@@ -11,6 +11,7 @@ import io.lograft.broker.request.QuotaPause;
 import io.lograft.broker.request.Quotas;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
+
 /** A client's stream that is not ready while its caller is paused by a quota. Owned by its loop. */
 @NullMarked
 final class PacedLink<P> implements Link<P>, Pacer {

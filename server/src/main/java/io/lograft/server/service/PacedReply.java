@@ -1,12 +1,12 @@
 package io.lograft.server.service;
 
 import com.google.protobuf.MessageLite;
-import io.lograft.broker.memory.InFlightBudget;
-import java.util.function.IntSupplier;
 import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
+import io.lograft.broker.memory.InFlightBudget;
 import io.lograft.broker.request.Pacer;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /** A reply that waits until its caller's pause is over, if there is memory to hold it. */
@@ -14,13 +14,13 @@ import org.jspecify.annotations.NullMarked;
 final class PacedReply<P> implements CallReply<P>, Pacer {
     private static final int TIMER_BYTES = 512;
 
- private final CallReply<P> reply;
- private final InFlightBudget memory;
+    private final CallReply<P> reply;
+    private final InFlightBudget memory;
     private final EventLoop loop;
     private volatile long endMs = Long.MIN_VALUE;
 
     PacedReply(CallReply<P> reply, EventLoop loop, InFlightBudget memory) {
- this.memory = memory;
+        this.memory = memory;
         this.reply = reply;
         this.loop = loop;
     }

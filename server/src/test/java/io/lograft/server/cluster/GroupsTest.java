@@ -128,9 +128,9 @@ class GroupsTest {
         Map<String, String> known = new TreeMap<>();
         for (Metric metric : Metric.values()) {
             // SecureNodesTest covers those of nodes with TLS.
- if (metric.section() != MetricSection.SECURITY) {
- known.put(metric.fullName(), metric.kind().name().toLowerCase(Locale.ROOT)); 
-}
+            if (metric.section() != MetricSection.SECURITY) {
+                known.put(metric.fullName(), metric.kind().name().toLowerCase(Locale.ROOT));
+            }
         }
         NewTopic again = new NewTopic("flights", PARTITIONS, 3);
         assertThrows(

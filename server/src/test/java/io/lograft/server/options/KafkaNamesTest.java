@@ -1,6 +1,5 @@
 package io.lograft.server.options;
 
-import io.lograft.proto.v1.Acl;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;

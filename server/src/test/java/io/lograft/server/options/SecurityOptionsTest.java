@@ -1,5 +1,10 @@
 package io.lograft.server.options;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -7,10 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+
 class SecurityOptionsTest {
     private static final String TLS = "tls.certificate=node.pem tls.ca=ca.pem ";
 
@@ -25,24 +27,30 @@ class SecurityOptionsTest {
         assertEquals("0.0.0.0", options.bindAddress());
         assertTrue(SecurityOptions.enforcesAcls(options));
         assertFalse(SecurityOptions.takesPlaintext(options, SecurityOptions.CLIENT_PORT));
-        assertEquals(Set.of("User:admin", "User:ops"), options.find(SecurityOptions.SUPER_USERS).orElseThrow());
+        assertEquals(
+                Set.of("User:admin", "User:ops"),
+                options.find(SecurityOptions.SUPER_USERS).orElseThrow());
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "acl.enable=true|needs tls.certificate",
-        "super.users=admin|tls.certificate is not",
-        "tls.certificate=node.pem|tls.ca is not",
-        TLS + "tls.mode=dial acl.enable=true|tls.mode=require",
-        TLS + "tls.mode=accept bind.address=0.0.0.0|allow.plaintext=true",
-        TLS + "plaintext.listeners=default bind.address=0.0.0.0|allow.plaintext=true",
-        TLS + "plaintext.listeners=old|use default, http",
-        TLS + "super.users=User:CN=admin,OU=ops|only its common name",
-        TLS + "oauth.jwks.url=https://id.example/keys|oauth.issuer is not",
-        TLS + "oauth.jwks.url=http://127.evil.example/keys|keys can be trusted from",
-        TLS + "ssl.keystore.location=k.jks|use tls.certificate"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "acl.enable=true|needs tls.certificate",
+                "super.users=admin|tls.certificate is not",
+                "tls.certificate=node.pem|tls.ca is not",
+                TLS + "tls.mode=dial acl.enable=true|tls.mode=require",
+                TLS + "tls.mode=accept bind.address=0.0.0.0|allow.plaintext=true",
+                TLS + "plaintext.listeners=default bind.address=0.0.0.0|allow.plaintext=true",
+                TLS + "plaintext.listeners=old|use default, http",
+                TLS + "super.users=User:CN=admin,OU=ops|only its common name",
+                TLS + "oauth.jwks.url=https://id.example/keys|oauth.issuer is not",
+                TLS + "oauth.jwks.url=http://127.evil.example/keys|keys can be trusted from",
+                TLS + "ssl.keystore.location=k.jks|use tls.certificate"
+            })
     void aConfigurationThatOnlyLooksSecureIsRefused(String options, String expected) {
-        String message = assertThrows(OptionsException.class, () -> read(options)).getMessage();
+        String message =
+                assertThrows(OptionsException.class, () -> read(options)).getMessage();
 
         assertTrue(message.contains(expected), message);
     }

@@ -1,14 +1,5 @@
 package io.lograft.server.security;
 
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
-import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
-import io.grpc.Status;
-import io.grpc.stub.MetadataUtils;
-import io.lograft.client.grpc.Peers;
-import java.util.concurrent.TimeUnit;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -26,6 +17,15 @@ import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.TlsChannelCredentials;
+import io.grpc.stub.MetadataUtils;
 import io.lograft.base.Address;
 import io.lograft.base.CallHandler;
 import io.lograft.base.Closed;
@@ -38,6 +38,7 @@ import io.lograft.client.ProducerRecord;
 import io.lograft.client.grpc.GrpcNet;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.client.grpc.NettyLoops;
+import io.lograft.client.grpc.Peers;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.Acl;
 import io.lograft.proto.v1.AclOperation;
@@ -46,6 +47,7 @@ import io.lograft.proto.v1.CheckAccessRequest;
 import io.lograft.proto.v1.CheckAccessResponse;
 import io.lograft.proto.v1.InitProducerRequest;
 import io.lograft.proto.v1.InitProducerResponse;
+import io.lograft.proto.v1.SecurityServiceGrpc;
 import io.lograft.security.ClientSecurity;
 import io.lograft.security.Credentials;
 import io.lograft.security.tls.CertificateAuthority;
@@ -57,9 +59,6 @@ import io.lograft.server.NodeFailure;
 import io.lograft.server.metrics.Metric;
 import io.lograft.server.metrics.MetricSection;
 import java.io.DataInputStream;
-import io.grpc.TlsChannelCredentials;
-import io.grpc.Grpc;
-import io.lograft.proto.v1.SecurityServiceGrpc;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -84,6 +83,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLParameters;
@@ -478,23 +478,40 @@ class SecureNodesTest {
         admin.admin().security().createUser("patient", "password").join();
         ClientSecurity security = ClientSecurity.tls(caFile).withPassword("patient", "password");
         await().atMost(PATIENCE).until(() -> whoAmI(security).equals("User:patient"));
-        ManagedChannel channel = Grpc.newChannelBuilderForAddress(HOST, port(1, CLIENT), TlsChannelCredentials.newBuilder().trustManager(caFile.toFile()).build()).build();
+        ManagedChannel channel = Grpc.newChannelBuilderForAddress(
+                        HOST,
+                        port(1, CLIENT),
+                        TlsChannelCredentials.newBuilder()
+                                .trustManager(caFile.toFile())
+                                .build())
+                .build();
         try {
             Metadata headers = new Metadata();
             headers.put(Peers.AUTHORIZATION, security.credentials().authorization());
             CompletableFuture<Status> ended = new CompletableFuture<>();
-            channel.newCall(SecurityServiceGrpc.getCheckAccessMethod().toBuilder().setType(MethodDescriptor.MethodType.BIDI_STREAMING).build(), CallOptions.DEFAULT).start(new ClientCall.Listener<>() {
-                @Override
-                public void onClose(Status status, Metadata trailers) {
-                    ended.complete(status);
-                }
-            }, headers);
+            channel.newCall(
+                            SecurityServiceGrpc.getCheckAccessMethod().toBuilder()
+                                    .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
+                                    .build(),
+                            CallOptions.DEFAULT)
+                    .start(
+                            new ClientCall.Listener<>() {
+                                @Override
+                                public void onClose(Status status, Metadata trailers) {
+                                    ended.complete(status);
+                                }
+                            },
+                            headers);
             // A later call on the same connection shows that the first has logged in.
-            assertTrue(SecurityServiceGrpc.newBlockingStub(channel).withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers)).checkAccess(CheckAccessRequest.getDefaultInstance()).hasError());
+            assertTrue(SecurityServiceGrpc.newBlockingStub(channel)
+                    .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+                    .checkAccess(CheckAccessRequest.getDefaultInstance())
+                    .hasError());
 
             admin.admin().security().deleteUser("patient").join();
 
-            assertEquals(Status.Code.UNAUTHENTICATED, ended.get(20, TimeUnit.SECONDS).getCode());
+            assertEquals(
+                    Status.Code.UNAUTHENTICATED, ended.get(20, TimeUnit.SECONDS).getCode());
         } finally {
             channel.shutdownNow();
         }
@@ -502,12 +519,29 @@ class SecureNodesTest {
 
     @Test
     void describingATopicShowsOnlyTheSettingsThatProducersNeed() throws Exception {
-        admin.admin().createTopic(new NewTopic("tuned", 1, 1, Map.of("retention.ms", "60000", "max.message.bytes", "5000"))).join();
-        admin.admin().security().createAcls(List.of(Acl.newBuilder().setPrincipal("User:viewer").setResourceType(AclResourceType.ACL_RESOURCE_TYPE_TOPIC)
-                .setResourceName("tuned").setOperation(AclOperation.ACL_OPERATION_DESCRIBE).build())).join();
+        admin.admin()
+                .createTopic(new NewTopic("tuned", 1, 1, Map.of("retention.ms", "60000", "max.message.bytes", "5000")))
+                .join();
+        admin.admin()
+                .security()
+                .createAcls(List.of(Acl.newBuilder()
+                        .setPrincipal("User:viewer")
+                        .setResourceType(AclResourceType.ACL_RESOURCE_TYPE_TOPIC)
+                        .setResourceName("tuned")
+                        .setOperation(AclOperation.ACL_OPERATION_DESCRIBE)
+                        .build()))
+                .join();
 
         try (LograftClient viewer = connect(asCertificate(ca.issueClient("viewer", DAY)))) {
-            await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> assertEquals(Map.of("max.message.bytes", "5000"), viewer.admin().describeTopics(List.of("tuned")).join().get(0).configs()));
+            await().atMost(PATIENCE)
+                    .ignoreExceptions()
+                    .untilAsserted(() -> assertEquals(
+                            Map.of("max.message.bytes", "5000"),
+                            viewer.admin()
+                                    .describeTopics(List.of("tuned"))
+                                    .join()
+                                    .get(0)
+                                    .configs()));
         }
     }
 

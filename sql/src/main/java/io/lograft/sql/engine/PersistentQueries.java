@@ -218,6 +218,25 @@ public final class PersistentQueries {
         }
     }
 
+    /** Cancels the jobs whose owners have lost their rights. Takes no lock: planning a user's statement can hold that for any time. */
+    public void confirmRights() {
+        for (StoredQuery query : metastore.queries.all()) {
+            Run run = runs.get(query.id());
+            JobID job = run == null ? null : run.job;
+            try {
+                if (job != null
+                        && query.active()
+                        && Optional.ofNullable(query.owner())
+                                .flatMap(objections)
+                                .isPresent()) {
+                    cluster.cancel(job);
+                }
+            } catch (RuntimeException failure) {
+                LOG.debug("cannot confirm the rights of {}; supervision reports it", query.id(), failure);
+            }
+        }
+    }
+
     /** One query's trouble must not keep the others from being supervised. */
     private static void attempt(String query, ThrowingRunnable<IOException> step) {
         try {

@@ -46,6 +46,8 @@
     <!-- The quick tests; the profile "integration" selects the others. -->
     <test.tags>!integration</test.tags>
     <skipITs>true</skipITs>
+    <!-- Tests that take minutes each; the profile "long" includes them. -->
+    <it.excluded.tags>long</it.excluded.tags>
     <!-- Test JVMs are short-lived: C2 and a concurrent collector would cost more CPU time than they save. -->
     <test.jvm.tuning>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.tuning>
 
@@ -441,6 +443,7 @@
           <version>${maven-surefire-plugin.version}</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
+            <excludedGroups>${it.excluded.tags}</excludedGroups>
             <argLine>${test.jvm.tuning} ${test.jvm.options}</argLine>
             <systemPropertyVariables>
               <lograft.root>${maven.multiModuleProjectDirectory}</lograft.root>
@@ -583,6 +586,13 @@
       </properties>
     </profile>
     <profile>
+      <!-- With "integration": also the tests that do not fit into CI's time. -->
+      <id>long</id>
+      <properties>
+        <it.excluded.tags />
+      </properties>
+    </profile>
+    <profile>
       <!-- Tests the output of the previous build, without generating, compiling or assembling it again. -->
       <id>prebuilt</id>
       <properties>
@@ -630,6 +640,7 @@
       </activation>
       <properties>
         <skipITs>false</skipITs>
+        <it.excluded.tags />
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>

@@ -89,7 +89,7 @@ final class Node {
     void start() throws NodeFailure {
         NodeOptions options = parts.options();
         warnOfPlaintext(options);
-        parts.security().ifPresent(security -> security.start(parts.metrics()));
+        parts.security().ifPresent(NodeSecurity::start);
         options.notice().ifPresent(LOG::warn);
         LOG.info("data.loops={}, {}.", options.dataLoops(), options.memory());
         try {
@@ -198,6 +198,7 @@ final class Node {
         http.add(new HttpPage("/threads", "what every thread does", ProcessPages::threads));
         NodeFigures figures = new NodeFigures(parts.metrics());
         figures.bind(parts.options());
+        parts.security().ifPresent(figures::bind);
         parts.voter().ifPresent(figures::bind);
         parts.broker().ifPresent(figures::bind);
     }

@@ -16,6 +16,7 @@ import io.lograft.server.metrics.Metric;
 import io.lograft.server.metrics.NodeMetrics;
 import io.lograft.server.metrics.RaftMetrics;
 import io.lograft.server.options.NodeOptions;
+import io.lograft.server.security.NodeSecurity;
 import io.lograft.server.store.NodeStore;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -50,6 +51,21 @@ final class NodeFigures {
         metrics.bind(Metric.PRODUCED_RECORDS, figures::producedRecords);
         metrics.bind(Metric.FETCHED_BYTES, figures::fetchedBytes);
         metrics.bind(Metric.FETCHED_RECORDS, figures::fetchedRecords);
+    }
+
+    void bind(NodeSecurity security) {
+        metrics.bindAll(Metric.CERTIFICATE_EXPIRY, into -> {
+            into.value((double) security.figures().nodeExpiry().getEpochSecond(), "node");
+            into.value((double) security.figures().caExpiry().getEpochSecond(), "ca");
+        });
+        metrics.bind(Metric.CERTIFICATE_RELOAD_FAILED, () -> security.figures().reloadFailed() ? 1 : 0);
+        metrics.bind(Metric.TLS_REFUSALS, () -> security.figures().refusedConnections());
+        metrics.bindAll(Metric.LOGINS, into -> {
+            into.value((double) security.figures().audit().logins(), "success");
+            into.value((double) security.figures().audit().failedLogins(), "failure");
+        });
+        metrics.bind(Metric.DENIALS, () -> security.figures().audit().denials());
+        metrics.bind(Metric.AUDIT_DROPPED, () -> security.figures().audit().dropped());
     }
 
     void bind(GroupCoordinator groups) {

@@ -8,13 +8,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Which cluster a command talks to, and how it logs in; {@link Target#resolve} supplies the defaults. */
+@NullMarked
 public final class ConnectionOptions {
     @Option(
             names = {"-b", "--bootstrap-server"},
@@ -22,33 +26,40 @@ public final class ConnectionOptions {
             description =
                     "Bootstrap servers. Default, in order: --profile, --command-config, $LOGRAFT_BOOTSTRAP_SERVER, "
                             + "the profile $LOGRAFT_PROFILE, the cluster started by `lograft up`, localhost:9092.")
-    private String servers;
+    private @Nullable String servers;
 
     @Option(
             names = "--profile",
             paramLabel = "NAME",
             completionCandidates = ProfileNames.class,
             description = "Connection profile to use; see `lograft profile --help`.")
-    private String profile;
+    private @Nullable String profile;
 
     @Option(
             names = "--command-config",
             paramLabel = "FILE",
             description = "Kafka client properties with the TLS and login settings. Default, in order: the profile's, "
                     + "$LOGRAFT_COMMAND_CONFIG, those of `lograft up --secure` if no server is named.")
-    private Path commandConfig;
+    private @Nullable Path commandConfig;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    private Target target;
+    private @Nullable CommandConfig given;
+    private @Nullable Target target;
 
-    /** Resolved once, since the file may be a pipe. */
+    /** Read once, since the file may be a pipe. */
+    private @Nullable CommandConfig given() throws IOException {
+        if (given == null && commandConfig != null) {
+            given = CommandConfig.read(commandConfig);
+        }
+        return given;
+    }
+
     public Target resolved() throws IOException {
         if (target == null) {
             try {
-                target = Target.resolve(
-                        servers, profile, commandConfig == null ? null : CommandConfig.read(commandConfig));
+                target = Target.resolve(servers, profile, given());
             } catch (IllegalArgumentException invalid) {
                 throw new ParameterException(command.commandLine(), invalid.getMessage());
             }
@@ -71,17 +82,15 @@ public final class ConnectionOptions {
 
     /** Sets a service's {@code bootstrap.servers} and, after the prefix, its security properties. Only flags override its own. */
     public void applyTo(Map<String, String> settings, String prefix) throws IOException {
-        CommandConfig config;
+        CommandConfig config = Objects.requireNonNullElse(given(), CommandConfig.NONE);
         if (!settings.containsKey("bootstrap.servers")
                 || servers != null
                 || profile != null
-                || (commandConfig != null && CommandConfig.read(commandConfig).servers() != null)) {
+                || config.servers() != null) {
             settings.put(
                     "bootstrap.servers",
                     addresses().stream().map(Address::toString).collect(Collectors.joining(",")));
             config = resolved().config();
-        } else {
-            config = commandConfig == null ? CommandConfig.NONE : CommandConfig.read(commandConfig);
         }
         if (commandConfig != null || profile != null || !settings.containsKey(prefix + "security.protocol")) {
             if (!config.securityProperties().isEmpty()) {
@@ -95,7 +104,7 @@ public final class ConnectionOptions {
     /** The addresses of a comma-separated list; IllegalArgumentException if it names none, or one is malformed. */
     public static List<Address> addresses(String list) {
         List<Address> addresses = new ArrayList<>();
-        for (String text : list.split(",")) {
+        for (String text : list.split(",", -1)) {
             if (!text.isBlank()) {
                 addresses.add(Address.parse(text.strip()));
             }

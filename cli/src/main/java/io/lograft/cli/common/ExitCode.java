@@ -1,8 +1,10 @@
 package io.lograft.cli.common;
 
 import io.lograft.base.ErrorCode;
+import org.jspecify.annotations.NullMarked;
 
 /** What a command tells the shell. The numbers are a contract. */
+@NullMarked
 public final class ExitCode {
     public static final int DONE = 0;
     public static final int FAILED = 1;

@@ -18,7 +18,7 @@ final class Secrets {
             PRIVATE_KEY,
             Pattern.compile(
                     "(?i)((?:password|passphrase|secret|token|credentials?|(?:stored|server)_?key)[\"']?\\s*[=:]\\s*)"
-                            + "(?:\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'[^'\\n]*'|\\S+)"),
+                            + "(?:\"(?:\\\\.|[^\"\\\\\\n])*\"|'[^'\\n]*'|\\S+)"),
             Pattern.compile("(?i)(authorization[\"']?\\s*[=:]\\s*[\"']?(?:basic|bearer) )\\S+"),
             Pattern.compile("(?i)(jaas[._]config\\s*[=:][ \\t]*)(?:.*\\\\\\r?\\n)*.*"),
             Pattern.compile("(://[^\\s/:@]+:)[^\\s/]+@"));

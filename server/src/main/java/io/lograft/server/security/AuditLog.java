@@ -23,8 +23,6 @@ import io.lograft.proto.v1.AclOperation;
 import io.lograft.proto.v1.AclResourceType;
 import io.lograft.proto.v1.AlterUserRequest;
 import io.lograft.proto.v1.CommitOffsetsRequest;
-import io.lograft.server.metrics.Metric;
-import io.lograft.server.metrics.NodeMetrics;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -75,13 +73,8 @@ public final class AuditLog implements Audit, LoginAudit {
         this.clock = clock;
     }
 
-    void bindTo(NodeMetrics metrics) {
-        metrics.bindAll(Metric.LOGINS, into -> {
-            into.value(logins.doubleValue(), "success");
-            into.value(failedLogins.doubleValue(), "failure");
-        });
-        metrics.bind(Metric.DENIALS, denials::sum);
-        metrics.bind(Metric.AUDIT_DROPPED, writer::dropped);
+    SecurityFigures.Events events() {
+        return new SecurityFigures.Events(logins.sum(), failedLogins.sum(), denials.sum(), writer.dropped());
     }
 
     @Override

@@ -4,11 +4,8 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.security.tls.Certificates;
 import io.lograft.security.tls.KeyFile;
-import io.lograft.security.tls.KeyMaterial;
 import io.lograft.security.tls.Tls;
 import io.lograft.security.tls.TlsFiles;
-import io.lograft.server.metrics.Metric;
-import io.lograft.server.metrics.NodeMetrics;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.Option;
 import io.lograft.server.options.SecurityOptions;
@@ -71,13 +68,11 @@ final class NodeCertificates {
         return tls;
     }
 
-    void start(NodeMetrics metrics) {
-        metrics.bindAll(Metric.CERTIFICATE_EXPIRY, into -> {
-            KeyMaterial material = tls.material();
-            into.value((double) Certificates.expiry(material.chain().get(0)).getEpochSecond(), "node");
-            into.value((double) material.issuersExpiry().getEpochSecond(), "ca");
-        });
-        metrics.bind(Metric.CERTIFICATE_RELOAD_FAILED, () -> stale ? 1 : 0);
+    boolean isStale() {
+        return stale;
+    }
+
+    void start() {
         log("Using");
         var unused =
                 thread.scheduleWithFixedDelay(this::check, CHECK_INTERVAL_MS, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);

@@ -20,11 +20,11 @@ import io.lograft.metadata.image.ClusterImage;
 import io.lograft.proto.v1.AclOperation;
 import io.lograft.proto.v1.AclResourceType;
 import io.lograft.security.ClientSecurity;
+import io.lograft.security.tls.Certificates;
+import io.lograft.security.tls.KeyMaterial;
 import io.lograft.security.tls.NodeSubject;
 import io.lograft.security.tls.NodeTls;
 import io.lograft.security.tls.TlsMode;
-import io.lograft.server.metrics.Metric;
-import io.lograft.server.metrics.NodeMetrics;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.SecurityOptions;
 import java.security.cert.X509Certificate;
@@ -81,10 +81,18 @@ public final class NodeSecurity {
                 audit);
     }
 
-    public void start(NodeMetrics metrics) {
-        certificates.start(metrics);
-        audit.bindTo(metrics);
-        metrics.bind(Metric.TLS_REFUSALS, refusedConnections::sum);
+    public void start() {
+        certificates.start();
+    }
+
+    public SecurityFigures figures() {
+        KeyMaterial material = certificates.tls().material();
+        return new SecurityFigures(
+                Certificates.expiry(material.chain().get(0)),
+                material.issuersExpiry(),
+                certificates.isStale(),
+                refusedConnections.sum(),
+                audit.events());
     }
 
     public NodeTls nodes() {

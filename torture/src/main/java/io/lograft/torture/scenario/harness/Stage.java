@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Where a scenario is performed.
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
  * @param directory its own, empty at first
  * @param progress told, a line at a time, what happens
  */
+@NullMarked
 public record Stage(Settings settings, BrokerUnderTest broker, Path directory, Clock clock, Consumer<String> progress) {
     /** A cluster on loopback ports for a scenario that has its own load; it is secure if the run is. */
     public LocalCluster localCluster(int size, NodeCommand command, Map<String, String> options, Await await)

@@ -27,7 +27,7 @@ public final class SecurityOptions {
     public static final Option<Path> CERTIFICATE = Option.derived(
             "tls.certificate",
             OptionTypes.file(),
-            "none: no TLS and no logins",
+            "none, which means plaintext",
             "This node's certificate chain, in PEM or PKCS#12. Setting it turns on TLS and logins on all ports. The TLS files are reloaded when they change.");
     public static final Option<Path> KEY =
             Option.derived("tls.key", OptionTypes.file(), "tls.certificate", "The certificate's private key.");
@@ -82,7 +82,7 @@ public final class SecurityOptions {
     public static final Option<URI> JWKS_URL = Option.derived(
             "oauth.jwks.url",
             OptionTypes.of("url", "https:, file:, or http: on loopback", "", SecurityOptions::url),
-            "none: tokens are refused",
+            "none, so tokens are refused",
             "The keys that sign OAuth bearer tokens.");
     public static final Option<Path> JWKS_CA = Option.derived(
             "oauth.jwks.ca",

@@ -84,6 +84,26 @@ class RequestChainTest {
     }
 
     @Test
+    void aPausedProducerIsReadAgainWhenItsPauseIsOver() {
+        bench.quotas = (caller, kind, bytes) -> {
+            caller.pacer().pause(1_000);
+            return true;
+        };
+        bench.serve();
+        var client = bench.open(Rpc.PRODUCE);
+        ProduceRequest request = ProduceRequest.newBuilder().setTimeoutMs(1_000)
+                .addBatches(PartitionBatch.newBuilder().setTopicId(TOPIC).setBatch(ByteString.copyFrom(new byte[100]))).build();
+        client.say(request);
+        client.say(request);
+        bench.scheduler.runFor(800);
+        assertEquals(1, bench.dataPlane.produced.size());
+
+        bench.scheduler.runFor(200);
+
+        assertEquals(2, bench.dataPlane.produced.size());
+    }
+
+    @Test
     void aDeniedTopicFailsOnlyItsOwnBatch() {
         TopicId other = new TopicId(1, 2);
         bench.authorizer = (caller, kind, resource) -> resource.equals(new Resource.TopicById(other));

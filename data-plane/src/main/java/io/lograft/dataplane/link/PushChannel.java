@@ -165,7 +165,10 @@ final class PushChannel implements OfferAnswers, PushTarget {
             dataAppended();
         }
         outbox.release(released);
-        source.onAck(leaderEpoch, positionOffset);
+        // Releasing starts waiting reads, and this channel's own can end it.
+        if (step == Step.ATTACHED) {
+            source.onAck(leaderEpoch, positionOffset);
+        }
     }
 
     void onStalled(ErrorCode code, String message) {
@@ -298,7 +301,7 @@ final class PushChannel implements OfferAnswers, PushTarget {
     }
 
     private void dataAppendedIfAny() {
-        if (nextOffset < source.log().endOffset()) {
+        if (step == Step.ATTACHED && nextOffset < source.log().endOffset()) {
             dataAppended();
         }
     }

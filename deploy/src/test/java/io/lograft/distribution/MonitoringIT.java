@@ -116,6 +116,8 @@ final class MonitoringIT {
         for (Path dashboard : WatchedMetrics.dashboards(monitoring)) {
             wanted.addAll(WatchedMetrics.ofDashboard(dashboard));
         }
+        // This cluster has no TLS; SecureNodesTest finds it on a node's page.
+        wanted.remove("lograft_tls_certificate_expiry_timestamp_seconds");
         awaitAll(wanted, prometheus::names);
     }
 

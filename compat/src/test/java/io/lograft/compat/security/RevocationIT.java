@@ -232,6 +232,9 @@ class RevocationIT {
             cluster.grant("watcher", "Describe topic classic");
             assertEquals(1, shown.call());
 
+            // Leaves a read parked at the end of the partition.
+            consumer.position(consumer.assignment().iterator().next());
+            consumer.poll(Duration.ofSeconds(1));
             cluster.revoke("old", "Read topic classic");
             assertThrows(TopicAuthorizationException.class, () -> consumer.poll(LIMIT));
             // Closing can report the same error again.

@@ -9,6 +9,7 @@ import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.Route;
 import io.lograft.kafka.request.TopicRef;
 import io.lograft.kafka.wire.KafkaApi;
+import io.lograft.metadata.image.AclTable;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -47,6 +48,7 @@ public final class FetchSession implements ConnectionState {
     private int nextEpoch;
     private boolean byId;
     private boolean readCommitted;
+    private AclTable acls = AclTable.EMPTY;
 
     private FetchSession(ClientConnection connection) {
         this.memory = connection.broker().memory();
@@ -71,8 +73,11 @@ public final class FetchSession implements ConnectionState {
             return CompletableFuture.completedFuture(new FetchResponseData().setErrorCode(request.error(error)));
         }
         byId = usesIds;
-        if (readCommitted != (message.isolationLevel() != 0)) {
-            readCommitted = !readCommitted;
+        // A parked read was authorized when it started, so after a change of ACLs all start again.
+        AclTable current = request.image().security().acls();
+        if (readCommitted != (message.isolationLevel() != 0) || !current.isSameVersion(acls)) {
+            readCommitted = message.isolationLevel() != 0;
+            acls = current;
             partitions.values().forEach(this::rewind);
         }
         Set<SessionPartition> listed = update(message, full);

@@ -88,6 +88,12 @@ public final class AclTable {
                 newSize);
     }
 
+    /** Whether no change lies between the two. Takes constant time, unlike {@link #equals}. */
+    @SuppressWarnings("ReferenceEquality") // An unchanged table is the same object in the next image.
+    public boolean isSameVersion(AclTable other) {
+        return this == other;
+    }
+
     public int size() {
         return size;
     }

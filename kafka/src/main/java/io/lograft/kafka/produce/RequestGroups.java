@@ -25,8 +25,8 @@ final class RequestGroups {
     /** A group of this size gains little from growing. */
     static final int GROUP_BYTES_MAX = 1 << 20;
 
-    /** Kafka's default {@code linger.ms}. */
-    static final long WAIT_MS_MAX = 5;
+    /** Only bounds the wait after a stall, which inflates both the latency and the age of records. */
+    static final long WAIT_MS_MAX = 20;
 
     /** A producer that keeps up sends young records, and waiting would be a large part of their latency. */
     static final int AGE_PER_WAIT = 20;

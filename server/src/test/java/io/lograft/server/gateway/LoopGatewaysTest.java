@@ -1,5 +1,7 @@
 package io.lograft.server.gateway;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.lograft.base.Address;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Net;
@@ -11,14 +13,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+
 class LoopGatewaysTest {
     private final SimScheduler scheduler = new SimScheduler(1);
     private final SimNode node = new SimNode(scheduler, "node");
     private final EventLoop loop = node.newDataLoop("data");
     private final Net net = new SimNetwork(scheduler, message -> 0).net(node);
-    private final GatewaySettings settings = new GatewaySettings(List.of(new Address("node", 9093)), 1 << 20, new MemoryPool(1 << 20), 1 << 20);
-    private final LoopGateways gateways = new LoopGateways(identity -> new LoopGateway(settings, net, loop, node.rng("gateway")), node.clock());
+    private final GatewaySettings settings =
+            new GatewaySettings(List.of(new Address("node", 9093)), 1 << 20, new MemoryPool(1 << 20), 1 << 20);
+    private final LoopGateways gateways =
+            new LoopGateways(identity -> new LoopGateway(settings, net, loop, node.rng("gateway")), node.clock());
 
     private static LoopGateways.Identity user(int number) {
         return new LoopGateways.Identity("user" + number, "10.0.0.1");

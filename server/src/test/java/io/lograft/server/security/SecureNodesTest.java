@@ -1,6 +1,5 @@
 package io.lograft.server.security;
 
-import org.junit.jupiter.api.Tag;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -25,7 +24,13 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.grpc.StatusException;
 import io.grpc.TlsChannelCredentials;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse;
+import io.grpc.health.v1.HealthGrpc;
+import io.grpc.reflection.v1.ServerReflectionGrpc;
+import io.grpc.reflection.v1.ServerReflectionRequest;
 import io.grpc.stub.MetadataUtils;
 import io.lograft.base.Address;
 import io.lograft.base.CallHandler;
@@ -60,19 +65,6 @@ import io.lograft.server.NodeFailure;
 import io.lograft.server.metrics.Metric;
 import io.lograft.server.metrics.MetricSection;
 import java.io.DataInputStream;
-import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
-import javax.security.auth.login.AppConfigurationEntry;
-import javax.security.auth.callback.Callback;
-import javax.security.auth.callback.UnsupportedCallbackException;
-import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
-import org.apache.kafka.common.security.oauthbearer.internals.secured.BasicOAuthBearerToken;
-import io.grpc.health.v1.HealthCheckRequest;
-import io.grpc.health.v1.HealthCheckResponse;
-import io.grpc.health.v1.HealthGrpc;
-import io.grpc.reflection.v1.ServerReflectionGrpc;
-import io.grpc.reflection.v1.ServerReflectionRequest;
-import io.grpc.StatusException;
-
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -102,12 +94,19 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import javax.security.auth.callback.Callback;
+import javax.security.auth.callback.UnsupportedCallbackException;
+import javax.security.auth.login.AppConfigurationEntry;
 import org.apache.kafka.clients.admin.AdminClient;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
+import org.apache.kafka.common.security.oauthbearer.internals.secured.BasicOAuthBearerToken;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -576,8 +575,13 @@ class SecureNodesTest {
             }
             long nowMs = System.currentTimeMillis() / 1_000 * 1_000;
             try {
-                String header = test.asToken(test.claims().expirationTime(Date.from(Instant.ofEpochMilli(nowMs + 4_000))), test.tokenKey).credentials().authorization();
-                callback.token(new BasicOAuthBearerToken(header.substring("Bearer ".length()), Set.of(), nowMs + 4_000, "robot", nowMs));
+                String header = test.asToken(
+                                test.claims().expirationTime(Date.from(Instant.ofEpochMilli(nowMs + 4_000))),
+                                test.tokenKey)
+                        .credentials()
+                        .authorization();
+                callback.token(new BasicOAuthBearerToken(
+                        header.substring("Bearer ".length()), Set.of(), nowMs + 4_000, "robot", nowMs));
             } catch (Exception failed) {
                 throw new IOException(failed);
             }
@@ -590,11 +594,28 @@ class SecureNodesTest {
     @Test
     void kafkasClientRenewsItsTokenOnAnOpenConnection() {
         Map<String, Object> properties = kafka("OAUTHBEARER", "", "");
-        properties.putAll(Map.of("sasl.jaas.config", "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;", "sasl.login.callback.handler.class", ShortTokens.class,
-                "sasl.login.refresh.min.period.seconds", "0", "sasl.login.refresh.buffer.seconds", "0", "sasl.login.refresh.window.factor", "0.5", "test", this));
+        properties.putAll(Map.of(
+                "sasl.jaas.config",
+                "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;",
+                "sasl.login.callback.handler.class",
+                ShortTokens.class,
+                "sasl.login.refresh.min.period.seconds",
+                "0",
+                "sasl.login.refresh.buffer.seconds",
+                "0",
+                "sasl.login.refresh.window.factor",
+                "0.5",
+                "test",
+                this));
         try (AdminClient robot = AdminClient.create(properties)) {
-            await().atMost(PATIENCE).ignoreExceptions().until(() -> !robot.describeCluster().nodes().get().isEmpty()
-                    && robot.metrics().entrySet().stream().anyMatch(metric -> metric.getKey().name().equals("successful-reauthentication-total") && (double) metric.getValue().metricValue() > 0));
+            await().atMost(PATIENCE)
+                    .ignoreExceptions()
+                    .until(() -> !robot.describeCluster().nodes().get().isEmpty()
+                            && robot.metrics().entrySet().stream()
+                                    .anyMatch(metric -> metric.getKey()
+                                                    .name()
+                                                    .equals("successful-reauthentication-total")
+                                            && (double) metric.getValue().metricValue() > 0));
         }
     }
 
@@ -602,27 +623,50 @@ class SecureNodesTest {
     void aConnectionEndsWhenItsCertificateExpires() throws Exception {
         await().atMost(PATIENCE).ignoreExceptions().pollInSameThread().untilAsserted(() -> {
             CertifiedKey brief = ca.issueClient("brief", Duration.ofSeconds(3));
-            try (SSLSocket socket = (SSLSocket) asCertificate(brief).tls().context().getSocketFactory().createSocket(HOST, port(1, CLIENT))) {
+            try (SSLSocket socket = (SSLSocket)
+                    asCertificate(brief).tls().context().getSocketFactory().createSocket(HOST, port(1, CLIENT))) {
                 socket.setSoTimeout(20_000);
-                socket.getOutputStream().write(HexFormat.of().parseHex("0000000a" + "0012" + "0000" + "00000001" + "ffff"));
+                socket.getOutputStream()
+                        .write(HexFormat.of().parseHex("0000000a" + "0012" + "0000" + "00000001" + "ffff"));
 
-                assertTrue(socket.getInputStream().readAllBytes().length > 0, "ApiVersions is answered, and then the stream ends");
+                assertTrue(
+                        socket.getInputStream().readAllBytes().length > 0,
+                        "ApiVersions is answered, and then the stream ends");
             }
         });
     }
 
     @Test
     void healthNeedsNoLoginAndReflectionDoes() throws Exception {
-        ManagedChannel channel = Grpc.newChannelBuilderForAddress(HOST, port(1, CLIENT), TlsChannelCredentials.newBuilder().trustManager(caFile.toFile()).build()).build();
+        ManagedChannel channel = Grpc.newChannelBuilderForAddress(
+                        HOST,
+                        port(1, CLIENT),
+                        TlsChannelCredentials.newBuilder()
+                                .trustManager(caFile.toFile())
+                                .build())
+                .build();
         try {
-            assertEquals(HealthCheckResponse.ServingStatus.SERVING, HealthGrpc.newBlockingStub(channel).check(HealthCheckRequest.getDefaultInstance()).getStatus());
+            assertEquals(
+                    HealthCheckResponse.ServingStatus.SERVING,
+                    HealthGrpc.newBlockingStub(channel)
+                            .check(HealthCheckRequest.getDefaultInstance())
+                            .getStatus());
             var anonymous = ServerReflectionGrpc.newBlockingV2Stub(channel).serverReflectionInfo();
-            assertEquals(Status.Code.UNAUTHENTICATED, assertThrows(StatusException.class, anonymous::read).getStatus().getCode());
+            assertEquals(
+                    Status.Code.UNAUTHENTICATED,
+                    assertThrows(StatusException.class, anonymous::read)
+                            .getStatus()
+                            .getCode());
 
             Metadata headers = new Metadata();
-            headers.put(Peers.AUTHORIZATION, Credentials.password("alice", "s3cret-ä").authorization());
-            var alice = ServerReflectionGrpc.newBlockingV2Stub(channel).withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers)).serverReflectionInfo();
-            assertTrue(alice.write(ServerReflectionRequest.newBuilder().setListServices("").build()));
+            headers.put(
+                    Peers.AUTHORIZATION,
+                    Credentials.password("alice", "s3cret-ä").authorization());
+            var alice = ServerReflectionGrpc.newBlockingV2Stub(channel)
+                    .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+                    .serverReflectionInfo();
+            assertTrue(alice.write(
+                    ServerReflectionRequest.newBuilder().setListServices("").build()));
             assertContains("lograft.v1.SecurityService", alice.read().toString());
         } finally {
             channel.shutdownNow();

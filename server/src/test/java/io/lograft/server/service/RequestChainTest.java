@@ -91,8 +91,10 @@ class RequestChainTest {
         };
         bench.serve();
         var client = bench.open(Rpc.PRODUCE);
-        ProduceRequest request = ProduceRequest.newBuilder().setTimeoutMs(1_000)
-                .addBatches(PartitionBatch.newBuilder().setTopicId(TOPIC).setBatch(ByteString.copyFrom(new byte[100]))).build();
+        ProduceRequest request = ProduceRequest.newBuilder()
+                .setTimeoutMs(1_000)
+                .addBatches(PartitionBatch.newBuilder().setTopicId(TOPIC).setBatch(ByteString.copyFrom(new byte[100])))
+                .build();
         client.say(request);
         client.say(request);
         bench.scheduler.runFor(800);

@@ -44,6 +44,17 @@ lograft --help >/dev/null
 lograft --version >/dev/null
 lograft down --data "$cluster" --wipe
 
+# TLS, logins and ACLs, and a restart.
+lograft up --secure --data "$cluster" --base-port "$base_port"
+admin=$(lograft status --data "$cluster" --output json | sed -n 's/.*"adminConfig" *: *"\([^"]*\)".*/\1/p')
+lograft topic create classes --partitions 6 --command-config "$admin"
+lograft acl grant --user reader --topic classes --operation read --command-config "$admin"
+printf 'v\n' | lograft produce classes --command-config "$admin"
+lograft down --data "$cluster"
+lograft up --secure --data "$cluster" --base-port "$base_port"
+lograft consume classes --from-beginning --exit-at-end --group classes --command-config "$admin" >/dev/null
+lograft down --data "$cluster" --wipe
+
 # Plain names only: lines for lambdas and custom class loaders ("@…", "… source: …") fit one version of Java only.
 cat "$work"/*.lst | grep -v '^[@#]' | grep -v ' source: ' | sed 's/ id: [0-9]*$//' | LC_ALL=C sort -u >"$work/classes"
 mv "$work/classes" "$list"

@@ -22,6 +22,11 @@ public interface Disk {
     /** Creates the directory and its missing parents, and syncs the parents of what it created. */
     void createDirectories(Path directory) throws IOException;
 
+    /** Creates a directory in an existing one; durable after {@link #syncDirectory} of that parent. */
+    default void createDirectory(Path directory) throws IOException {
+        createDirectories(directory);
+    }
+
     /** Names (not paths) of the directory's entries, sorted. */
     List<String> list(Path directory) throws IOException;
 

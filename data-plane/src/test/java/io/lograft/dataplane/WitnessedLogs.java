@@ -113,6 +113,11 @@ public final class WitnessedLogs implements LogStore {
     }
 
     @Override
+    public void enableJournal(int fileBytes) {
+        real.enableJournal(fileBytes);
+    }
+
+    @Override
     public void setAside(TopicIdPartition id) {
         forget(id);
         real.setAside(id);

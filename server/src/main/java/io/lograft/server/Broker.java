@@ -11,6 +11,7 @@ import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.KafkaTimeouts;
 import io.lograft.dataplane.log.LogStore;
+import io.lograft.dataplane.log.journal.Journal;
 import io.lograft.metadata.identity.Voter;
 import io.lograft.metadata.session.BrokerProfile;
 import io.lograft.metadata.session.BrokerSession;
@@ -21,6 +22,7 @@ import io.lograft.server.bridge.CatchUpFeed;
 import io.lograft.server.bridge.ControllerMailbox;
 import io.lograft.server.bridge.DataPlaneFeed;
 import io.lograft.server.bridge.DeferredServices;
+import io.lograft.server.bridge.JournalSwitch;
 import io.lograft.server.bridge.ListenerPublisher;
 import io.lograft.server.bridge.RecoveredReplicas;
 import io.lograft.server.bridge.TopicCatalogFeed;
@@ -173,6 +175,8 @@ final class Broker {
                 session.ready();
             }
         });
+        JournalSwitch journal = new JournalSwitch(store, Journal.DEFAULT_FILE_BYTES);
+        view.watch(journal, journal::begin);
         // Groups first: a new coordinator must not know fewer topics than the one before it.
         TopicCatalogFeed topics = new TopicCatalogFeed(made.groups()::apply);
         view.watch(topics, topics::begin);

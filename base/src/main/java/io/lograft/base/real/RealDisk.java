@@ -87,6 +87,15 @@ public final class RealDisk implements Disk {
     }
 
     @Override
+    public void createDirectory(Path directory) throws IOException {
+        try {
+            Files.createDirectory(directory);
+        } catch (FileSystemException e) {
+            throw SpaceErrors.recognised(e, directory);
+        }
+    }
+
+    @Override
     public List<String> list(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.map(entry -> entry.getFileName().toString()).sorted().toList();

@@ -202,6 +202,20 @@ public final class SimDisk implements Disk {
     }
 
     @Override
+    public void createDirectory(Path directory) throws IOException {
+        begin("createDirectory", directory, false);
+        SimDirectory parent = directory(directory.getParent());
+        if (parent.get(name(directory)) != null) {
+            throw new FileAlreadyExistsException(directory.toString());
+        }
+        faults.check(SimDiskFaults.Kind.WRITE, directory);
+        if (used >= faults.capacity()) {
+            throw full(directory);
+        }
+        parent.put(name(directory), new SimDirectory(scheduler));
+    }
+
+    @Override
     public List<String> list(Path directory) throws IOException {
         begin("list", directory, false);
         faults.checkHandle(directory);

@@ -1,6 +1,7 @@
 package io.lograft.dataplane.inspect;
 
 import io.lograft.base.Disk;
+import io.lograft.dataplane.log.BootId;
 import io.lograft.dataplane.log.store.StoredFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -97,6 +98,11 @@ public final class LogVerify {
                 found(path, FindingKind.MISSING, "the directory has no state");
             } else if (state.phase().equals("failed")) {
                 found(path, FindingKind.STATE, "the disk was given up: " + state.detail());
+            } else if (state.journal() && (state.bootId().isEmpty() || !state.bootId().equals(BootId.read(disk)))) {
+                found(
+                        path,
+                        FindingKind.STATE,
+                        "the journal may hold batches that the segments lack; start the node, shut it down gracefully, and verify again");
             }
         } catch (IOException unreadable) {
             found(path, FindingKind.STATE, unreadable.getMessage());

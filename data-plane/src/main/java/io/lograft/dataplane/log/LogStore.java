@@ -47,6 +47,9 @@ public interface LogStore {
      */
     void repair(TopicIdPartition id, Runnable done);
 
+    /** Lets small appends share syncs through journal files of this size. Only for a cluster whose feature level allows it. */
+    default void enableJournal(int fileBytes) {}
+
     /** Renames the data of a replica that metadata does not know to stray; it is deleted a day later. */
     void setAside(TopicIdPartition id);
 

@@ -15,9 +15,12 @@ import java.util.Map;
 
 /** Finds batches in what a power cut would leave of the logs on a simulated disk, whatever the logs say of themselves. */
 public final class DurableBatches {
-    private final SimDisk disk;
+    private static final int RECENT_GROUPS = 6;
+
+ private final SimDisk disk;
     private final Path dataDirectory;
     private final Map<TopicIdPartition, Place> latest = new HashMap<>();
+    private final DurableJournal journal;
     private final RecordBatch view = new RecordBatch();
 
     /** Where a batch was found; the next one is probably right behind it. */
@@ -28,6 +31,7 @@ public final class DurableBatches {
     public DurableBatches(SimDisk disk, Path dataDirectory) {
         this.disk = disk;
         this.dataDirectory = dataDirectory;
+        this.journal = new DurableJournal(disk, dataDirectory);
     }
 
     /** A batch in a partition's directory. */
@@ -48,9 +52,17 @@ public final class DurableBatches {
                 .distinct()
                 .forEach(directory -> disk.durableFiles(directory).forEach((name, file) -> {
                     if (name.endsWith(LogFiles.LOG_SUFFIX)) {
-                        addAll(directory.getFileName().toString(), file, found);
+                        addAll(directory.getFileName().toString(), file, SegmentHeader.BYTES, found);
                     }
                 }));
+        var journaled = journal.batches(id -> true, Integer.MAX_VALUE);
+        disk.files().keySet().stream()
+                .map(file -> String.valueOf(file.getParent().getFileName()))
+                .filter(name -> name.endsWith(suffix))
+                .distinct()
+                .forEach(name -> journaled
+                        .getOrDefault(PartitionDirectory.parse(name), List.of())
+                        .forEach(run -> addAll(name, run, 0, found)));
         return found;
     }
 
@@ -62,7 +74,7 @@ public final class DurableBatches {
             text.append(name).append(' ').append(file.remaining()).append(" bytes");
             if (name.endsWith(LogFiles.LOG_SUFFIX)) {
                 List<Held> all = new ArrayList<>();
-                addAll("", file, all);
+                addAll("", file, SegmentHeader.BYTES, all);
                 text.append(all.isEmpty() ? ", no batch" : ", last " + all.get(all.size() - 1));
             }
             text.append("; ");
@@ -70,8 +82,8 @@ public final class DurableBatches {
         return text.toString();
     }
 
-    private void addAll(String directory, ByteBuffer file, List<Held> to) {
-        for (int at = SegmentHeader.BYTES; RecordBatch.isComplete(file, at); at += RecordBatch.sizeAt(file, at)) {
+    private void addAll(String directory, ByteBuffer file, int from, List<Held> to) {
+        for (int at = from; RecordBatch.isComplete(file, at); at += RecordBatch.sizeAt(file, at)) {
             view.wrap(file, at);
             to.add(new Held(directory, view.baseOffset(), view.leaderEpoch(), view.crc()));
         }
@@ -96,7 +108,14 @@ public final class DurableBatches {
                 return true;
             }
         }
-        return false;
+        Held sought = new Held("", baseOffset, epoch, crc);
+        return !files.isEmpty() && (isJournaled(id, sought, RECENT_GROUPS) || isJournaled(id, sought, Integer.MAX_VALUE));
+    }
+
+    private boolean isJournaled(TopicIdPartition id, Held sought, int groups) {
+        List<Held> journaled = new ArrayList<>();
+        journal.batches(id::equals, groups).getOrDefault(id, List.of()).forEach(run -> addAll("", run, 0, journaled));
+        return journaled.contains(sought);
     }
 
     private boolean find(TopicIdPartition id, String name, ByteBuffer file, int from, Sought batch) {

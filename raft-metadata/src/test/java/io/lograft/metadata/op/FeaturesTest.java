@@ -118,7 +118,7 @@ class FeaturesTest {
     void aBrokerThatDroppedTheLevelIsToldToRaiseItFirst() {
         Register later = cluster.registration(1, "").toBuilder()
                 .setOldestFeatureLevel(5)
-                .setNewestFeatureLevel(7)
+                .setNewestFeatureLevel(FeatureLevel.NEWEST.number())
                 .build();
         Outcome refused = register(later);
         assertEquals(ErrorCode.UNSUPPORTED_VERSION, refused.code());

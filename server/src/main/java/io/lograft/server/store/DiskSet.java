@@ -122,6 +122,11 @@ final class DiskSet implements LogStore {
     }
 
     @Override
+    public void enableJournal(int fileBytes) {
+        disks.forEach(disk -> disk.enableJournal(fileBytes));
+    }
+
+    @Override
     public void setAside(TopicIdPartition id) {
         DiskLogs disk = home.remove(id);
         if (disk != null) {

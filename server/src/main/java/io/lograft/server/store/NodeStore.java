@@ -21,6 +21,7 @@ import io.lograft.server.dir.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -110,12 +111,14 @@ public final class NodeStore {
         int number = disks.size();
         LoopThread io = new LoopThread("disk-" + number, clock, fatal);
         loops.add(io);
+        LoopThread journal = new LoopThread("journal-" + number, clock, fatal);
+        loops.add(journal);
         ThreadWorkerPool flusher = new ThreadWorkerPool("flush-" + number, FLUSHERS, fatal);
         flushers.add(flusher);
         disks.add(DiskLogs.open(
                 options,
                 disk,
-                new DiskThreads(io, flusher, readers, repairer, background),
+                new DiskThreads(io, flusher, readers, repairer, background, journal),
                 tailCache,
                 rng,
                 this::onDiskFailed));
@@ -181,11 +184,21 @@ public final class NodeStore {
         CountDownLatch left = new CountDownLatch(disks.size());
         disks.forEach(logs -> logs.close(left::countDown));
         try {
-            left.await(CLOSE_MS, TimeUnit.MILLISECONDS);
+            // Syncing the segments of thousands of partitions takes long. Waits as long as that goes on.
+            long syncs;
+            do {
+                syncs = syncs();
+            } while (!left.await(CLOSE_MS, TimeUnit.MILLISECONDS) && syncs() > syncs);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
         stopThreads();
+    }
+
+    private long syncs() {
+        return disks.stream()
+                .flatMapToLong(disk -> Arrays.stream(disk.syncs().counts()))
+                .sum();
     }
 
     /** Closing thousands of logs takes long. Waits as long as their number keeps falling. */

@@ -70,7 +70,8 @@ final class SimulatedDisk {
                 node.newPool("flushers", 3),
                 node.newPool("readers", 2),
                 node.newPool("repair", 1),
-                node.newLoop("background"));
+                node.newLoop("background"),
+                node.newLoop("journal"));
         DiskLogsOptions options = new DiskLogsOptions(
                 DIRECTORY,
                 directoryId,
@@ -182,7 +183,13 @@ final class SimulatedDisk {
     }
 
     private void hesitate(int perMille, long maxMs) {
-        node.disk().faults().hesitate(file -> file.toString().endsWith(".log"), perMille, maxMs);
+        node.disk()
+                .faults()
+                .hesitate(
+                        file -> file.toString().endsWith(".log")
+                                || file.toString().contains("journal"),
+                        perMille,
+                        maxMs);
     }
 
     void makeRoom() {

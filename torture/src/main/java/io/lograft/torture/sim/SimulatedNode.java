@@ -40,6 +40,7 @@ import io.lograft.server.bridge.CatchUpFeed;
 import io.lograft.server.bridge.ControllerMailbox;
 import io.lograft.server.bridge.DataPlaneFeed;
 import io.lograft.server.bridge.DeferredServices;
+import io.lograft.server.bridge.JournalSwitch;
 import io.lograft.server.bridge.RecoveredReplicas;
 import io.lograft.server.bridge.TopicCatalogFeed;
 import io.lograft.server.service.GrpcFrontEnd;
@@ -51,6 +52,11 @@ import java.util.function.Consumer;
 
 /** A voter that is a broker too, wired as {@code server} wires it, over simulated parts; a life after the other. */
 final class SimulatedNode {
+    private static final int JOURNAL_PER_MILLE = 750;
+
+    /** Small, so that the files fill up and are reused. */
+    private static final int JOURNAL_FILE_BYTES = 32 << 10;
+
     private static final SessionSettings SESSIONS = SessionSettings.DEFAULTS;
     private static final long IN_FLIGHT_BYTES = 4 << 20;
 
@@ -251,6 +257,11 @@ final class SimulatedNode {
                 session.ready();
             }
         });
+        // Some lives run without a journal, as below its feature level.
+        if (node.rng("journal").chance(JOURNAL_PER_MILLE)) {
+            JournalSwitch journal = new JournalSwitch(store, JOURNAL_FILE_BYTES);
+            view.watch(journal, journal::begin);
+        }
         TopicCatalogFeed topics = new TopicCatalogFeed(made.groups()::apply);
         view.watch(topics, topics::begin);
         view.watch(feed, feed::begin);

@@ -17,9 +17,13 @@ import java.nio.file.Path;
  * @param checkpointSequence with {@link Phase#CLEAN}: number of the checkpoint's last group; a clean end that does not
  *     match the checkpoint counts as none
  * @param detail with {@link Phase#FAILED}: why
+ * @param journal null unless the journal may hold data that segments lack
  */
-public record StoreState(Phase phase, String bootId, long checkpointSequence, String detail) {
+public record StoreState(Phase phase, String bootId, long checkpointSequence, String detail, JournalStart journal) {
     public static final String FILE = "store.state";
+
+    /** With a journal. Releases that cannot replay one refuse this version. */
+    private static final int JOURNAL_VERSION = 2;
 
     private static final int MAX_BYTES = 64 << 10;
     private static final int MAX_TEXT_BYTES = 8 << 10;
@@ -32,6 +36,11 @@ public record StoreState(Phase phase, String bootId, long checkpointSequence, St
         CLEAN,
         /** A write or a sync failed: what this disk holds must not be relied on. */
         FAILED
+    }
+
+    /** Without a journal. */
+    public StoreState(Phase phase, String bootId, long checkpointSequence, String detail) {
+        this(phase, bootId, checkpointSequence, detail, null);
     }
 
     public void write(Disk disk, Path directory) throws IOException {
@@ -54,19 +63,23 @@ public record StoreState(Phase phase, String bootId, long checkpointSequence, St
                 + 2 * Short.BYTES
                 + boot.length
                 + why.length
+                + (journal == null ? 0 : JournalStart.BYTES)
                 + Integer.BYTES);
-        FileFormat.putPreamble(target, FileFormat.STATE_MAGIC);
+        FileFormat.putPreamble(target, FileFormat.STATE_MAGIC, journal == null ? 1 : JOURNAL_VERSION);
         target.put((byte) phase.ordinal()).putLong(checkpointSequence);
         target.putShort((short) boot.length)
                 .put(boot)
                 .putShort((short) why.length)
                 .put(why);
+        if (journal != null) {
+            target.putLong(journal.salt()).putLong(journal.firstGroup());
+        }
         FileFormat.putCrc(target);
         return target.flip();
     }
 
-    private static StoreState decode(ByteBuffer source, Path path) throws IOException {
-        FileFormat.check(source, FileFormat.STATE_MAGIC, path);
+    public static StoreState decode(ByteBuffer source, Path path) throws IOException {
+        int version = FileFormat.check(source, FileFormat.STATE_MAGIC, JOURNAL_VERSION, path);
         FileFormat.need(source, 1 + Long.BYTES, path);
         int phase = source.get();
         if (phase < 0 || phase >= Phase.values().length) {
@@ -74,7 +87,13 @@ public record StoreState(Phase phase, String bootId, long checkpointSequence, St
         }
         long sequence = source.getLong();
         String boot = text(source, path);
-        return new StoreState(Phase.values()[phase], boot, sequence, text(source, path));
+        String detail = text(source, path);
+        JournalStart journal = null;
+        if (version == JOURNAL_VERSION) {
+            FileFormat.need(source, JournalStart.BYTES, path);
+            journal = new JournalStart(source.getLong(), source.getLong());
+        }
+        return new StoreState(Phase.values()[phase], boot, sequence, detail, journal);
     }
 
     private static byte[] text(String text) {

@@ -7,8 +7,11 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -26,6 +29,9 @@ public final class DiskJobs {
 
     /** The jobs of partitions whose first job here has failed and is to be repeated. Owned by the I/O loop. */
     private final Map<TopicIdPartition, ArrayDeque<Task>> postponed = new HashMap<>();
+
+    /** Partitions in {@link #postponed} that wait for work on another thread. Owned by the I/O loop. */
+    private final Set<TopicIdPartition> suspended = new HashSet<>();
 
     private record Task(String what, Job job) {}
 
@@ -67,6 +73,21 @@ public final class DiskJobs {
             } else if (!isOver(task)) {
                 postpone(id, task);
             }
+        });
+    }
+
+    /**
+     * Starts work that continues on other threads. The partition's later jobs wait until it runs, on any thread, the
+     * callback that it is given.
+     */
+    public void submitAsync(TopicIdPartition id, String what, Consumer<Runnable> work) {
+        submit(id, what, () -> {
+            suspended.add(id);
+            postponed.computeIfAbsent(id, first -> new ArrayDeque<>());
+            work.accept(() -> io.execute(() -> {
+                suspended.remove(id);
+                goOn(id);
+            }));
         });
     }
 
@@ -113,6 +134,11 @@ public final class DiskJobs {
         });
     }
 
+    /** Puts a job before the partition's waiting ones. From any thread. */
+    public void runNext(TopicIdPartition id, String what, Job job) {
+        io.execute(() -> postpone(id, new Task(what, job)));
+    }
+
     /** The partition's jobs go on with this one, after a while. */
     private void postpone(TopicIdPartition id, Task first) {
         ArrayDeque<Task> waiting = postponed.get(id);
@@ -134,6 +160,9 @@ public final class DiskJobs {
                 return;
             }
             waiting.poll();
+            if (suspended.contains(id)) {
+                return;
+            }
         }
         postponed.remove(id);
     }

@@ -20,13 +20,19 @@ public final class FileFormat {
     public static final long CHECKPOINT_MAGIC = magic("LGRFTCKP");
     public static final long STATE_MAGIC = magic("LGRFTSTA");
 
+    public static final long JOURNAL_MAGIC = magic("LGRFTJNL");
+
     /** Magic and version: what every file begins with. */
     public static final int PREAMBLE_BYTES = Long.BYTES + Integer.BYTES;
 
     private FileFormat() {}
 
     public static void putPreamble(ByteBuffer target, long magic) {
-        target.putLong(magic).putInt(VERSION);
+        putPreamble(target, magic, VERSION);
+    }
+
+    public static void putPreamble(ByteBuffer target, long magic, int version) {
+        target.putLong(magic).putInt(version);
     }
 
     /**
@@ -36,6 +42,11 @@ public final class FileFormat {
      * @throws LograftException {@link ErrorCode#UNSUPPORTED_VERSION} if another version wrote the file
      */
     public static void check(ByteBuffer source, long magic, Path file) throws IOException {
+        check(source, magic, VERSION, file);
+    }
+
+    /** The same for a file that has versions 1 to {@code newest}; returns its version. */
+    public static int check(ByteBuffer source, long magic, int newest, Path file) throws IOException {
         if (source.remaining() < PREAMBLE_BYTES) {
             throw new CorruptFileException(file, 0, "it has " + source.remaining() + " bytes, no room for its header");
         }
@@ -45,20 +56,21 @@ public final class FileFormat {
                     file, 0, "it begins with 0x" + Long.toHexString(found) + " instead of " + text(magic));
         }
         int version = source.getInt();
-        if (version != VERSION) {
-            throw unknownVersion(source, version, file);
+        if (version < VERSION || version > newest) {
+            throw unknownVersion(source, version, newest, file);
         }
         checkTrailingCrc(source, file);
+        return version;
     }
 
     /** Every version has its checksum in the same place: where it is not right, bits have changed, not the release. */
-    private static IOException unknownVersion(ByteBuffer source, int version, Path file) {
+    private static IOException unknownVersion(ByteBuffer source, int version, int newest, Path file) {
         if (version < 1 || !hasTrailingCrc(source)) {
             return new CorruptFileException(file, Long.BYTES, "its version was changed to " + version);
         }
         throw new LograftException(
                 ErrorCode.UNSUPPORTED_VERSION,
-                file + " has format version " + version + ", this release reads " + VERSION
+                file + " has format version " + version + ", this release reads " + newest
                         + "; start the release that wrote it, or a newer one");
     }
 

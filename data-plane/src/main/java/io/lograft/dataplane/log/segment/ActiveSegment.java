@@ -27,6 +27,12 @@ public final class ActiveSegment {
     /** Offset after the last batch that was handed to the file system; read by flushers before they force the file. */
     private volatile long writtenEnd;
 
+    /** Position after that batch. Set before {@link #writtenEnd}. */
+    private volatile int writtenBytes;
+
+    /** Everything before this position is synced, here or in the journal. */
+    private int durableBytes;
+
     public ActiveSegment(DiskFile file, UUID uuid, long createdMs, long baseOffset, SegmentIndex index, boolean named) {
         this.file = file;
         this.uuid = uuid;
@@ -35,6 +41,8 @@ public final class ActiveSegment {
         this.index = index;
         this.named = named;
         this.writtenEnd = index.endOffset();
+        this.writtenBytes = index.endPosition();
+        this.durableBytes = index.endPosition();
     }
 
     public DiskFile file() {
@@ -108,7 +116,20 @@ public final class ActiveSegment {
     }
 
     public void noteWritten(long endOffset) {
+        writtenBytes = sizeBytes();
         writtenEnd = endOffset;
+    }
+
+    public int writtenBytes() {
+        return writtenBytes;
+    }
+
+    public int durableBytes() {
+        return durableBytes;
+    }
+
+    public void noteDurable(int position) {
+        durableBytes = Math.max(durableBytes, position);
     }
 
     public long writtenEnd() {

@@ -35,7 +35,8 @@ record DiskContext(
         DiskScrubber scrubber,
         ProducerBudget producers,
         long upkeepIntervalMs,
-        StallDetector stalls) {
+        StallDetector stalls,
+        DiskJournal journal) {
     void trackProducers(TopicIdPartition id, ProducerTable table) {
         producers.track(directory, id, table);
     }

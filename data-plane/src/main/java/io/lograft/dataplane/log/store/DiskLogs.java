@@ -63,6 +63,7 @@ public final class DiskLogs implements LogStore {
     private final DiskContext context;
     private final PartitionDisposal disposal;
     private final PartitionRepair repair;
+    private final FirstSegments firstSegments;
     private final List<TopicIdPartition> found;
 
     private final ConcurrentMap<TopicIdPartition, RecoveredLog> idle;
@@ -151,6 +152,7 @@ public final class DiskLogs implements LogStore {
                 new SpaceGuard.OwnFiles(reserve, checkpoints::bytes),
                 events);
         DiskJobs jobs = new DiskJobs(threads.io(), events);
+        StallDetector stalls = new StallDetector();
         this.context = new DiskContext(
                 disk,
                 new SteadyClock(threads.io().clock()),
@@ -169,9 +171,11 @@ public final class DiskLogs implements LogStore {
                 new DiskScrubber(threads.background(), options.cleaner().scrubBytesPerSecond()),
                 options.producers(),
                 options.upkeepIntervalMs(),
-                new StallDetector());
+                stalls,
+                new DiskJournal(options, disk, threads, jobs, events, reserve, syncs, stalls));
         this.disposal = new PartitionDisposal(context, threads.io());
         this.repair = new PartitionRepair(context);
+        this.firstSegments = new FirstSegments(context, threads.io());
     }
 
     @Override
@@ -225,7 +229,7 @@ public final class DiskLogs implements LogStore {
         String name = recovered == null ? PartitionDirectory.name(topic, id) : recovered.directory();
         LogFiles files = context.files(name, id);
         LogState state = new LogState(id, files, new Tail(shared.tailShard()));
-        LogJobs jobs = new LogJobs(files, name, context, loop);
+        LogJobs jobs = new LogJobs(files, name, context, firstSegments, loop);
         PartitionLog log = new PartitionLog(state, config, shared, jobs, listener, this::onClosed);
         if (open.putIfAbsent(id, log) != null) {
             throw new IllegalStateException("the log of partition " + id + " is open already");
@@ -275,6 +279,11 @@ public final class DiskLogs implements LogStore {
             unusable.remove(id);
             done.run();
         });
+    }
+
+    @Override
+    public void enableJournal(int fileBytes) {
+        context.journal().enable(context.rng().nextLong(), fileBytes);
     }
 
     @Override
@@ -366,23 +375,27 @@ public final class DiskLogs implements LogStore {
     public void close(Runnable done) {
         threads.background().execute(() -> context.scrubber().stop());
         context.cleaner()
-                .stop(() -> threads.io().execute(() -> {
-                    context.space().stop();
-                    closed = true;
-                    try {
-                        finish();
-                    } catch (IOException e) {
-                        LOG.warn(
-                                "The logs in {} were not closed cleanly, the next start will check them: {}",
-                                directory,
-                                e.getMessage());
-                    }
-                    release(lock);
-                    done.run();
-                }));
+                .stop(() -> threads.io()
+                        .execute(() -> context.journal()
+                                .close(open.isEmpty() && failed.get() == null, drained -> closeFiles(drained, done))));
     }
 
-    private void finish() throws IOException {
+    private void closeFiles(boolean journalDrained, Runnable done) {
+        context.space().stop();
+        closed = true;
+        try {
+            finish(journalDrained);
+        } catch (IOException e) {
+            LOG.warn(
+                    "The logs in {} were not closed cleanly, the next start will check them: {}",
+                    directory,
+                    e.getMessage());
+        }
+        release(lock);
+        done.run();
+    }
+
+    private void finish(boolean journalDrained) throws IOException {
         if (failed.get() != null) {
             context.checkpoints().close();
             return;
@@ -393,6 +406,9 @@ public final class DiskLogs implements LogStore {
             LOG.warn(
                     "{} logs in {} are still open at the end, the next start will check them.", open.size(), directory);
             return;
+        }
+        if (!journalDrained) {
+            throw new IOException("not every segment with entries in the journal could be synced");
         }
         long sequence = context.checkpoints().sequence();
         StoreState clean = new StoreState(StoreState.Phase.CLEAN, options.bootId(), sequence, "");
@@ -429,7 +445,13 @@ public final class DiskLogs implements LogStore {
         /** The disk may well refuse this too; then the running-marker alone tells the next start to look closely. */
         private void noteFailure(String reason) {
             try {
-                new StoreState(StoreState.Phase.FAILED, options.bootId(), 0, reason).write(disk, directory);
+                new StoreState(
+                                StoreState.Phase.FAILED,
+                                options.bootId(),
+                                0,
+                                reason,
+                                context.journal().start())
+                        .write(disk, directory);
             } catch (IOException e) {
                 LOG.warn("The failure of {} could not be noted in it: {}", directory, e.getMessage());
             }

@@ -1,5 +1,8 @@
 package io.lograft.dataplane.log.store;
 
+import io.lograft.base.NoSpaceException;
+import io.lograft.dataplane.log.journal.JournalFormat;
+import java.util.concurrent.atomic.AtomicReference;
 import io.lograft.base.Clock;
 import io.lograft.base.Disk;
 import io.lograft.base.DiskFile;
@@ -16,6 +19,7 @@ import io.lograft.dataplane.log.checkpoint.StoreState;
 import io.lograft.dataplane.log.disk.CorruptFileException;
 import io.lograft.dataplane.log.disk.PartitionDirectory;
 import io.lograft.dataplane.log.disk.SpaceReserve;
+import io.lograft.dataplane.log.journal.JournalReplay;
 import io.lograft.dataplane.log.recovery.LogRecovery;
 import io.lograft.dataplane.log.recovery.RecoveredLog;
 import io.lograft.dataplane.log.segment.LogFiles;
@@ -70,7 +74,11 @@ final class DiskRecovery {
                 && last.phase() == StoreState.Phase.CLEAN
                 && last.checkpointSequence() == checkpoints.sequence()
                 && damage(last) == null;
+        String journalDamage = replayJournal(last, present);
         noteWhatIsKnown(last, clean, present);
+ if (journalDamage != null && stateDamage == null) {
+            noteAllLossy(journalDamage);
+        }
         checkpoints.beginAppending();
         StoreState running = new StoreState(StoreState.Phase.RUNNING, options.bootId(), 0, "");
         reserve.using(() -> running.write(disk, directory));
@@ -85,6 +93,30 @@ final class DiskRecovery {
                     clock.monotonicMs() - beginMs);
         }
         return recovered;
+    }
+
+    /** The state that is written next has no journal, so the segments must be complete before. Returns damage, or null. */
+    private String replayJournal(StoreState last, Map<TopicIdPartition, String> present) throws IOException {
+        if (last == null) {
+            return disk.exists(directory.resolve(JournalFormat.FILES.get(0)))
+                    ? directory.resolve(StoreState.FILE) + " is gone, so the journal cannot be replayed"
+                    : null;
+        }
+        if (last.journal() == null) {
+            return null;
+        }
+        Map<TopicIdPartition, LogFiles> logs = new HashMap<>();
+        present.forEach((id, name) -> logs.put(id, new LogFiles(disk, clock, rng, directory.resolve(name), id)));
+        AtomicReference<String> damage = new AtomicReference<>();
+        try {
+            reserve.using(() -> damage.set(JournalReplay.run(disk, directory, last.journal(), logs)));
+        } catch (NoSpaceException full) {
+            throw new NoSpaceException(
+                    "the journal in " + directory + " cannot be replayed: " + full.getMessage()
+                            + "; free as much space as the journal files take, and start again",
+                    full);
+        }
+        return damage.get();
     }
 
     /** How the last run ended; null if that is not known, with {@link #stateDamage} set if it should be. */

@@ -1,8 +1,7 @@
 package io.lograft.dataplane.log.store;
 
 /**
- * Makes what was written to one log durable. The log's side of the seam behind which per-file syncing could give way to
- * a shared journal. Owned by the partition's loop.
+ * Makes what was written to one log durable. Owned by the partition's loop.
  */
 interface Durability {
     /**

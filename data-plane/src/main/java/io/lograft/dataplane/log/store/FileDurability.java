@@ -3,17 +3,22 @@ package io.lograft.dataplane.log.store;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Latencies;
 import io.lograft.base.WorkerPool;
+import io.lograft.dataplane.log.journal.JournalRequest;
 import io.lograft.dataplane.log.segment.ActiveSegment;
+import io.lograft.dataplane.log.segment.LogFiles;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Durability by syncing the log's own files: one sync at a time for each log, of everything that was written until it
+ * Durability by syncing the log's own files, or the disk's journal if little is new: one sync at a time for each log, of everything that was written until it
  * begins; what comes meanwhile shares the next one. Several logs are synced at the same time by the disk's flushers.
  * Owned by the partition's loop; only {@link Syncs#force} runs on a flusher.
  */
 final class FileDurability implements Durability {
+    private final DueSyncs due;
+    private final LogFiles files;
     private final EventLoop loop;
     private final WorkerPool flushers;
     private final Latencies latencies;
@@ -30,16 +35,20 @@ final class FileDurability implements Durability {
 
         void onSyncFailed(IOException why);
 
+        /** False once the log is being truncated or has failed: a replay must not undo what follows. */
+        boolean mayJournal();
+
         /** The segment is no longer used by a sync. */
         void onReleased(ActiveSegment segment);
     }
 
-    /** @param latencies takes how long each sync of a file took */
-    FileDurability(EventLoop loop, WorkerPool flushers, Latencies latencies, StallDetector stalls, Owner owner) {
-        this.stalls = stalls;
-        this.loop = loop;
-        this.flushers = flushers;
-        this.latencies = latencies;
+    FileDurability(LoopLogs loops, LogFiles files, Owner owner) {
+        this.due = loops.syncs();
+        this.files = files;
+        this.stalls = loops.context().stalls();
+        this.loop = loops.loop();
+        this.flushers = loops.context().flushers();
+        this.latencies = loops.context().syncs();
         this.owner = owner;
     }
 
@@ -80,8 +89,7 @@ final class FileDurability implements Durability {
     }
 
     /** What was written and is not durable, and the sync that makes it so. */
-    private final class Syncs {
-        private final Runnable begin = this::begin;
+    private final class Syncs implements DueSyncs.Sync, JournalRequest.Answer {
         private final Runnable force = this::force;
         private final Runnable finish = this::finish;
 
@@ -95,9 +103,15 @@ final class FileDurability implements Durability {
         private ActiveSegment[] forcing = new ActiveSegment[1];
 
         private long[] forcedEnds = new long[1];
+        private int[] forcedBytes = new int[1];
         private int forcingCount;
         private int forcingGeneration;
         private IOException failure;
+
+        /** The path of the segment that was journaled last. */
+        private Path path;
+
+        private long pathOffset = -1;
 
         void written(ActiveSegment segment) {
             int last = unsynced.size() - 1;
@@ -110,19 +124,21 @@ final class FileDurability implements Durability {
         void request() {
             if (!scheduled && !inFlight) {
                 scheduled = true;
-                loop.execute(begin);
+                due.add(this);
             }
         }
 
-        private void begin() {
+        @Override
+        public JournalRequest begin(boolean journalOn) {
             scheduled = false;
-            forcingCount = unsynced.size();
-            if (forcingCount == 0 || inFlight) {
-                return;
+            if (unsynced.isEmpty() || inFlight) {
+                return null;
             }
+            forcingCount = unsynced.size();
             if (forcing.length < forcingCount) {
                 forcing = new ActiveSegment[forcingCount];
                 forcedEnds = new long[forcingCount];
+                forcedBytes = new int[forcingCount];
             }
             for (int i = 0; i < forcingCount; i++) {
                 forcing[i] = unsynced.get(i);
@@ -130,6 +146,33 @@ final class FileDurability implements Durability {
             }
             forcingGeneration = generation;
             inFlight = true;
+            ActiveSegment first = forcing[0];
+            if (journalOn && owner.mayJournal() && forcingCount == 1
+                    && first.isNamed()
+                    && first.sizeBytes() - first.durableBytes() <= JournalRequest.BYTES_MAX) {
+                return new JournalRequest(files.id(), first, path(first), first.durableBytes(), this);
+            }
+            flushers.execute(force);
+            return null;
+        }
+
+        private Path path(ActiveSegment segment) {
+            if (pathOffset != segment.baseOffset()) {
+                pathOffset = segment.baseOffset();
+                path = files.log(pathOffset);
+            }
+            return path;
+        }
+
+        @Override
+        public void onJournaled(long offset, int position) {
+            forcedEnds[0] = offset;
+            forcedBytes[0] = position;
+            finish();
+        }
+
+        @Override
+        public void onDeclined() {
             flushers.execute(force);
         }
 
@@ -138,6 +181,7 @@ final class FileDurability implements Durability {
             try {
                 for (int i = 0; i < forcingCount; i++) {
                     forcedEnds[i] = forcing[i].writtenEnd();
+                    forcedBytes[i] = forcing[i].writtenBytes();
                     long beginNs = loop.clock().monotonicNs();
                     forcing[i].file().force();
                     latencies.add(loop.clock().monotonicNs() - beginNs);
@@ -156,6 +200,9 @@ final class FileDurability implements Durability {
             for (int i = 0; i < forcingCount; i++) {
                 ActiveSegment segment = forcing[i];
                 forcing[i] = null;
+                if (failure == null) {
+                    segment.noteDurable(forcedBytes[i]);
+                }
                 if (forcingGeneration == generation && forcedEnds[i] >= segment.writtenEnd()) {
                     unsynced.remove(segment);
                     segment.release();

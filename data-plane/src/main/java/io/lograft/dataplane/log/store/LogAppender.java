@@ -88,7 +88,9 @@ final class LogAppender {
         int position = batches.position();
         StallDetector.Call call = loops.context().stalls().begin();
         try {
-            state.active.append(batches, !host.config().flushAsync());
+            state.active.append(
+                    batches,
+                    !host.config().flushAsync() && loops.context().journal().journal() == null);
             return null;
         } catch (NoSpaceException full) {
             host.onNoSpace(full.getMessage());

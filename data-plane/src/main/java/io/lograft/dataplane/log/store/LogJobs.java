@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /**
  * One log's work on the disk's I/O loop: making, naming, cutting and deleting files. Submitted from the partition's loop,
@@ -37,6 +38,7 @@ final class LogJobs {
     private final LogFiles files;
     private final String directory;
     private final DiskContext context;
+    private final FirstSegments firstSegments;
     private final DiskJobs jobs;
     private final CheckpointLog checkpoints;
     private final EventLoop loop;
@@ -82,7 +84,8 @@ final class LogJobs {
     record Extent(
             List<Segment> sealed, long newestBase, SegmentIndex newestIndex, boolean newestNamed, long durableOffset) {}
 
-    LogJobs(LogFiles files, String directory, DiskContext context, EventLoop loop) {
+    LogJobs(LogFiles files, String directory, DiskContext context, FirstSegments firstSegments, EventLoop loop) {
+        this.firstSegments = firstSegments;
         this.files = files;
         this.directory = directory;
         this.context = context;
@@ -112,19 +115,21 @@ final class LogJobs {
 
     /** Makes the directory and the first segment, then registers the partition. */
     void createFirst(long offset, boolean flushAsync) {
-        submit("creating a log", () -> {
+        List<CheckpointRecord> registration = List.of(
+                new CheckpointRecord.Registered(id(), directory, flushAsync),
+                new CheckpointRecord.Positions(id(), offset, offset, offset));
+        Consumer<ActiveSegment> opened = first -> loop.execute(() -> owner.onOpened(first));
+        firstSegments.create(new FirstSegments.NewLog(files, offset, registration, opened, () -> {
             files.createDirectory();
             ActiveSegment first = files.reset(offset);
             try {
-                checkpoints.append(List.of(
-                        new CheckpointRecord.Registered(id(), directory, flushAsync),
-                        new CheckpointRecord.Positions(id(), offset, offset, offset)));
+                checkpoints.append(registration);
             } catch (IOException e) {
                 first.file().close();
                 throw e;
             }
-            loop.execute(() -> owner.onOpened(first));
-        });
+            opened.accept(first);
+        }));
     }
 
     /** Opens the newest segment for appends. */
@@ -218,6 +223,7 @@ final class LogJobs {
 
     /** Cuts the log to whole batches that end at or before the target; FORMAT.md gives the order and the reasons. */
     void truncate(long target, Extent extent, Runnable done) {
+        context.journal().remove(id());
         AtomicReference<Cut> found = new AtomicReference<>();
         submit("finding where to cut a log", () -> {
             if (!extent.newestNamed()) {

@@ -26,6 +26,7 @@ final class LoopLogs {
     private final EventLoop loop;
     private final DiskContext context;
     private final TailShard tailShard;
+    private final DueSyncs syncs;
     private final RecordBatch view = new RecordBatch();
 
     private final Set<PartitionLog> retained = new LinkedHashSet<>();
@@ -38,6 +39,7 @@ final class LoopLogs {
         this.loop = loop;
         this.context = context;
         this.tailShard = tailShard;
+        this.syncs = new DueSyncs(loop, context.journal());
     }
 
     EventLoop loop() {
@@ -51,6 +53,10 @@ final class LoopLogs {
     /** The time by which things are too old, in ms since 1970-01-01 UTC. */
     long nowMs() {
         return context.clock().wallMs();
+    }
+
+    DueSyncs syncs() {
+        return syncs;
     }
 
     TailShard tailShard() {

@@ -96,12 +96,7 @@ final class PartitionLog
         this.jobs = jobs;
         this.reader = new LogReader(state, loops, this);
         this.timestamps = new TimestampLookup(state, loops, this);
-        this.durability = new FileDurability(
-                loops.loop(),
-                loops.context().flushers(),
-                loops.context().syncs(),
-                loops.context().stalls(),
-                this);
+        this.durability = new FileDurability(loops, state.files, this);
         this.aborted = new AbortedIndex(state, loops, jobs, this);
         this.roller = new SegmentRoller(state, jobs, aborted);
         this.upkeep = new LogUpkeep(state, loops, jobs, roller, reader, aborted, this);
@@ -319,6 +314,11 @@ final class PartitionLog
             listener.onPosition(positionOffset());
         }
         closeWhenSynced();
+    }
+
+    @Override
+    public boolean mayJournal() {
+        return phase != Phase.CUTTING && phase != Phase.FAILED && phase != Phase.CLOSED;
     }
 
     @Override

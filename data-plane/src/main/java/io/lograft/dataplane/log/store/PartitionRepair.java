@@ -30,6 +30,7 @@ final class PartitionRepair {
 
     /** {@code done} gets the log as it is then, on the I/O loop. From any thread. */
     void run(TopicIdPartition id, Consumer<RecoveredLog> done) {
+        context.journal().remove(id);
         context.jobs().submit(id, "repairing partition " + id, () -> begin(id, done));
     }
 

@@ -146,7 +146,7 @@ public final class StoredFiles {
     }
 
     /** How the last run ended. */
-    public record StateInfo(String phase, String bootId, long checkpointGroup, String detail) {}
+    public record StateInfo(String phase, String bootId, long checkpointGroup, String detail, boolean journal) {}
 
     /** The partition that a directory of this name belongs to; null if it is none's. */
     public static TopicIdPartition partitionOf(String directoryName) {
@@ -252,6 +252,7 @@ public final class StoredFiles {
                         state.phase().name().toLowerCase(Locale.ROOT),
                         state.bootId(),
                         state.checkpointSequence(),
-                        state.detail());
+                        state.detail(),
+                        state.journal() != null);
     }
 }

@@ -86,7 +86,9 @@ final class CrashAnywhereTest {
 
             @Override
             OpenLog again(LogFixture fixture, OpenLog log) {
-                if (log.log.endOffset() < RECORDS) {
+                // A replay of the journal overwrites the damage.
+                boolean replayed = fixture.journalFileBytes > 0 && log.read(DAMAGED, RECORDS, 1).error == ErrorCode.NONE;
+                if (replayed || log.log.endOffset() < RECORDS) {
                     return log;
                 }
                 assertEquals(ErrorCode.STORAGE_ERROR, log.read(DAMAGED, RECORDS, 1).error);
@@ -145,8 +147,9 @@ final class CrashAnywhereTest {
         }
     }
 
-    private static LogFixture written(Work work) {
+    private static LogFixture written(Work work, boolean journal) {
         LogFixture fixture = new LogFixture(9);
+        fixture.journalFileBytes = journal ? 1 << 20 : 0;
         fixture.tailBytes = 0;
         fixture.start();
         OpenLog log = fixture.open(LogFixture.ID, work.config()).writable();
@@ -184,11 +187,21 @@ final class CrashAnywhereTest {
     @ParameterizedTest
     @EnumSource(Work.class)
     void losesNothingWhereverItEnds(Work work) {
+        endEverywhere(work, false);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Work.class)
+    void losesNothingWithAJournal(Work work) {
+        endEverywhere(work, true);
+    }
+
+    private static void endEverywhere(Work work, boolean journal) {
         for (boolean power : new boolean[] {false, true}) {
             boolean died = true;
             int n = 0;
             for (; died; n++) {
-                LogFixture fixture = written(work);
+                LogFixture fixture = written(work, journal);
                 died = dieBefore(n, power, fixture);
                 fixture.node.kill();
                 fixture.node.restart();

@@ -53,6 +53,7 @@ final class CrashRun {
         this.config = config;
         this.random = new Random(seed);
         this.fixture = new LogFixture(seed);
+        fixture.journalFileBytes = seed % 2 == 0 ? 0 : 2_048;
         fixture.tailBytes = seed % 3 == 0 ? 0 : 200_000;
     }
 

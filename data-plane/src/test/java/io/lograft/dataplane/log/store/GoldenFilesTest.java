@@ -54,7 +54,7 @@ class GoldenFilesTest {
             "214c6d8dab2ea6031286017e3da8b6347987b6e3759e346cc400a150f346137f",
             "v1-killed",
             "dddfae13b99e4c3abcc49caf7124e917a5b268ff23563fd74ca678f19c89bf12");
-    private static final int UNKNOWN_VERSION = 2;
+    private static final int UNKNOWN_VERSION = 3;
 
     @Test
     void readsWhatVersion1LeftAfterACleanStop() throws Exception {

@@ -46,6 +46,10 @@ final class LogFixture {
     long producerBytes = ProducerBudget.DEFAULT_BYTES_MAX;
     long producerExpirationMs = ProducerBudget.DEFAULT_EXPIRATION_MS;
     String topic = "events";
+
+    /** 0 for no journal. */
+    int journalFileBytes;
+
     ProducerBudget producers;
     TailCache tailCache;
     DiskLogs store;
@@ -97,7 +101,8 @@ final class LogFixture {
                 node.newPool("flushers", 8),
                 node.newPool("readers", 2),
                 node.newPool("repair", 1),
-                node.newLoop("background"));
+                node.newLoop("background"),
+                node.newLoop("journal"));
         producers = new ProducerBudget(producerBytes, producerExpirationMs);
         DiskLogsOptions options = new DiskLogsOptions(
                 DIRECTORY,
@@ -116,6 +121,9 @@ final class LogFixture {
                     tailCache,
                     node.rng("logs"),
                     (directory, reason) -> diskFailures.add(reason));
+            if (journalFileBytes > 0) {
+                store.enableJournal(journalFileBytes);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

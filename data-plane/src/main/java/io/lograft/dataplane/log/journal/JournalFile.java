@@ -1,0 +1,100 @@
+package io.lograft.dataplane.log.journal;
+
+import io.lograft.base.Disk;
+import io.lograft.base.DiskFile;
+import io.lograft.base.TopicIdPartition;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** One of the journal's two files, and the segments that have entries in it. Owned by the journal's loop. */
+final class JournalFile {
+    /** A file grows by zeros ahead of its groups, so that few syncs have to write its size. */
+    private static final int GROWTH_BYTES = 64 << 10;
+
+    private final Disk disk;
+    private final Path path;
+    private final int limitBytes;
+    private final Map<TopicIdPartition, Set<Path>> segments = new LinkedHashMap<>();
+    private @Nullable DiskFile file;
+    private long size;
+    private long position;
+
+    /** Creates the file unless an earlier run left it. Its name is durable after a sync of the directory. */
+    JournalFile(Disk disk, Path path, int limitBytes) throws IOException {
+        this.disk = disk;
+        this.path = path;
+        this.limitBytes = limitBytes;
+        try (DiskFile created = disk.open(path, true)) {
+            size = created.size();
+        }
+    }
+
+    Path path() {
+        return path;
+    }
+
+    boolean isEmpty() {
+        return position == 0;
+    }
+
+    boolean isFull() {
+        return position >= limitBytes;
+    }
+
+    /** Writes and syncs a group. After a {@link NoSpaceException} the group is incomplete, so it does not count. */
+    void append(ByteBuffer group) throws IOException {
+        if (file == null) {
+            file = disk.open(path, false);
+        }
+        long end = JournalFormat.roundUp(position + group.remaining(), JournalFormat.ALIGNMENT);
+        if (end > size) {
+            long from = Math.max(size, position + group.remaining());
+            long to = JournalFormat.roundUp(end, Math.min(GROWTH_BYTES, limitBytes));
+            file.write(ByteBuffer.allocate((int) (to - from)), from);
+            size = to;
+        }
+        file.write(group, position);
+        file.force();
+        position = end;
+    }
+
+    void add(TopicIdPartition id, Path segment) {
+        segments.computeIfAbsent(id, first -> new LinkedHashSet<>()).add(segment);
+    }
+
+    void remove(TopicIdPartition id) {
+        segments.remove(id);
+    }
+
+    Set<Path> segments(TopicIdPartition id) {
+        return segments.getOrDefault(id, Set.of());
+    }
+
+    List<Path> segments() {
+        return segments.values().stream().flatMap(Set::stream).toList();
+    }
+
+    /** Its groups are no longer live, and may be overwritten. */
+    void recycle() {
+        segments.clear();
+        position = 0;
+    }
+
+    void close() {
+        try {
+            if (file != null) {
+                file.close();
+            }
+        } catch (IOException ignored) {
+            // Every group that counts has been synced.
+        }
+        file = null;
+    }
+}

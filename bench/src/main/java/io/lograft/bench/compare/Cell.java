@@ -11,6 +11,8 @@ enum Cell {
     PRODUCE_1K_1("produce-1k-1", Load.PRODUCE, 1_024, 1),
     PRODUCE_1K_100("produce-1k-100", Load.PRODUCE, 1_024, 100),
     PRODUCE_1K_1000("produce-1k-1000", Load.PRODUCE, 1_024, 1_000),
+    KEYED_50("keyed-50", Load.PRODUCE, 200, 300, 50),
+    KEYED_50_PACED("keyed-50-paced", Load.PACED, 200, 300, 50),
     LATENCY("latency", Load.PACED, 1_024, 1),
     LATENCY_HALF("latency-half", Load.HALF, 1_024, 6),
     END_TO_END("e2e", Load.END_TO_END, 1_024, 1),
@@ -24,7 +26,7 @@ enum Cell {
     enum Load {
         /** As many records as it takes. */
         PRODUCE,
-        /** A thousand records a second. */
+        /** A fixed rate. */
         PACED,
         /** Half as many as the slowest contestant takes. */
         HALF,
@@ -83,6 +85,14 @@ enum Cell {
 
     int producers() {
         return producers;
+    }
+
+    ProducerSettings settings() {
+        return switch (this) {
+            case KEYED_50 -> ProducerSettings.KEYED;
+            case KEYED_50_PACED -> ProducerSettings.KEYED_LATENCY;
+            default -> isLatency() ? ProducerSettings.LATENCY : ProducerSettings.THROUGHPUT;
+        };
     }
 
     /** Whether what counts is how long a record takes, and not how many there are. */

@@ -8,10 +8,6 @@ import java.util.List;
 
 /** A cluster, with the way in which its topics keep records. Used by one thread. */
 interface Contestant extends Closeable {
-    /** What producers of both systems are told: equal batches, buffers and requests in flight. */
-    int BATCH_BYTES = 64 << 10;
-
-    long BUFFER_BYTES = 32 << 20;
     int IN_FLIGHT = 5;
 
     /** The least that Kafka's client allows beside its other defaults; a round with a record that took longer is void anyway. */
@@ -38,14 +34,14 @@ interface Contestant extends Closeable {
 
     void deleteTopic(String topic);
 
-    /** An idempotent producer that waits for all in-sync replicas. */
-    LoadProducer producer(String topic, int lingerMs);
+    /** An idempotent producer that waits for all in-sync replicas, with connections of its own. */
+    LoadProducer producer(String topic, ProducerSettings settings);
 
     /** The same, but each record goes to the next of so many partitions, and has {@link #PATIENT_MS} to be acknowledged. */
     LoadProducer producerInTurn(String topic, int partitions);
 
     /** With the settings of {@link #producer}. Unlike the other methods, thread-safe. */
-    TransactionalProducer transactionalProducer(String transactionalId, int lingerMs);
+    TransactionalProducer transactionalProducer(String transactionalId, ProducerSettings settings);
 
     LoadConsumer consumerFromBeginning(String topic);
 

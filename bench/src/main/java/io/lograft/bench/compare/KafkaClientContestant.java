@@ -27,18 +27,18 @@ abstract class KafkaClientContestant implements Contestant {
     }
 
     @Override
-    public LoadProducer producer(String topic, int lingerMs) {
-        return new KafkaLoadProducer(options(lingerMs, DELIVERY_TIMEOUT_MS), topic);
+    public LoadProducer producer(String topic, ProducerSettings settings) {
+        return new KafkaLoadProducer(options(settings, DELIVERY_TIMEOUT_MS), topic, settings::nextKey);
     }
 
     @Override
     public LoadProducer producerInTurn(String topic, int partitions) {
-        return new KafkaLoadProducer(options(0, PATIENT_MS), topic, partitions);
+        return new KafkaLoadProducer(options(ProducerSettings.LATENCY, PATIENT_MS), topic, partitions);
     }
 
     @Override
-    public TransactionalProducer transactionalProducer(String transactionalId, int lingerMs) {
-        Map<String, Object> options = options(lingerMs, DELIVERY_TIMEOUT_MS);
+    public TransactionalProducer transactionalProducer(String transactionalId, ProducerSettings settings) {
+        Map<String, Object> options = options(settings, DELIVERY_TIMEOUT_MS);
         options.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, transactionalId);
         var producer = new KafkaProducer<>(options, new ByteArraySerializer(), new ByteArraySerializer());
         producer.initTransactions();
@@ -60,14 +60,15 @@ abstract class KafkaClientContestant implements Contestant {
         };
     }
 
-    private Map<String, Object> options(int lingerMs, int deliveryMs) {
+    private Map<String, Object> options(ProducerSettings settings, int deliveryMs) {
         Map<String, Object> options = bootstrap();
         options.put(ProducerConfig.ACKS_CONFIG, "all");
         options.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
-        options.put(ProducerConfig.BATCH_SIZE_CONFIG, BATCH_BYTES);
-        options.put(ProducerConfig.BUFFER_MEMORY_CONFIG, BUFFER_BYTES);
+        options.put(ProducerConfig.BATCH_SIZE_CONFIG, settings.batchBytes());
+        options.put(ProducerConfig.BUFFER_MEMORY_CONFIG, settings.bufferBytes());
         options.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, IN_FLIGHT);
-        options.put(ProducerConfig.LINGER_MS_CONFIG, lingerMs);
+        options.put(ProducerConfig.LINGER_MS_CONFIG, settings.lingerMs());
+        options.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, settings.compression());
         options.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, deliveryMs);
         return options;
     }

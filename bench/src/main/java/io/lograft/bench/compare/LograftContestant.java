@@ -67,21 +67,23 @@ final class LograftContestant implements Contestant {
     }
 
     @Override
-    public LoadProducer producer(String topic, int lingerMs) {
-        return new LograftLoadProducer(client.producer(config(lingerMs, DELIVERY_TIMEOUT_MS)), topic);
+    public LoadProducer producer(String topic, ProducerSettings settings) {
+        LograftClient own = load.connect();
+        return new LograftProducer(own, own.producer(config(settings, DELIVERY_TIMEOUT_MS)), topic, settings);
     }
 
     @Override
     public LoadProducer producerInTurn(String topic, int partitions) {
-        return new LograftLoadProducer(client.producer(config(0, PATIENT_MS)), topic, partitions);
+        return new LograftLoadProducer(
+                client.producer(config(ProducerSettings.LATENCY, PATIENT_MS)), topic, partitions);
     }
 
     @Override
-    public TransactionalProducer transactionalProducer(String transactionalId, int lingerMs) {
+    public TransactionalProducer transactionalProducer(String transactionalId, ProducerSettings settings) {
         // Kafka's producers cannot share connections either.
         LograftClient own = load.connect();
         Producer producer = own.producer(
-                config(lingerMs, DELIVERY_TIMEOUT_MS).with(ProducerConfig.TRANSACTIONAL_ID, transactionalId));
+                config(settings, DELIVERY_TIMEOUT_MS).with(ProducerConfig.TRANSACTIONAL_ID, transactionalId));
         producer.initTransactions();
         return new TransactionalProducer() {
             @Override
@@ -102,12 +104,13 @@ final class LograftContestant implements Contestant {
         };
     }
 
-    private static ProducerConfig config(int lingerMs, int deliveryMs) {
+    private static ProducerConfig config(ProducerSettings settings, int deliveryMs) {
         return ProducerConfig.defaults()
-                .with(ProducerConfig.BATCH_SIZE, BATCH_BYTES)
-                .with(ProducerConfig.BUFFER_MEMORY, BUFFER_BYTES)
+                .with(ProducerConfig.BATCH_SIZE, settings.batchBytes())
+                .with(ProducerConfig.BUFFER_MEMORY, settings.bufferBytes())
                 .with(ProducerConfig.MAX_IN_FLIGHT, IN_FLIGHT)
-                .with(ProducerConfig.LINGER_MS, lingerMs)
+                .with(ProducerConfig.LINGER_MS, settings.lingerMs())
+                .with(ProducerConfig.COMPRESSION_TYPE, settings.compression())
                 .with(ProducerConfig.DELIVERY_TIMEOUT_MS, deliveryMs);
     }
 

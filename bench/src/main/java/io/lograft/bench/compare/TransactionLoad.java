@@ -38,12 +38,12 @@ final class TransactionLoad implements AutoCloseable {
     }
 
     /** Creates the producers, and commits once with each so that it has its metadata and connections. */
-    void connect(Contestant contestant, int lingerMs) {
+    void connect(Contestant contestant) {
         List<CompletableFuture<TransactionalProducer>> connecting = new ArrayList<>();
         for (int i = 0; i < cell.producers(); i++) {
             String id = "producer-" + i;
-            connecting.add(
-                    CompletableFuture.supplyAsync(() -> contestant.transactionalProducer(id, lingerMs), threads));
+            connecting.add(CompletableFuture.supplyAsync(
+                    () -> contestant.transactionalProducer(id, cell.settings()), threads));
         }
         connecting.forEach(producer -> producers.add(producer.join()));
         run(0);

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 /** One contestant in one cell: its warm-up and its rounds. */
 final class Trial {
     private static final double PACE = 1_000;
+    private static final double KEYED_PACE = 2_000;
     private static final double TAIL_PACE = 20_000;
-    private static final int MANY_PARTITIONS = 500;
-    private static final int THROUGHPUT_LINGER_MS = 5;
+    private static final int MANY_PARTITIONS = 300;
     private static final long LEAD_IN_MS = 1_500;
     private static final long IDLE_MS = 5_000;
     private static final int SEED = 17;
@@ -34,7 +34,6 @@ final class Trial {
     private final Clock clock;
     private final Meter meter;
     private final RandomPayload payload;
-    private final int lingerMs;
     private double perSecond;
     private double mostPerSecond;
     private String lasting;
@@ -49,7 +48,6 @@ final class Trial {
         this.cell = cell;
         this.clock = clock;
         this.meter = meter;
-        this.lingerMs = cell.isLatency() ? 0 : THROUGHPUT_LINGER_MS;
         this.payload = new RandomPayload(cell.recordBytes(), SEED);
     }
 
@@ -58,7 +56,7 @@ final class Trial {
     }
 
     int lingerMs() {
-        return lingerMs;
+        return cell.settings().lingerMs();
     }
 
     /** Load for so long before anything counts. */
@@ -101,7 +99,7 @@ final class Trial {
             contestant.deleteTopic(filled);
         }
         filled = newTopic();
-        try (LoadProducer producer = contestant.producer(filled, lingerMs)) {
+        try (LoadProducer producer = producer(filled)) {
             SendLoop sends = new SendLoop(producer, clock, SendLoop.UNLIMITED);
             sends.send(payload, Amount.ofRecords(CATCH_UP_RECORDS));
             refuseFailures(sends);
@@ -177,7 +175,14 @@ final class Trial {
 
     /** The pace that counts is so slow that the JVMs' compilers would not be done with it for an hour. */
     private double pace() {
+        if (cell == Cell.KEYED_50_PACED) {
+            return KEYED_PACE;
+        }
         return warmingUp ? TAIL_PACE : PACE;
+    }
+
+    private LoadProducer producer(String topic) {
+        return contestant.producer(topic, cell.settings());
     }
 
     private Round besideTwoMore(String topic, long ms) throws IOException, InterruptedException {
@@ -190,7 +195,14 @@ final class Trial {
     }
 
     private Round produce(String topic, double perSecond, long ms) throws IOException {
-        try (LoadProducer producer = contestant.producer(topic, lingerMs)) {
+        if (cell.producers() > 1) {
+            try (ManyProducers producers = new ManyProducers(contestant, cell, topic, payload, perSecond, clock)) {
+                producers.run(LEAD_IN_MS);
+                meter.begin();
+                return meter.end(producers.run(ms));
+            }
+        }
+        try (LoadProducer producer = producer(topic)) {
             SendLoop sends = new SendLoop(producer, clock, perSecond);
             sends.send(payload, Amount.ofMs(LEAD_IN_MS));
             meter.begin();
@@ -201,7 +213,7 @@ final class Trial {
     }
 
     private Round endToEnd(String topic, double pace, long ms) throws IOException, InterruptedException {
-        try (LoadProducer producer = contestant.producer(topic, lingerMs);
+        try (LoadProducer producer = producer(topic);
                 LoadConsumer consumer = contestant.consumerFromNow(topic)) {
             SendLoop sends = new SendLoop(producer, clock, pace);
             EndToEnd both = new EndToEnd(sends, consumer, clock);
@@ -218,7 +230,7 @@ final class Trial {
             // The producers and their topic last for all rounds: new ones would have to warm up again.
             lasting = topic;
             transactions = new TransactionLoad(cell, topic, payload, clock);
-            transactions.connect(contestant, lingerMs);
+            transactions.connect(contestant);
         }
         transactions.run(LEAD_IN_MS);
         meter.begin();

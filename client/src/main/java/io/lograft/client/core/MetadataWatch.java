@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Keeps one metadata watch open to any one node, and the view of the cluster with it. While nobody answers, and when the
@@ -143,7 +144,9 @@ public final class MetadataWatch {
 
     /** A node refused because another one leads; it told which. */
     public void onHint(TopicIdPartition partition, LeaderHint hint) {
-        publish(view.apply(partition, hint));
+        ClusterView before = view;
+        ClusterView after = before.apply(partition, hint);
+        publish(after, listener -> listener.onLeaderHint(partition, before, after));
     }
 
     /** Watches a second node too, because something suggests that the metadata is behind; the next one, if two are watched. */
@@ -286,7 +289,9 @@ public final class MetadataWatch {
         if (primary == null || news || (attempt != primary && primary.owesAnswer() && !behind)) {
             keepOnly(attempt);
         }
-        publish(view.apply(message));
+        ClusterView before = view;
+        ClusterView after = before.apply(message);
+        publish(after, listener -> listener.onView(before, after));
     }
 
     private void refuseOtherCluster(WatchAttempt attempt, String otherId) {
@@ -355,14 +360,13 @@ public final class MetadataWatch {
         });
     }
 
-    private void publish(ClusterView after) {
-        ClusterView before = view;
-        if (after == before) {
+    private void publish(ClusterView after, Consumer<MetadataListener> tell) {
+        if (after == view) {
             return;
         }
         view = after;
         waiters.onView(after);
-        List.copyOf(listeners).forEach(listener -> listener.onView(before, after));
+        List.copyOf(listeners).forEach(tell);
     }
 
     /** What attempts report; a class of its own, so that nobody else can. */

@@ -62,6 +62,9 @@ public final class ProducerCore implements MetadataListener {
     private final Set<PartitionSender> active = new LinkedHashSet<>();
     private final ArrayDeque<Linger> lingering = new ArrayDeque<>();
 
+    /** Partitions by the time at which their own backoff, or their leader's, ends. Each entry has one timer. */
+    private final Map<Long, Set<PartitionSender>> backingOff = new HashMap<>();
+
     /** Streams for which partitions have something since the last {@link #sendTogether}. */
     private final Set<ProduceConnection> touched = new LinkedHashSet<>();
 
@@ -80,7 +83,7 @@ public final class ProducerCore implements MetadataListener {
     private boolean ticking;
     private boolean watching;
     private boolean closed;
-    private long plannedPumpMs;
+    private long partitionVisits;
     private long nextHedgeMs;
     private long hedgePauseMs = STALL_MS;
 
@@ -193,6 +196,14 @@ public final class ProducerCore implements MetadataListener {
                 .forEach(this::forget);
     }
 
+    @Override
+    public void onLeaderHint(TopicIdPartition partition, ClusterView before, ClusterView after) {
+        PartitionSender sender = senders.get(partition);
+        if (sender != null) {
+            pump(List.of(sender));
+        }
+    }
+
     /** A broker that was produced to is back, and may lead again before long. */
     private void reconnect(ClusterView view) {
         for (int broker : List.copyOf(lostBrokers)) {
@@ -206,6 +217,11 @@ public final class ProducerCore implements MetadataListener {
     /** How many partitions it keeps state of. On the loop. */
     int partitions() {
         return senders.size();
+    }
+
+    /** How often a partition was examined for something to send. On the loop. */
+    long partitionVisits() {
+        return partitionVisits;
     }
 
     private void takeSignalled() {
@@ -277,6 +293,7 @@ public final class ProducerCore implements MetadataListener {
         if (closed || !active.contains(sender)) {
             return;
         }
+        partitionVisits++;
         LograftException refusal =
                 metadata.accessFailure(sender.queue().partition().topic());
         if (refusal != null) {
@@ -300,11 +317,12 @@ public final class ProducerCore implements MetadataListener {
         }
         ProduceConnection connection = connection(partition.leader(), view, nowMs);
         if (connection == null) {
+            pumpAt(sender, nowMs + pauses.waitMs(partition.leader(), view, nowMs), nowMs);
             return;
         }
         connection.waiting().add(sender);
         touched.add(connection);
-        pumpAt(sender.notBeforeMs(), nowMs);
+        pumpAt(sender, sender.notBeforeMs(), nowMs);
     }
 
     /** Sends what the streams take: batches of different partitions in one request where they go to one broker. */
@@ -330,13 +348,16 @@ public final class ProducerCore implements MetadataListener {
         accumulator.forget(sender.queue());
     }
 
-    /** Tries all again then: a partition or a broker that must be left alone for a while ends its pause. */
-    private void pumpAt(long atMs, long nowMs) {
-        if (atMs <= nowMs || (plannedPumpMs > nowMs && plannedPumpMs <= atMs)) {
+    /** Tries the partition again then, together with the others whose backoff ends in the same millisecond. */
+    private void pumpAt(PartitionSender sender, long atMs, long nowMs) {
+        if (atMs <= nowMs) {
             return;
         }
-        plannedPumpMs = atMs;
-        loop.schedule(atMs - nowMs, () -> pump(List.copyOf(active)));
+        if (!backingOff.containsKey(atMs)) {
+            backingOff.put(atMs, new LinkedHashSet<>());
+            loop.schedule(atMs - nowMs, () -> pump(List.copyOf(backingOff.remove(atMs))));
+        }
+        backingOff.get(atMs).add(sender);
     }
 
     private ProduceConnection connection(int broker, ClusterView view, long nowMs) {
@@ -348,9 +369,7 @@ public final class ProducerCore implements MetadataListener {
         if (known != null) {
             known.abort(ErrorCode.UNREACHABLE, "broker " + broker + " moved to " + address);
         }
-        long waitMs = address == null ? 0 : pauses.waitMs(broker, view, nowMs);
-        if (address == null || waitMs > 0) {
-            pumpAt(nowMs + waitMs, nowMs);
+        if (address == null || pauses.waitMs(broker, view, nowMs) > 0) {
             return null;
         }
         ProduceConnection made = new ProduceConnection(broker, address, streams);

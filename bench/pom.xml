@@ -30,6 +30,10 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+    </dependency>
+    <dependency>
       <!-- Its clients; its nodes come from kafka/pom.xml. -->
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>

@@ -1,5 +1,6 @@
 package io.lograft.bench.compare;
 
+import io.lograft.cli.load.SendLoop;
 import java.util.Arrays;
 import java.util.List;
 
@@ -13,14 +14,27 @@ enum Cell {
     PRODUCE_1K_1000("produce-1k-1000", Load.PRODUCE, 1_024, 1_000),
     KEYED_50("keyed-50", Load.PRODUCE, 200, 300, 50),
     KEYED_50_PACED("keyed-50-paced", Load.PACED, 200, 300, 50),
+    ZSTD_JSON("zstd-json", Load.PRODUCE, 88, 6),
+    PUBLISH("publish", Load.PUBLISH, 1_024, 6, 24),
     LATENCY("latency", Load.PACED, 1_024, 1),
     LATENCY_HALF("latency-half", Load.HALF, 1_024, 6),
     END_TO_END("e2e", Load.END_TO_END, 1_024, 1),
     TAIL("tail", Load.TAIL, 1_024, 6),
     TAIL_3("tail-3", Load.TAIL_3, 1_024, 6),
+    TAIL_100("tail-100", Load.FAN_OUT, 1_024, 6),
     CATCH_UP("catch-up", Load.CATCH_UP, 1_024, 6),
+    COLD_READ("cold-read", Load.COLD_READ, 1_024, 6),
+    RSS("rss", Load.TAIL, 1_024, 6),
     TRANSACTIONS_1("transactions-1", Load.TRANSACTIONS, 100, 3, 1),
     TRANSACTIONS_32("transactions-32", Load.TRANSACTIONS, 100, 3, 32);
+
+    /** The cells of the published table. */
+    static final List<Cell> DEFAULT = List.of(
+            PRODUCE_1K, PRODUCE_100B, KEYED_50, ZSTD_JSON, PUBLISH, END_TO_END, CATCH_UP, TAIL_100, COLD_READ, RSS);
+
+    private static final double SLOW_PER_SECOND = 1_000;
+    private static final double KEYED_PER_SECOND = 2_000;
+    private static final double TAIL_PER_SECOND = 20_000;
 
     /** What is done to a topic. */
     enum Load {
@@ -38,6 +52,12 @@ enum Cell {
         TAIL_3,
         /** A consumer reads all that is there. */
         CATCH_UP,
+        /** See {@link FanOut}. */
+        FAN_OUT,
+        /** See {@link ColdRead}. */
+        COLD_READ,
+        /** Callers of the gateway, which Kafka does not have. */
+        PUBLISH,
         /** Each producer commits one transaction after the other. */
         TRANSACTIONS
     }
@@ -89,6 +109,7 @@ enum Cell {
 
     ProducerSettings settings() {
         return switch (this) {
+            case ZSTD_JSON -> ProducerSettings.ZSTD;
             case KEYED_50 -> ProducerSettings.KEYED;
             case KEYED_50_PACED -> ProducerSettings.KEYED_LATENCY;
             default -> isLatency() ? ProducerSettings.LATENCY : ProducerSettings.THROUGHPUT;
@@ -97,7 +118,26 @@ enum Cell {
 
     /** Whether what counts is how long a record takes, and not how many there are. */
     boolean isLatency() {
-        return load != Load.PRODUCE && load != Load.CATCH_UP && load != Load.TRANSACTIONS;
+        return load == Load.HALF || perSecond() != SendLoop.UNLIMITED;
+    }
+
+    /** Records per second of all producers together. */
+    double perSecond() {
+        return switch (load) {
+            case PACED, END_TO_END, COLD_READ -> this == KEYED_50_PACED ? KEYED_PER_SECOND : SLOW_PER_SECOND;
+            case TAIL, TAIL_3 -> TAIL_PER_SECOND;
+            default -> SendLoop.UNLIMITED;
+        };
+    }
+
+    /** The rate of the warm-up before rounds at this rate. At 1,000 records a second, JIT compilation would take an hour. */
+    double warmUpPerSecond(double roundPerSecond) {
+        return this == LATENCY || this == END_TO_END ? TAIL_PER_SECOND : roundPerSecond;
+    }
+
+    /** Whether the rate is compared with the disk's limit. */
+    boolean hasDiskLimit() {
+        return load == Load.PRODUCE && producers == 1 && this != ZSTD_JSON;
     }
 
     @Override

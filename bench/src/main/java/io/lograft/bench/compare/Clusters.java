@@ -9,6 +9,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ final class Clusters implements AutoCloseable {
     private final Map<String, String> adminLogin;
     private final Map<String, String> login;
     private final List<Closeable> open = new ArrayList<>();
+    private boolean equalHeap;
     private LograftCluster lograft;
     private LograftCluster baseline;
     private KafkaCluster kafka;
@@ -37,6 +39,11 @@ final class Clusters implements AutoCloseable {
         this.tls = tls;
         this.adminLogin = tls == null ? Map.of() : tls.keys().certificateLogin(ClusterKeys.ADMIN);
         this.login = tls == null ? Map.of() : tls.load();
+    }
+
+    /** Gives the Lograft nodes that are started from now on Kafka's heap limit. */
+    void useEqualHeap() {
+        equalHeap = true;
     }
 
     Contestant contestant(Competitor competitor) throws IOException {
@@ -76,8 +83,10 @@ final class Clusters implements AutoCloseable {
     }
 
     private LograftCluster startLograft(String name, Path home) throws IOException {
-        LograftCluster cluster =
-                new LograftCluster(directory.resolve(name), home, clock, tls == null ? null : tls.keys());
+        ClusterKeys keys = tls == null ? null : tls.keys();
+        LograftCluster cluster = equalHeap
+                ? LograftCluster.withHeap(KafkaJava.HEAP_LIMIT, directory.resolve(name), home, clock, keys)
+                : new LograftCluster(directory.resolve(name), home, clock, keys);
         open.add(cluster);
         if (tls != null) {
             tls.admitToLograft(cluster.admin(), cluster.firstNodePort());
@@ -94,8 +103,11 @@ final class Clusters implements AutoCloseable {
 
     private KafkaCluster startKafka(String name, List<String> jvmOptions) throws IOException {
         KafkaJava java = new KafkaJava(kafkaLibraries, jvmOptions);
-        KafkaCluster cluster =
-                new KafkaCluster(directory.resolve(name), NODES, java, tls == null ? Map.of() : tls.kafkaOptions());
+        Map<String, String> options = new HashMap<>(tls == null ? Map.of() : tls.kafkaOptions());
+        // The next round waits for the files of a deleted topic, which Kafka would keep for a minute.
+        options.put("log.segment.delete.delay.ms", "1000");
+        options.put("log.initial.task.delay.ms", "1000");
+        KafkaCluster cluster = new KafkaCluster(directory.resolve(name), NODES, java, options);
         open.add(cluster);
         cluster.start(adminLogin);
         if (tls != null) {

@@ -1,8 +1,10 @@
 package io.lograft.bench.compare;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -10,25 +12,38 @@ import picocli.CommandLine.ParseResult;
 
 /** What {@code bench/compare} takes. Without annotations: this module's processor is JMH's, and the compiler minds others. */
 record CompareOptions(
-        List<Cell> cells, List<Competitor> competitors, Comparison.Pace pace, Path directory, boolean tls) {
-    private static final Comparison.Pace QUICK = new Comparison.Pace(3, 12_000, 5_000);
+        List<Cell> cells,
+        List<Competitor> competitors,
+        Pace pace,
+        Path directory,
+        boolean tls,
+        Optional<Path> results,
+        boolean reportOnly) {
+    private static final Pace QUICK = new Pace(3, 12_000, 0, 5_000);
     private static final long MS = 1_000;
 
-    private static final OptionSpec CELLS = list("--cell", "CELL", Cell.words(), "Workloads to compare");
+    private static final OptionSpec CELLS = list(
+            "--cell",
+            "CELL",
+            Cell.DEFAULT.stream().map(Cell::toString).toList(),
+            "Workloads to compare: " + String.join(", ", Cell.words()));
     private static final OptionSpec COMPETITORS = list(
             "--competitors",
             "NAME",
-            Stream.of(Competitor.LOGRAFT, Competitor.LOGRAFT_ASYNC, Competitor.KAFKA, Competitor.KAFKA_FSYNC)
+            Stream.of(Competitor.KAFKA, Competitor.LOGRAFT_KAFKA_CLIENT, Competitor.LOGRAFT)
                     .map(Competitor::toString)
                     .toList(),
             "lograft (fsync before acknowledgement), lograft-async (flush=async), kafka (defaults), "
                     + "lograft-kafka-client (Lograft with Kafka's client), lograft-baseline (the distribution in $LOGRAFT_BASELINE), "
                     + "lograft-baseline-kafka-client, "
                     + "kafka-fsync (flush.messages=1), kafka-serial (defaults, with the serial collector). "
-                    + "Each is compared with all that follow it");
-    private static final OptionSpec ROUNDS = number("--rounds", 5, "Rounds per competitor");
-    private static final OptionSpec WARM_UP = number("--warm-up", 60, "Seconds of load before measuring");
-    private static final OptionSpec SECONDS = number("--seconds", 10, "Seconds per round");
+                    + "Each is compared with all others");
+    private static final OptionSpec ROUNDS = number("--rounds", 3, "Rounds per competitor");
+    private static final OptionSpec WARM_UP =
+            number("--warm-up", 120, "Minimum seconds of warm-up per competitor, counted over the run");
+    private static final OptionSpec SETTLE = number(
+            "--settle", 40, "Maximum further seconds of warm-up in each cell, until rate and CPU per GiB have settled");
+    private static final OptionSpec SECONDS = number("--seconds", 30, "Seconds per round");
     private static final OptionSpec QUICK_LOOK = OptionSpec.builder("--quick")
             .type(boolean.class)
             .description("Short run, about a minute per competitor and cell: 3 rounds of 5 s after 12 s of warm-up.")
@@ -43,6 +58,17 @@ record CompareOptions(
             .paramLabel("DIR")
             .defaultValue("/var/tmp/lograft-compare")
             .description("Temporary directory on the disk to measure; default: ${DEFAULT-VALUE}.")
+            .build();
+
+    private static final OptionSpec RESULTS = OptionSpec.builder("--results")
+            .type(Path.class)
+            .paramLabel("FILE.json")
+            .description("Save the results here after each cell, with a table in FILE.md and a chart in FILE.svg."
+                    + " Other cells in an existing file are kept. Default: a new file in bench/target/results.")
+            .build();
+    private static final OptionSpec REPORT = OptionSpec.builder("--report")
+            .type(boolean.class)
+            .description("Measure nothing; generate the table and the chart from the --results file.")
             .build();
 
     private static OptionSpec list(String name, String label, List<String> usual, String description) {
@@ -70,32 +96,45 @@ record CompareOptions(
                 .sortOptions(false)
                 .description(
                         "Run Lograft and Kafka under the same load, alternately, and print medians and ratios.",
-                        "Three nodes each, replication factor 3, two in sync, acks=all, idempotent, batches of 64 KiB,"
-                                + " random values, linger 0 in latency cells and 5 ms in the others.");
-        List.of(CELLS, COMPETITORS, ROUNDS, WARM_UP, SECONDS, QUICK_LOOK, TLS, DIRECTORY)
+                        "Three nodes each, replication factor 3, two in sync, acks=all, idempotent, linger 0 in"
+                                + " latency cells and 5 ms in the others. Needs Linux and fio. The defaults take over an hour.");
+        List.of(CELLS, COMPETITORS, ROUNDS, WARM_UP, SETTLE, SECONDS, QUICK_LOOK, TLS, DIRECTORY, RESULTS, REPORT)
                 .forEach(command::addOption);
         return command;
     }
 
     /** @throws IllegalArgumentException naming a word that is none */
     static CompareOptions of(ParseResult given) {
+        Optional<Path> results = Optional.ofNullable(value(given, RESULTS));
+        if (given.hasMatchedOption(REPORT) && results.filter(Files::exists).isEmpty()) {
+            throw new IllegalArgumentException("--report needs an existing file in --results");
+        }
         return new CompareOptions(
                 Arrays.stream(words(given, CELLS)).map(Cell::of).toList(),
                 Arrays.stream(words(given, COMPETITORS)).map(Competitor::of).toList(),
                 given.hasMatchedOption(QUICK_LOOK)
                         ? QUICK
-                        : new Comparison.Pace(
-                                number(given, ROUNDS), number(given, WARM_UP) * MS, number(given, SECONDS) * MS),
+                        : new Pace(
+                                number(given, ROUNDS, 1),
+                                number(given, WARM_UP, 0) * MS,
+                                number(given, SETTLE, 0) * MS,
+                                number(given, SECONDS, 1) * MS),
                 value(given, DIRECTORY),
-                given.hasMatchedOption(TLS));
+                given.hasMatchedOption(TLS),
+                results,
+                given.hasMatchedOption(REPORT));
     }
 
     private static String[] words(ParseResult given, OptionSpec option) {
         return value(given, option);
     }
 
-    private static int number(ParseResult given, OptionSpec option) {
-        return CompareOptions.<Integer>value(given, option);
+    private static int number(ParseResult given, OptionSpec option, int least) {
+        int number = CompareOptions.<Integer>value(given, option);
+        if (number < least) {
+            throw new IllegalArgumentException(option.longestName() + " must be at least " + least + ", was " + number);
+        }
+        return number;
     }
 
     private static <T> T value(ParseResult given, OptionSpec option) {

@@ -1,10 +1,13 @@
 package io.lograft.bench.compare;
 
+import io.lograft.bench.tls.ClientAccess;
 import io.lograft.cli.load.LoadConsumer;
 import io.lograft.cli.load.LoadProducer;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** A cluster, with the way in which its topics keep records. Used by one thread. */
 interface Contestant extends Closeable {
@@ -22,6 +25,14 @@ interface Contestant extends Closeable {
     String name();
 
     List<ProcessHandle> nodes();
+
+    /** Holds the files of all nodes. */
+    Path directory();
+
+    /** Where {@code Publish} is served; empty for a contestant with Kafka's client. */
+    default Optional<ClientAccess> gateway() {
+        return Optional.empty();
+    }
 
     /** Which of the nodes is the active controller. */
     int controller();

@@ -2,6 +2,7 @@ package io.lograft.bench.compare;
 
 import io.lograft.bench.tls.ClientAccess;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -24,6 +25,11 @@ final class KafkaClientOnLograft extends KafkaClientContestant {
     @Override
     public List<ProcessHandle> nodes() {
         return lograft.nodes();
+    }
+
+    @Override
+    public Path directory() {
+        return lograft.directory();
     }
 
     @Override

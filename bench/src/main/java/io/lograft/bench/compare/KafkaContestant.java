@@ -5,6 +5,7 @@ import io.lograft.bench.kafka.KafkaFlushes;
 import io.lograft.bench.kafka.KafkaNode;
 import io.lograft.bench.tls.ClientAccess;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -54,6 +55,11 @@ final class KafkaContestant extends KafkaClientContestant {
     @Override
     public List<ProcessHandle> nodes() {
         return cluster.nodes().stream().map(KafkaNode::handle).toList();
+    }
+
+    @Override
+    public Path directory() {
+        return cluster.directory();
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,7 @@ public final class LograftCluster implements Closeable {
     private static final long READY_LIMIT_MS = 120_000;
     private static final Duration END_LIMIT = Duration.ofSeconds(30);
 
+    private final Path directory;
     private final LocalCluster cluster;
     private final Map<String, String> adminLogin;
     private final NodePages pages;
@@ -46,6 +48,23 @@ public final class LograftCluster implements Closeable {
     /** With keys, all ports use TLS and ACLs are enforced. */
     public LograftCluster(Path directory, Path distribution, Clock clock, @Nullable ClusterKeys keys)
             throws IOException {
+        this(directory, clock, keys, distribution.resolve("bin").resolve("lograft"));
+    }
+
+    /** Nodes with the JVM options of {@code lograft server} and this heap option, instead of those of {@code lograft up}. */
+    static LograftCluster withHeap(
+            String heapOption, Path directory, Path distribution, Clock clock, @Nullable ClusterKeys keys)
+            throws IOException {
+        Path launcher = Files.writeString(
+                Path.of(directory + "-launcher"),
+                "#!/bin/sh\nunset lograft_size\nexport LOGRAFT_HEAP_OPTS=" + heapOption + "\nexec '"
+                        + distribution.toAbsolutePath().toString().replace("'", "'\\''") + "/bin/lograft' \"$@\"\n");
+        Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
+        return new LograftCluster(directory, clock, keys, launcher);
+    }
+
+    private LograftCluster(Path directory, Clock clock, @Nullable ClusterKeys keys, Path launcher) throws IOException {
+        this.directory = directory;
         this.adminLogin = keys == null ? Map.of() : keys.certificateLogin(ClusterKeys.ADMIN);
         this.pages = keys == null ? NodePages.PLAINTEXT : new NodePages(keys.tls(ClusterKeys.ADMIN));
         int basePort = IntStream.iterate(FROM_PORT, port -> port < TO_PORT, port -> port + STEP)
@@ -60,8 +79,7 @@ public final class LograftCluster implements Closeable {
             }
         }
         Runtime.getRuntime().addShutdownHook(lastResort);
-        new NodeStarter(distribution.resolve("bin").resolve("lograft"), clock)
-                .bringUp(cluster.nodes(), READY_LIMIT_MS, state -> {});
+        new NodeStarter(launcher, clock).bringUp(cluster.nodes(), READY_LIMIT_MS, state -> {});
     }
 
     private static void secure(LocalNode node, ClusterKeys keys) throws IOException {
@@ -80,6 +98,10 @@ public final class LograftCluster implements Closeable {
         } catch (IOException taken) {
             return false;
         }
+    }
+
+    Path directory() {
+        return directory;
     }
 
     public String bootstrapServers() {

@@ -11,8 +11,10 @@ import io.lograft.client.Producer;
 import io.lograft.client.ProducerConfig;
 import io.lograft.client.ProducerRecord;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Lograft with its own Java client. */
 final class LograftContestant implements Contestant {
@@ -41,6 +43,16 @@ final class LograftContestant implements Contestant {
     @Override
     public List<ProcessHandle> nodes() {
         return cluster.processes();
+    }
+
+    @Override
+    public Optional<ClientAccess> gateway() {
+        return Optional.of(load);
+    }
+
+    @Override
+    public Path directory() {
+        return cluster.directory();
     }
 
     @Override
@@ -116,12 +128,28 @@ final class LograftContestant implements Contestant {
 
     @Override
     public LoadConsumer consumerFromBeginning(String topic) {
-        return LograftLoadConsumer.fromBeginning(client.consumer(), topic);
+        LograftClient own = load.connect();
+        return new OwningConsumer(own, LograftLoadConsumer.fromBeginning(own.consumer(), topic));
     }
 
     @Override
     public LoadConsumer consumerFromNow(String topic) {
-        return LograftLoadConsumer.fromNow(client.consumer(), topic);
+        LograftClient own = load.connect();
+        return new OwningConsumer(own, LograftLoadConsumer.fromNow(own.consumer(), topic));
+    }
+
+    /** A consumer with connections of its own, like Kafka's. */
+    private record OwningConsumer(LograftClient client, LoadConsumer consumer) implements LoadConsumer {
+        @Override
+        public void poll(long limitMs, Sink sink) {
+            consumer.poll(limitMs, sink);
+        }
+
+        @Override
+        public void close() {
+            consumer.close();
+            client.close();
+        }
     }
 
     @Override

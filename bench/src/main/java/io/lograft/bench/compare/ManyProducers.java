@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Producers that each have a sending thread and connections of their own, like separate applications. */
 @NullMarked
-final class ManyProducers implements AutoCloseable {
+final class ManyProducers implements Workload {
     /** Unacknowledged records per producer. Without a bound, a saturated cluster would get only full batches. */
     static final int WINDOW = 2_000;
 
@@ -37,17 +37,17 @@ final class ManyProducers implements AutoCloseable {
     private final Clock clock;
 
     /** The rate is that of all producers together, or {@link SendLoop#UNLIMITED}. */
-    ManyProducers(Contestant contestant, Cell cell, String topic, Payload payload, double perSecond, Clock clock) {
-        this.producers = Stream.generate(() -> contestant.producer(topic, cell.settings()))
+    ManyProducers(Topic topic, Cell cell, Payload payload, double perSecond) {
+        this.producers = Stream.generate(() -> topic.contestant().producer(topic.name(), cell.settings()))
                 .limit(cell.producers())
                 .toList();
         this.value = payload.next(0);
         this.perSecond = perSecond;
-        this.clock = clock;
+        this.clock = topic.clock();
     }
 
-    /** Sends for this long, and waits for the last acknowledgement. */
-    LoadFigures run(long ms) {
+    @Override
+    public LoadFigures run(long ms) {
         long startNs = clock.monotonicNs();
         long endNs = startNs + TimeUnit.MILLISECONDS.toNanos(ms);
         List<CompletableFuture<Histogram>> running = IntStream.range(0, producers.size())

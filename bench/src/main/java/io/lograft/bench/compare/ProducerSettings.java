@@ -10,6 +10,7 @@ record ProducerSettings(int batchBytes, long bufferBytes, int lingerMs, String c
     private static final int KEY_BYTES = 16;
 
     static final ProducerSettings THROUGHPUT = new ProducerSettings(64 << 10, 32 << 20, 5, "none", false);
+    static final ProducerSettings ZSTD = new ProducerSettings(64 << 10, 32 << 20, 5, "zstd", false);
     static final ProducerSettings LATENCY = new ProducerSettings(64 << 10, 32 << 20, 0, "none", false);
 
     /**
@@ -28,5 +29,11 @@ record ProducerSettings(int batchBytes, long bufferBytes, int lingerMs, String c
         byte[] key = new byte[KEY_BYTES];
         ThreadLocalRandom.current().nextBytes(key);
         return key;
+    }
+
+    @Override
+    public String toString() {
+        return "batch.size=" + batchBytes + ", buffer.memory=" + bufferBytes + ", linger.ms=" + lingerMs
+                + ", compression.type=" + compression + (keyed ? ", random keys of " + KEY_BYTES + " bytes" : "");
     }
 }

@@ -1,116 +1,70 @@
 package io.lograft.bench.compare;
 
-import java.io.PrintStream;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.function.ToDoubleFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
 
-/** Prints summaries as a table in Markdown: medians, and how each contestant stands to those after it. */
+/** Renders one cell in Markdown: every figure's median and range, the ratios between competitors, and the caveats. */
+@NullMarked
 final class Report {
-    /** A figure of a round; a ratio is the former contestant's by the latter's, whether more of it is better or less. */
-    private record Column(String title, String format, ToDoubleFunction<Round> figure) {}
+    private Report() {}
 
-    private static final Column MIB_RATE =
-            new Column("MiB/s", "%.1f", round -> round.figures().mibPerSecond());
-    private static final Column TRANSACTION_RATE = new Column(
-            "transactions/s",
-            "%,.0f",
-            round -> round.figures().recordsPerSecond() / TransactionLoad.RECORDS_PER_TRANSACTION);
-
-    private static final List<Column> COLUMNS = List.of(
-            new Column("records/s", "%,.0f", round -> round.figures().recordsPerSecond()),
-            MIB_RATE,
-            new Column("p50 ms", "%.2f", round -> round.figures().latencyMs().p50()),
-            new Column("p99 ms", "%.2f", round -> round.figures().latencyMs().p99()),
-            new Column("p99.9 ms", "%.2f", round -> round.figures().latencyMs().p999()),
-            new Column("nodes' CPU s/GiB", "%.1f", Round::nodesCpu),
-            new Column("system's CPU s/GiB", "%.1f", Round::systemCpu),
-            new Column("log syncs/GiB", "%,.0f", Round::syncs),
-            new Column("RSS MiB", "%.0f", Round::residentMib));
-
-    private static final List<Column> TRANSACTION_COLUMNS = List.of(
-            TRANSACTION_RATE,
-            new Column("p50 ms", "%.2f", round -> round.figures().latencyMs().p50()),
-            new Column("p99 ms", "%.2f", round -> round.figures().latencyMs().p99()),
-            new Column("nodes' CPU ms each", "%.2f", round -> 1_000 * round.nodesCpu() * gibPerTransaction(round)),
-            new Column("system's CPU ms each", "%.2f", round -> 1_000 * round.systemCpu() * gibPerTransaction(round)),
-            new Column("log syncs each", "%.1f", round -> round.syncs() * gibPerTransaction(round)),
-            new Column("RSS MiB", "%.0f", Round::residentMib));
-
-    private final PrintStream out;
-
-    Report(PrintStream out) {
-        this.out = out;
+    static String of(Cell cell, List<Summary> all) {
+        List<Summary> competitors =
+                all.stream().filter(summary -> !DiskLimit.isVariant(summary)).toList();
+        List<Summary> measured = competitors.stream()
+                .filter(summary -> !summary.rounds().isEmpty())
+                .toList();
+        List<Figure> figures = Arrays.stream(Figure.values())
+                .filter(figure -> measured.stream().allMatch(summary -> summary.has(figure)))
+                .toList();
+        StringBuilder out = new StringBuilder("\n");
+        if (!measured.isEmpty()) {
+            out.append(table(cell, measured, figures));
+        }
+        if (cell.load() != Cell.Load.PUBLISH) {
+            out.append("producer settings: ").append(cell.settings()).append('\n');
+        }
+        for (Summary summary : competitors) {
+            out.append(summary.competitor() + ": " + summary.rounds().size() + " rounds after "
+                    + summary.warmUpSeconds() + " s of warm-up\n");
+            summary.caveats().forEach(caveat -> out.append("  ").append(caveat).append('\n'));
+        }
+        all.stream()
+                .filter(DiskLimit::isVariant)
+                .forEach(disk -> out.append(
+                        disk.competitor() + ": " + disk.withSpread(Figure.MIB) + " MiB/s for each of three writers\n"));
+        return out.toString();
     }
 
-    void print(Cell cell, Comparison.Outcome outcome) {
-        boolean transactions = cell.load() == Cell.Load.TRANSACTIONS;
-        List<Column> columns = transactions ? TRANSACTION_COLUMNS : COLUMNS;
-        Column rate = transactions ? TRANSACTION_RATE : MIB_RATE;
-        List<Summary> summaries = outcome.summaries();
-        StringBuilder title = new StringBuilder("| ").append(cell).append(" |");
-        StringBuilder rule = new StringBuilder("|---|");
-        for (Column column : columns) {
-            title.append(' ').append(column.title()).append(" |");
-            rule.append("---|");
-        }
-        out.println();
-        out.println(title);
-        out.println(rule);
-        for (Summary summary : summaries) {
-            row(columns, summary.contestant() + ", linger " + summary.lingerMs(), column -> median(column, summary));
-        }
+    private static String table(Cell cell, List<Summary> summaries, List<Figure> figures) {
+        StringBuilder out = new StringBuilder(row(cell.toString(), figures, Figure::title));
+        out.append("|---".repeat(figures.size() + 1)).append("|\n");
+        summaries.forEach(summary -> out.append(row(summary.competitor(), figures, summary::withSpread)));
         for (int i = 0; i < summaries.size(); i++) {
             Summary one = summaries.get(i);
             for (Summary other : summaries.subList(i + 1, summaries.size())) {
-                row(columns, one.contestant() + " : " + other.contestant(), column -> ratio(column, one, other));
+                boolean kafkaFirst = isKafka(one) && !isKafka(other);
+                out.append(kafkaFirst ? ratios(other, one, figures) : ratios(one, other, figures));
             }
         }
-        for (Summary summary : summaries) {
-            out.printf(
-                    Locale.ROOT,
-                    "%s: %.1f to %.1f %s, p99 %.2f to %.2f ms in %d rounds%s%n",
-                    summary.contestant(),
-                    summary.least(rate.figure()),
-                    summary.most(rate.figure()),
-                    rate.title(),
-                    summary.least(round -> round.figures().latencyMs().p99()),
-                    summary.most(round -> round.figures().latencyMs().p99()),
-                    summary.rounds().size(),
-                    summary.voidRounds() == 0
-                            ? ""
-                            : "; " + summary.voidRounds() + " more with records that were not acknowledged in time");
-        }
-        outcome.leftOut().forEach(why -> out.println("left out, after three attempts: " + why));
-        if (outcome.diskMibPerSecond() > 0) {
-            out.printf(
-                    Locale.ROOT,
-                    "the disk, between the rounds: %.1f MiB/s for each of three who append and sync a MiB at a time%n",
-                    outcome.diskMibPerSecond());
-        }
-        out.flush();
+        return out.toString();
     }
 
-    private static double gibPerTransaction(Round round) {
-        return round.figures().gib() / round.figures().records() * TransactionLoad.RECORDS_PER_TRANSACTION;
+    private static boolean isKafka(Summary summary) {
+        return summary.competitor().startsWith(Competitor.KAFKA.toString());
     }
 
-    private interface Content {
-        String of(Column column);
+    private static String ratios(Summary one, Summary other, List<Figure> figures) {
+        return row(
+                one.competitor() + " : " + other.competitor(),
+                figures,
+                figure -> other.median(figure) == 0 ? "–" : Figure.format(one.median(figure) / other.median(figure)));
     }
 
-    private void row(List<Column> columns, String name, Content content) {
-        StringBuilder row = new StringBuilder("| ").append(name).append(" |");
-        columns.forEach(column -> row.append(' ').append(content.of(column)).append(" |"));
-        out.println(row);
-    }
-
-    private static String median(Column column, Summary summary) {
-        return String.format(Locale.ROOT, column.format(), summary.median(column.figure()));
-    }
-
-    private static String ratio(Column column, Summary one, Summary other) {
-        double divisor = other.median(column.figure());
-        return divisor == 0 ? "–" : String.format(Locale.ROOT, "%.2f", one.median(column.figure()) / divisor);
+    private static String row(String name, List<Figure> figures, Function<Figure, String> content) {
+        return figures.stream().map(content).collect(Collectors.joining(" | ", "| " + name + " | ", " |\n"));
     }
 }

@@ -11,8 +11,12 @@ import io.lograft.cli.load.RandomPayload;
 import io.lograft.cli.load.SendLoop;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -37,26 +41,54 @@ public final class ScaleMain {
     private final int partitions;
     private final Clock clock = new SystemClock();
     private final PrintStream out = System.out;
+    private final Map<Competitor, List<Map<Figure, Double>>> rounds = new EnumMap<>(Competitor.class);
+    private final Map<Competitor, List<String>> voided = new EnumMap<>(Competitor.class);
 
     private ScaleMain(int partitions) {
         this.partitions = partitions;
     }
 
+    /** The name under which a run with this many partitions is saved. */
+    static String cell(int partitions) {
+        return "scale-" + partitions;
+    }
+
     public static void main(String[] arguments) throws Exception {
-        if (arguments.length < 2 || !arguments[0].matches("[1-9][0-9]{0,4}")) {
-            System.err.println("usage: bench/scale PARTITIONS COMPETITOR...; for instance 10000 lograft kafka");
+        int first = arguments.length > 1 && arguments[0].equals("--results") ? 2 : 0;
+        if (arguments.length < first + 2 || !arguments[first].matches("[1-9][0-9]{0,4}")) {
+            System.err.println("usage: bench/scale [--results FILE.json] PARTITIONS COMPETITOR...; for instance 10000"
+                    + " lograft kafka. A repeated competitor gets another round.");
             System.exit(2);
         }
         List<Competitor> competitors =
-                Arrays.stream(arguments).skip(1).map(Competitor::of).toList();
-        ScaleMain scale = new ScaleMain(Integer.parseInt(arguments[0]));
+                Arrays.stream(arguments).skip(first + 1L).map(Competitor::of).toList();
+        ScaleMain scale = new ScaleMain(Integer.parseInt(arguments[first]));
+        ResultsFile results = new ResultsFile(
+                first == 0 ? ResultsFile.defaultPath(scale.clock) : Path.of(arguments[1]),
+                "bench/scale " + String.join(" ", arguments),
+                scale.clock);
         scale.out.println(
                 "| " + scale.partitions + " partitions × 3 | created, s | idle CPU of all nodes, cores | RSS MiB"
                         + " | longest gap after kill -9, s |");
         scale.out.println("|---|---|---|---|---|");
         for (Competitor competitor : competitors) {
             scale.run(competitor);
+            results.save(cell(scale.partitions), scale.summaries(competitors));
         }
+        scale.out.println("\nresults: " + results);
+    }
+
+    private List<Summary> summaries(List<Competitor> competitors) {
+        return competitors.stream()
+                .distinct()
+                .map(competitor -> new Summary(
+                        cell(partitions),
+                        competitor.toString(),
+                        rounds.getOrDefault(competitor, List.of()),
+                        0,
+                        true,
+                        voided.getOrDefault(competitor, List.of())))
+                .toList();
     }
 
     private void run(Competitor competitor) throws Exception {
@@ -74,8 +106,15 @@ public final class ScaleMain {
             double before = nodes.cpuSeconds();
             TimeUnit.SECONDS.sleep(IDLE_S);
             double idle = (nodes.cpuSeconds() - before) / IDLE_S;
-            double resident = new Meter(contestant, List.of()).residentMib();
-            out.printf("| %s | %.1f | %.3f | %.0f | %.2f |%n", competitor, created, idle, resident, gap(contestant));
+            double resident = new Meter(contestant, List.of(), clock).residentMib();
+            double gap = gap(contestant);
+            out.printf("| %s | %.1f | %.3f | %.0f | %.2f |%n", competitor, created, idle, resident, gap);
+            rounds.computeIfAbsent(competitor, absent -> new ArrayList<>())
+                    .add(new TreeMap<>(Map.of(
+                            Figure.CREATION, created, Figure.IDLE_CPU, idle, Figure.RSS, resident, Figure.GAP, gap)));
+        } catch (UnacknowledgedException stalled) {
+            out.println("voided round: " + stalled.getMessage());
+            voided.computeIfAbsent(competitor, absent -> new ArrayList<>()).add(stalled.getMessage());
         }
     }
 
@@ -87,7 +126,7 @@ public final class ScaleMain {
             SendLoop first = new SendLoop(producer, clock, SendLoop.UNLIMITED);
             first.send(payload(), Amount.ofRecords(partitions));
             if (first.failed() > 0) {
-                throw new IllegalStateException(contestant.name() + ": " + first.failed()
+                throw new UnacknowledgedException(contestant.name() + ": " + first.failed()
                         + " partitions took no record; the first: " + first.firstFailure());
             }
             double seconds = (clock.monotonicNs() - startNs) / NS_PER_SECOND;

@@ -37,6 +37,7 @@ public final class KafkaCluster implements Closeable {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int REQUEST_TIMEOUT_MS = 5_000;
 
+    private final Path directory;
     private final List<KafkaNode> nodes = new ArrayList<>();
     private final Thread lastResort = new Thread(this::killAll, "end-of-kafka");
 
@@ -47,6 +48,7 @@ public final class KafkaCluster implements Closeable {
      * @param options further options of every node, and in place of those that are set here
      */
     public KafkaCluster(Path directory, int size, KafkaJava java, Map<String, String> options) throws IOException {
+        this.directory = directory;
         List<KafkaStorage> storages = new ArrayList<>();
         List<Integer> ports = freePorts(PORTS_PER_NODE * size);
         for (int i = 0; i < size; i++) {
@@ -84,6 +86,10 @@ public final class KafkaCluster implements Closeable {
                 socket.close();
             }
         }
+    }
+
+    public Path directory() {
+        return directory;
     }
 
     public List<KafkaNode> nodes() {

@@ -13,10 +13,13 @@ import java.util.List;
  * @param serverOptions heap and collector of a node
  */
 public record KafkaJava(Path libraries, List<String> serverOptions) {
+    /** The heap limit that Kafka's start scripts set. */
+    public static final String HEAP_LIMIT = "-Xmx1g";
+
     /** What Kafka's own start scripts set. */
     public static final List<String> AS_SHIPPED = List.of(
             "-Xms1g",
-            "-Xmx1g",
+            HEAP_LIMIT,
             "-server",
             "-XX:+UseG1GC",
             "-XX:MaxGCPauseMillis=20",
@@ -27,7 +30,7 @@ public record KafkaJava(Path libraries, List<String> serverOptions) {
 
     /** The same heap with the collector that Lograft's nodes use. */
     public static final List<String> SERIAL =
-            List.of("-Xms1g", "-Xmx1g", "-server", "-XX:+UseSerialGC", "-XX:MaxInlineLevel=15");
+            List.of("-Xms1g", HEAP_LIMIT, "-server", "-XX:+UseSerialGC", "-XX:MaxInlineLevel=15");
 
     public KafkaJava {
         serverOptions = List.copyOf(serverOptions);

@@ -1,0 +1,135 @@
+package io.lograft.bench.compare;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
+import io.lograft.base.Clock;
+import io.lograft.bench.tls.ClientAccess;
+import io.lograft.cli.load.Latencies;
+import io.lograft.cli.load.LoadFigures;
+import io.lograft.cli.load.Payload;
+import io.lograft.proto.v1.MessagingServiceGrpc;
+import io.lograft.proto.v1.PublishRecord;
+import io.lograft.proto.v1.PublishRequest;
+import io.lograft.proto.v1.PublishStatus;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.NullMarked;
+
+/** Threads that each make one blocking call after the other: a transaction, or a {@code Publish}. Latencies are those of calls. */
+@NullMarked
+final class Callers implements Workload {
+    static final int RECORDS_PER_TRANSACTION = 10;
+
+    /** With 1 KiB records, as large as the producers' batches. */
+    private static final int RECORDS_PER_PUBLISH = 64;
+
+    private static final int DIGITS = 3;
+
+    private record Caller(Runnable call, Runnable close) {}
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final List<Caller> callers;
+    private final int recordsPerCall;
+    private final int recordBytes;
+    private final Clock clock;
+
+    private Callers(Cell cell, int recordsPerCall, Clock clock, IntFunction<Caller> connect) {
+        this.recordsPerCall = recordsPerCall;
+        this.recordBytes = cell.recordBytes();
+        this.clock = clock;
+        this.callers = inParallel(cell.producers(), connect);
+    }
+
+    static Callers transactions(Topic topic, Cell cell, Payload payload) {
+        List<byte[]> values = values(payload, RECORDS_PER_TRANSACTION);
+        return new Callers(cell, values.size(), topic.clock(), index -> {
+            TransactionalProducer producer =
+                    topic.contestant().transactionalProducer("producer-" + index, cell.settings());
+            return new Caller(() -> producer.commit(topic.name(), cell.partitions(), values), producer::close);
+        });
+    }
+
+    /** Each caller has a generated blocking stub with its own channel to one of the nodes, and knows nothing of leaders. */
+    static Callers publish(Topic topic, Cell cell, Payload payload) {
+        ClientAccess gateway = topic.contestant().gateway().orElseThrow();
+        String[] nodes = gateway.bootstrapServers().split(",", -1);
+        PublishRequest.Builder builder = PublishRequest.newBuilder().setTopic(topic.name());
+        values(payload, RECORDS_PER_PUBLISH)
+                .forEach(value -> builder.addRecords(PublishRecord.newBuilder().setValue(ByteString.copyFrom(value))));
+        PublishRequest request = builder.build();
+        return new Callers(cell, RECORDS_PER_PUBLISH, topic.clock(), index -> {
+            ManagedChannel channel = Grpc.newChannelBuilder(nodes[index % nodes.length], gateway.channelCredentials())
+                    .build();
+            return new Caller(() -> publish(channel, request), channel::shutdownNow);
+        });
+    }
+
+    private static void publish(ManagedChannel channel, PublishRequest request) {
+        try {
+            for (PublishStatus status : MessagingServiceGrpc.newBlockingStub(channel)
+                    .publish(request)
+                    .getStatusesList()) {
+                if (status.hasError()) {
+                    throw new UnacknowledgedException(
+                            "Publish refused a record: " + status.getError().getMessage());
+                }
+            }
+        } catch (StatusRuntimeException failed) {
+            throw new UnacknowledgedException("Publish failed: " + failed.getMessage());
+        }
+    }
+
+    private static List<byte[]> values(Payload payload, int count) {
+        return Stream.generate(() -> payload.next(0)).limit(count).toList();
+    }
+
+    @Override
+    public LoadFigures run(long ms) {
+        long startNs = clock.monotonicNs();
+        long endNs = startNs + TimeUnit.MILLISECONDS.toNanos(ms);
+        List<Histogram> results = inParallel(callers.size(), index -> callUntil(callers.get(index), endNs));
+        long tookNs = clock.monotonicNs() - startNs;
+        Histogram latencies = new Histogram(DIGITS);
+        results.forEach(latencies::add);
+        long records = latencies.getTotalCount() * recordsPerCall;
+        return new LoadFigures(records, records * recordBytes, tookNs, Latencies.of(latencies), new TreeMap<>());
+    }
+
+    private Histogram callUntil(Caller caller, long endNs) {
+        Histogram latencies = new Histogram(DIGITS);
+        do {
+            long beginNs = clock.monotonicNs();
+            caller.call().run();
+            latencies.recordValue(clock.monotonicNs() - beginNs);
+        } while (clock.monotonicNs() < endNs);
+        return latencies;
+    }
+
+    private <T> List<T> inParallel(int count, IntFunction<T> task) {
+        List<CompletableFuture<T>> running = IntStream.range(0, count)
+                .mapToObj(index -> CompletableFuture.supplyAsync(() -> task.apply(index), threads))
+                .toList();
+        try {
+            return running.stream().map(CompletableFuture::join).toList();
+        } catch (CompletionException failure) {
+            throw failure.getCause() instanceof UnacknowledgedException cause ? cause : failure;
+        }
+    }
+
+    @Override
+    public void close() {
+        callers.forEach(caller -> caller.close().run());
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,55 @@
+package io.lograft.bench.compare;
+
+import io.lograft.base.Clock;
+import io.lograft.cli.load.LoadFigures;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.NullMarked;
+
+/** A paced producer, while a consumer reads another topic that is evicted from the page cache before each pass. */
+@NullMarked
+final class ColdRead implements Workload {
+    private final ExecutorService thread = Executors.newSingleThreadExecutor();
+    private final OneProducer producer;
+    private final Topic backlog;
+    private double readMibPerSecond;
+
+    ColdRead(OneProducer producer, Topic backlog) {
+        this.producer = producer;
+        this.backlog = backlog;
+    }
+
+    @Override
+    public LoadFigures run(long ms) throws IOException, InterruptedException {
+        Clock clock = backlog.clock();
+        backlog.evict();
+        long endMs = clock.monotonicMs() + ms;
+        var produced = thread.submit(() -> producer.run(ms));
+        CatchUp reader = new CatchUp(backlog);
+        double gib = reader.pass(ms).gib();
+        while (clock.monotonicMs() < endMs) {
+            backlog.evict();
+            gib += reader.pass(endMs - clock.monotonicMs()).gib();
+        }
+        readMibPerSecond = gib * 1_024 / (ms / 1e3);
+        try {
+            return produced.get();
+        } catch (ExecutionException failure) {
+            throw failure.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(failure);
+        }
+    }
+
+    @Override
+    public Map<Figure, Double> extras() {
+        return Map.of(Figure.COLD_READ, readMibPerSecond);
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+        producer.close();
+    }
+}

@@ -1,0 +1,86 @@
+package io.lograft.bench.compare;
+
+import com.google.gson.JsonParser;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** Measures with fio the durable rate of three writers, which is what three replicas on one disk can reach at most. */
+@NullMarked
+final class DiskLimit {
+    private static final String PREFIX = "fio, ";
+    private static final int WRITERS = 3;
+    private static final double MIB = 1 << 20;
+    private static final String OVERWRITE = " --overwrite=1 --size=128m --time_based";
+
+    private record Variant(String name, String options) {}
+
+    /** Every write is followed by fdatasync. */
+    private static final List<Variant> VARIANTS = List.of(
+            new Variant("buffered append, 1 MiB", "--bs=1m --fallocate=none --size=1g"),
+            new Variant("buffered with fallocate, 1 MiB", "--bs=1m --fallocate=native --size=1g"),
+            new Variant("direct with fallocate, 1 MiB", "--bs=1m --direct=1 --fallocate=native --size=1g"),
+            new Variant("buffered overwrite, 1 MiB", "--bs=1m" + OVERWRITE),
+            new Variant("direct overwrite, 1 MiB", "--bs=1m --direct=1" + OVERWRITE),
+            new Variant("direct overwrite, 8 MiB", "--bs=8m --direct=1" + OVERWRITE));
+
+    private final Path directory;
+    private final Map<String, List<Map<Figure, Double>>> rounds = new LinkedHashMap<>();
+
+    /** No file stays in the directory. */
+    DiskLimit(Path directory) {
+        this.directory = directory;
+    }
+
+    static void requireFio() throws InterruptedException {
+        try {
+            Commands.run(List.of("fio", "--version"));
+        } catch (IOException missing) {
+            throw new IllegalArgumentException(
+                    "fio cannot be run, and the disk's limit is measured with it; install it, for example with"
+                            + " `apt-get install fio`",
+                    missing);
+        }
+    }
+
+    static boolean isVariant(Summary summary) {
+        return summary.competitor().startsWith(PREFIX);
+    }
+
+    /** Runs each variant once, for this long. */
+    void measure(long ms) throws IOException, InterruptedException {
+        for (Variant variant : VARIANTS) {
+            List<String> command = new ArrayList<>(List.of("fio", "--name=limit", "--directory=" + directory));
+            command.addAll(List.of(("--rw=write --fdatasync=1 --end_fsync=1 --unlink=1 --group_reporting"
+                            + " --output-format=json --numjobs=" + WRITERS + " --runtime=" + ms + "ms "
+                            + variant.options())
+                    .split(" ", -1)));
+            Commands.sync();
+            rounds.computeIfAbsent(PREFIX + variant.name(), name -> new ArrayList<>())
+                    .add(Map.of(Figure.MIB, bytesPerSecond(Commands.run(command)) / MIB / WRITERS));
+        }
+    }
+
+    private static double bytesPerSecond(String output) {
+        // Notes may precede the JSON.
+        return JsonParser.parseString(output.substring(output.indexOf('{'), output.lastIndexOf('}') + 1))
+                .getAsJsonObject()
+                .getAsJsonArray("jobs")
+                .get(0)
+                .getAsJsonObject()
+                .getAsJsonObject("write")
+                .get("bw_bytes")
+                .getAsDouble();
+    }
+
+    /** One for each variant, in MiB/s per writer; none if nothing was measured. */
+    List<Summary> summaries(Cell cell) {
+        return rounds.entrySet().stream()
+                .map(variant -> new Summary(cell.toString(), variant.getKey(), variant.getValue(), 0, true, List.of()))
+                .toList();
+    }
+}

@@ -1,0 +1,46 @@
+package io.lograft.bench.compare;
+
+import java.util.Locale;
+import org.jspecify.annotations.NullMarked;
+
+/** A quantity measured in a round. Sizes count record values only, before compression. The names are stored in results files. */
+@NullMarked
+enum Figure {
+    RECORDS("records/s"),
+    TRANSACTIONS("transactions/s"),
+    MIB("MiB/s"),
+    MIB_WITH_WRITE_BACK("MiB/s with write-back"),
+    P50("p50 ms"),
+    P99("p99 ms"),
+    P999("p99.9 ms"),
+    NODE_CPU("node CPU s/GiB"),
+    SYSTEM_CPU("system CPU s/GiB"),
+    SYNCS("log syncs/GiB"),
+    NODE_CPU_EACH("node CPU ms each"),
+    SYSTEM_CPU_EACH("system CPU ms each"),
+    SYNCS_EACH("log syncs each"),
+    WRITE_BACK("write-back s"),
+    WRITE_BACK_CPU("write-back CPU s"),
+    COLD_READ("cold read MiB/s"),
+    DISK_READ("disk read MiB/s"),
+    RSS("RSS MiB"),
+    CREATION("creation s"),
+    IDLE_CPU("idle CPU, cores"),
+    GAP("gap s");
+
+    private final String title;
+
+    Figure(String title) {
+        this.title = title;
+    }
+
+    String title() {
+        return title;
+    }
+
+    /** Formats a value with at least three significant digits, unless it is below 0.1. */
+    static String format(double value) {
+        String pattern = value >= 100 || value == 0 ? "%,.0f" : value >= 10 ? "%.1f" : value >= 0.1 ? "%.2f" : "%.3f";
+        return String.format(Locale.ROOT, pattern, value);
+    }
+}

@@ -1,0 +1,130 @@
+package io.lograft.bench.compare;
+
+import io.lograft.base.Clock;
+import io.lograft.cli.load.Amount;
+import io.lograft.cli.load.LoadProducer;
+import io.lograft.cli.load.Payload;
+import io.lograft.cli.load.RandomPayload;
+import io.lograft.cli.load.SendLoop;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Opens the workload of one contestant in one cell, and owns its topics. */
+@NullMarked
+final class Workloads {
+    private static final int SEED = 17;
+
+    private final Contestant contestant;
+    private final Cell cell;
+    private final Clock clock;
+    private final Payload payload;
+    private int topics;
+    private @Nullable Topic backlog;
+    private @Nullable Topic topic;
+    private @Nullable Workload open;
+
+    Workloads(Contestant contestant, Cell cell, Clock clock) throws IOException {
+        this.contestant = contestant;
+        this.cell = cell;
+        this.clock = clock;
+        this.payload = cell == Cell.ZSTD_JSON ? flights() : new RandomPayload(cell.recordBytes(), SEED);
+    }
+
+    private static Payload flights() throws IOException {
+        Path file = Path.of(System.getProperty("lograft.root"), "testdata", "flights.jsonl");
+        List<byte[]> lines = Files.readAllLines(file).stream()
+                .map(line -> line.getBytes(StandardCharsets.UTF_8))
+                .toList();
+        int[] next = {0};
+        return dueNs -> {
+            next[0] = (next[0] + 1) % lines.size();
+            return lines.get(next[0]);
+        };
+    }
+
+    /** The workload for a round, which {@link #release} ends. The rate applies to paced loads. */
+    Workload open(double perSecond) throws IOException, InterruptedException {
+        if (open == null) {
+            open = switch (cell.load()) {
+                case PRODUCE, PACED, HALF ->
+                    cell.producers() == 1
+                            ? new OneProducer(roundTopic(), cell, payload, perSecond, 0)
+                            : new ManyProducers(roundTopic(), cell, payload, perSecond);
+                case END_TO_END, TAIL -> new OneProducer(roundTopic(), cell, payload, perSecond, 1);
+                case TAIL_3 -> new OneProducer(roundTopic(), cell, payload, perSecond, 3);
+                case FAN_OUT -> new FanOut(roundTopic(), cell, payload);
+                case CATCH_UP -> new CatchUp(backlog());
+                case COLD_READ -> {
+                    Topic filled = backlog();
+                    yield new ColdRead(new OneProducer(roundTopic(), cell, payload, perSecond, 0), filled);
+                }
+                case TRANSACTIONS -> Callers.transactions(roundTopic(), cell, payload);
+                case PUBLISH -> Callers.publish(roundTopic(), cell, payload);
+            };
+        }
+        return open;
+    }
+
+    /** Closes the round's clients and deletes its topic. Transactional producers stay, because new ones would have to warm up. */
+    void release() throws IOException, InterruptedException {
+        if (cell.load() != Cell.Load.TRANSACTIONS) {
+            closeRound();
+        }
+    }
+
+    /** Closes and deletes everything. */
+    void end() throws IOException, InterruptedException {
+        closeRound();
+        if (backlog != null) {
+            backlog.delete();
+            backlog = null;
+        }
+    }
+
+    private void closeRound() throws IOException, InterruptedException {
+        if (open != null) {
+            open.close();
+            open = null;
+        }
+        if (topic != null) {
+            topic.delete();
+            topic = null;
+        }
+    }
+
+    private Topic roundTopic() {
+        Topic created = create(cell.partitions());
+        topic = created;
+        // One record for each partition, so that the load meets none that is still being created.
+        try (LoadProducer producer = contestant.producerInTurn(created.name(), cell.partitions())) {
+            new SendLoop(producer, clock, SendLoop.UNLIMITED).send(payload, Amount.ofRecords(cell.partitions()));
+        }
+        return created;
+    }
+
+    private Topic backlog() throws IOException, InterruptedException {
+        if (backlog == null) {
+            // Until it is full, it is deleted with the round.
+            Topic filled = create(Cell.CATCH_UP.partitions());
+            topic = filled;
+            try (OneProducer producer = new OneProducer(filled, Cell.CATCH_UP, payload, SendLoop.UNLIMITED, 0)) {
+                producer.send(Amount.ofRecords(CatchUp.RECORDS));
+            }
+            Commands.sync();
+            topic = null;
+            backlog = filled;
+        }
+        return backlog;
+    }
+
+    private Topic create(int partitions) {
+        String name = contestant.name() + "-" + cell + "-" + ++topics;
+        contestant.createTopic(name, partitions);
+        return new Topic(contestant, name, clock);
+    }
+}

@@ -11,8 +11,10 @@ import io.lograft.client.Producer;
 import io.lograft.client.ProducerConfig;
 import io.lograft.client.ProducerRecord;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Lograft with its own Java client. */
 final class LograftContestant implements Contestant {
@@ -44,6 +46,16 @@ final class LograftContestant implements Contestant {
     }
 
     @Override
+    public Optional<ClientAccess> gateway() {
+        return Optional.of(load);
+    }
+
+    @Override
+    public Path directory() {
+        return cluster.directory();
+    }
+
+    @Override
     public int controller() {
         return operator.admin().describeCluster().join().controllerId() - 1;
     }
@@ -67,21 +79,23 @@ final class LograftContestant implements Contestant {
     }
 
     @Override
-    public LoadProducer producer(String topic, int lingerMs) {
-        return new LograftLoadProducer(client.producer(config(lingerMs, DELIVERY_TIMEOUT_MS)), topic);
+    public LoadProducer producer(String topic, ProducerSettings settings) {
+        LograftClient own = load.connect();
+        return new LograftProducer(own, own.producer(config(settings, DELIVERY_TIMEOUT_MS)), topic, settings);
     }
 
     @Override
     public LoadProducer producerInTurn(String topic, int partitions) {
-        return new LograftLoadProducer(client.producer(config(0, PATIENT_MS)), topic, partitions);
+        return new LograftLoadProducer(
+                client.producer(config(ProducerSettings.LATENCY, PATIENT_MS)), topic, partitions);
     }
 
     @Override
-    public TransactionalProducer transactionalProducer(String transactionalId, int lingerMs) {
+    public TransactionalProducer transactionalProducer(String transactionalId, ProducerSettings settings) {
         // Kafka's producers cannot share connections either.
         LograftClient own = load.connect();
         Producer producer = own.producer(
-                config(lingerMs, DELIVERY_TIMEOUT_MS).with(ProducerConfig.TRANSACTIONAL_ID, transactionalId));
+                config(settings, DELIVERY_TIMEOUT_MS).with(ProducerConfig.TRANSACTIONAL_ID, transactionalId));
         producer.initTransactions();
         return new TransactionalProducer() {
             @Override
@@ -102,23 +116,40 @@ final class LograftContestant implements Contestant {
         };
     }
 
-    private static ProducerConfig config(int lingerMs, int deliveryMs) {
+    private static ProducerConfig config(ProducerSettings settings, int deliveryMs) {
         return ProducerConfig.defaults()
-                .with(ProducerConfig.BATCH_SIZE, BATCH_BYTES)
-                .with(ProducerConfig.BUFFER_MEMORY, BUFFER_BYTES)
+                .with(ProducerConfig.BATCH_SIZE, settings.batchBytes())
+                .with(ProducerConfig.BUFFER_MEMORY, settings.bufferBytes())
                 .with(ProducerConfig.MAX_IN_FLIGHT, IN_FLIGHT)
-                .with(ProducerConfig.LINGER_MS, lingerMs)
+                .with(ProducerConfig.LINGER_MS, settings.lingerMs())
+                .with(ProducerConfig.COMPRESSION_TYPE, settings.compression())
                 .with(ProducerConfig.DELIVERY_TIMEOUT_MS, deliveryMs);
     }
 
     @Override
     public LoadConsumer consumerFromBeginning(String topic) {
-        return LograftLoadConsumer.fromBeginning(client.consumer(), topic);
+        LograftClient own = load.connect();
+        return new OwningConsumer(own, LograftLoadConsumer.fromBeginning(own.consumer(), topic));
     }
 
     @Override
     public LoadConsumer consumerFromNow(String topic) {
-        return LograftLoadConsumer.fromNow(client.consumer(), topic);
+        LograftClient own = load.connect();
+        return new OwningConsumer(own, LograftLoadConsumer.fromNow(own.consumer(), topic));
+    }
+
+    /** A consumer with connections of its own, like Kafka's. */
+    private record OwningConsumer(LograftClient client, LoadConsumer consumer) implements LoadConsumer {
+        @Override
+        public void poll(long limitMs, Sink sink) {
+            consumer.poll(limitMs, sink);
+        }
+
+        @Override
+        public void close() {
+            consumer.close();
+            client.close();
+        }
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 public final class AclAuthorizer implements Authorizer {
     private final Supplier<ClusterImage> images;
     private final Set<String> superUsers;
+    private final DecisionCache decisions = new DecisionCache();
 
     /** {@code superUsers} are principals, such as {@code User:admin}. */
     public AclAuthorizer(Supplier<ClusterImage> images, Set<String> superUsers) {
@@ -75,9 +76,7 @@ public final class AclAuthorizer implements Authorizer {
         ClusterImage image = images.get();
         NamedResource named = NamedResource.of(resource, image);
         return named != null
-                && AclTable.allows(image.security()
-                        .acls()
-                        .decide(principal, caller.peer().host(), named.type(), named.name(), operation));
+                && decisions.allows(image.security().acls(), principal, caller.peer().host(), named, operation);
     }
 
     /** Clients give up after NOT_ALLOWED, so what this node cannot decide yet is refused with a retriable code. */

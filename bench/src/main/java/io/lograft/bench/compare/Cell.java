@@ -33,14 +33,13 @@ enum Cell {
             PRODUCE_1K, PRODUCE_100B, KEYED_50, ZSTD_JSON, PUBLISH, END_TO_END, CATCH_UP, TAIL_100, COLD_READ, RSS);
 
     private static final double SLOW_PER_SECOND = 1_000;
-    private static final double KEYED_PER_SECOND = 2_000;
     private static final double TAIL_PER_SECOND = 20_000;
 
     /** What is done to a topic. */
     enum Load {
         /** As many records as it takes. */
         PRODUCE,
-        /** A fixed rate. */
+        /** A thousand records a second. */
         PACED,
         /** Half as many as the slowest contestant takes. */
         HALF,
@@ -124,7 +123,7 @@ enum Cell {
     /** Records per second of all producers together. */
     double perSecond() {
         return switch (load) {
-            case PACED, END_TO_END, COLD_READ -> this == KEYED_50_PACED ? KEYED_PER_SECOND : SLOW_PER_SECOND;
+            case PACED, END_TO_END, COLD_READ -> SLOW_PER_SECOND;
             case TAIL, TAIL_3 -> TAIL_PER_SECOND;
             default -> SendLoop.UNLIMITED;
         };

@@ -27,7 +27,7 @@ record Target(
             target("Produce 100 B", Cell.PRODUCE_100B, Figure.MIB_WITH_WRITE_BACK, 1.5, 3),
             information("Produce 100 B, before write-back", Cell.PRODUCE_100B, Figure.MIB),
             target("50 keyed producers, 300 partitions", Cell.KEYED_50, Figure.MIB_WITH_WRITE_BACK, 1.2, 2),
-            information("50 keyed producers at 2,000/s", Cell.KEYED_50_PACED, Figure.P99),
+            information("50 keyed producers at 1,000/s", Cell.KEYED_50_PACED, Figure.P99),
             information("Produce JSON with zstd", Cell.ZSTD_JSON, Figure.MIB_WITH_WRITE_BACK),
             information("Publish from a plain stub", Cell.PUBLISH, Figure.MIB_WITH_WRITE_BACK),
             target("Produce 1 KiB", Cell.PRODUCE_1K, Figure.NODE_CPU, 1 / 2.0, 1 / 3.0),

@@ -98,7 +98,8 @@ public final class LogVerify {
                 found(path, FindingKind.MISSING, "the directory has no state");
             } else if (state.phase().equals("failed")) {
                 found(path, FindingKind.STATE, "the disk was given up: " + state.detail());
-            } else if (state.journal() && (state.bootId().isEmpty() || !state.bootId().equals(BootId.read(disk)))) {
+            } else if (state.journal()
+                    && (state.bootId().isEmpty() || !state.bootId().equals(BootId.read(disk)))) {
                 found(
                         path,
                         FindingKind.STATE,

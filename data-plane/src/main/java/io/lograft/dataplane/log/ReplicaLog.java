@@ -55,6 +55,11 @@ public interface ReplicaLog {
     /** Asks for {@link #isWritable} to become true (creates what is missing); harmless when repeated. */
     void prepare();
 
+    /** The same, ahead of logs that leaders create: a follower that waits too long for its log is removed from the ISR. */
+    default void prepareAsFollower() {
+        prepare();
+    }
+
     /**
      * Appends one batch that the caller has validated (see {@code BatchValidator}): checks the producer's sequence,
      * stamps base offset and leader epoch in place, writes it, requests its flush. Only while {@link #isWritable}.

@@ -203,7 +203,7 @@ public final class FollowerState {
         boolean hasData = push.batches().hasRemaining();
         if (!pending.isEmpty() || (hasData && !log.isWritable())) {
             pending.addLast(push);
-            log.prepare();
+            log.prepareAsFollower();
             return;
         }
         take(push);

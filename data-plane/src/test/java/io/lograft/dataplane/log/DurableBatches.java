@@ -17,7 +17,7 @@ import java.util.Map;
 public final class DurableBatches {
     private static final int RECENT_GROUPS = 6;
 
- private final SimDisk disk;
+    private final SimDisk disk;
     private final Path dataDirectory;
     private final Map<TopicIdPartition, Place> latest = new HashMap<>();
     private final DurableJournal journal;
@@ -109,7 +109,8 @@ public final class DurableBatches {
             }
         }
         Held sought = new Held("", baseOffset, epoch, crc);
-        return !files.isEmpty() && (isJournaled(id, sought, RECENT_GROUPS) || isJournaled(id, sought, Integer.MAX_VALUE));
+        return !files.isEmpty()
+                && (isJournaled(id, sought, RECENT_GROUPS) || isJournaled(id, sought, Integer.MAX_VALUE));
     }
 
     private boolean isJournaled(TopicIdPartition id, Held sought, int groups) {

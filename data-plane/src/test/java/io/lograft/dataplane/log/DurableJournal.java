@@ -20,9 +20,9 @@ import java.util.function.Predicate;
 /** Finds batches in what a power cut would leave of the journal on a simulated disk. */
 final class DurableJournal {
     private static final int SECTOR = 512;
- private static final int SALT_AT = 12;
+    private static final int SALT_AT = 12;
 
- private final SimDisk disk;
+    private final SimDisk disk;
     private final Path directory;
 
     DurableJournal(SimDisk disk, Path directory) {

@@ -1,7 +1,5 @@
 package io.lograft.dataplane.log.journal;
 
-import java.util.HashMap;
-import org.jspecify.annotations.Nullable;
 import io.lograft.base.DiskFile;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
@@ -11,11 +9,13 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** The live entries of a journal's files, by segment, without their batches. */
 public final class JournalContents {
@@ -31,7 +31,10 @@ public final class JournalContents {
     private final Map<SegmentId, SegmentId> segments = new HashMap<>();
 
     /** A removal has neither segment nor extent. */
-    private record Entry(TopicIdPartition id, @Nullable SegmentId segment, @Nullable Extent extent) {}
+    private record Entry(
+            TopicIdPartition id,
+            @Nullable SegmentId segment,
+            @Nullable Extent extent) {}
 
     /** A segment. The UUID tells it from another that has replaced it. */
     public record SegmentId(long baseOffset, UUID uuid) {}
@@ -74,7 +77,8 @@ public final class JournalContents {
                         && number >= start.firstGroup()
                         && length >= JournalFormat.HEADER_BYTES + Integer.BYTES
                         && length <= Math.min(JournalFormat.GROUP_BYTES_MAX, size - from - at)) {
-                    ByteBuffer group = at + length <= chunk.limit() ? chunk.slice(at, length) : read(file, from + at, length);
+                    ByteBuffer group =
+                            at + length <= chunk.limit() ? chunk.slice(at, length) : read(file, from + at, length);
                     int end = length - Integer.BYTES;
                     if (group.getInt(end) == FileFormat.crc(group, 0, end)) {
                         groups.put(number, entries(group.limit(end), file, from + at));
@@ -90,7 +94,8 @@ public final class JournalContents {
         while (group.hasRemaining()) {
             byte kind = group.get();
             TopicIdPartition id = ids.computeIfAbsent(
-                    new TopicIdPartition(new TopicId(group.getLong(), group.getLong()), group.getInt()), first -> first);
+                    new TopicIdPartition(new TopicId(group.getLong(), group.getLong()), group.getInt()),
+                    first -> first);
             if (kind == JournalFormat.REMOVAL) {
                 entries.add(new Entry(id, null, null));
                 continue;

@@ -1,6 +1,5 @@
 package io.lograft.dataplane.log.journal;
 
-import java.nio.ByteBuffer;
 import io.lograft.base.Disk;
 import io.lograft.base.DiskFile;
 import io.lograft.base.TopicIdPartition;
@@ -8,6 +7,7 @@ import io.lograft.dataplane.log.checkpoint.JournalStart;
 import io.lograft.dataplane.log.disk.CorruptFileException;
 import io.lograft.dataplane.log.segment.LogFiles;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class JournalReplay {
     private static final int WRITE_BYTES_MAX = 8 * JournalRequest.BYTES_MAX;
 
- private JournalReplay() {}
+    private JournalReplay() {}
 
     /** Replays what is readable into the logs that exist. Returns what is damaged, or null. */
     public static @Nullable String run(
@@ -36,7 +36,7 @@ public final class JournalReplay {
             }
             JournalContents contents = new JournalContents(files, start);
             ByteBuffer buffer = ByteBuffer.allocate(WRITE_BYTES_MAX);
- for (var partition : contents.partitions().entrySet()) {
+            for (var partition : contents.partitions().entrySet()) {
                 LogFiles log = logs.get(partition.getKey());
                 if (log != null) {
                     for (var segment : partition.getValue().entrySet()) {
@@ -55,7 +55,8 @@ public final class JournalReplay {
     }
 
     /** Joins adjacent extents into one write. */
-    private static void copy(List<JournalContents.Extent> extents, DiskFile segment, ByteBuffer buffer) throws IOException {
+    private static void copy(List<JournalContents.Extent> extents, DiskFile segment, ByteBuffer buffer)
+            throws IOException {
         long position = extents.get(0).position();
         buffer.clear();
         for (JournalContents.Extent extent : extents) {
@@ -69,7 +70,9 @@ public final class JournalReplay {
         segment.write(buffer.flip(), position);
     }
 
-    private static void replay(LogFiles log, JournalContents.SegmentId segment, List<JournalContents.Extent> extents, ByteBuffer buffer) throws IOException {
+    private static void replay(
+            LogFiles log, JournalContents.SegmentId segment, List<JournalContents.Extent> extents, ByteBuffer buffer)
+            throws IOException {
         Path path = log.log(segment.baseOffset());
         try (DiskFile file = log.disk().open(path, false)) {
             if (log.readHeader(file, path).uuid().equals(segment.uuid())) {

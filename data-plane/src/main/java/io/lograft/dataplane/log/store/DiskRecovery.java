@@ -1,13 +1,11 @@
 package io.lograft.dataplane.log.store;
 
-import io.lograft.base.NoSpaceException;
-import io.lograft.dataplane.log.journal.JournalFormat;
-import java.util.concurrent.atomic.AtomicReference;
 import io.lograft.base.Clock;
 import io.lograft.base.Disk;
 import io.lograft.base.DiskFile;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.NoSpaceException;
 import io.lograft.base.Rng;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.log.LogHealth;
@@ -19,6 +17,7 @@ import io.lograft.dataplane.log.checkpoint.StoreState;
 import io.lograft.dataplane.log.disk.CorruptFileException;
 import io.lograft.dataplane.log.disk.PartitionDirectory;
 import io.lograft.dataplane.log.disk.SpaceReserve;
+import io.lograft.dataplane.log.journal.JournalFormat;
 import io.lograft.dataplane.log.journal.JournalReplay;
 import io.lograft.dataplane.log.recovery.LogRecovery;
 import io.lograft.dataplane.log.recovery.RecoveredLog;
@@ -31,6 +30,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -76,7 +76,7 @@ final class DiskRecovery {
                 && damage(last) == null;
         String journalDamage = replayJournal(last, present);
         noteWhatIsKnown(last, clean, present);
- if (journalDamage != null && stateDamage == null) {
+        if (journalDamage != null && stateDamage == null) {
             noteAllLossy(journalDamage);
         }
         checkpoints.beginAppending();

@@ -147,7 +147,9 @@ final class FileDurability implements Durability {
             forcingGeneration = generation;
             inFlight = true;
             ActiveSegment first = forcing[0];
-            if (journalOn && owner.mayJournal() && forcingCount == 1
+            if (journalOn
+                    && owner.mayJournal()
+                    && forcingCount == 1
                     && first.isNamed()
                     && first.sizeBytes() - first.durableBytes() <= JournalRequest.BYTES_MAX) {
                 return new JournalRequest(files.id(), first, path(first), first.durableBytes(), this);

@@ -23,19 +23,21 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class FirstSegments {
-    private static final int BATCH_MAX = 256;
+    static final int BATCH_MAX = 256;
 
     /** Half of a disk's flushers, so that syncs of appends go on. */
     private static final int PARALLELISM = 4;
 
     private final DiskContext context;
     private final EventLoop io;
+    private final ArrayDeque<Creation> urgent = new ArrayDeque<>();
     private final ArrayDeque<Creation> waiting = new ArrayDeque<>();
     private boolean running;
 
     /**
      * A log to create.
      *
+     * @param urgent whether it goes before those that are not
      * @param registration its first records in the checkpoint
      * @param opened gets the segment once it and the registration are durable
      * @param alone does the same without a batch, whatever a failed attempt has left
@@ -43,6 +45,7 @@ final class FirstSegments {
     record NewLog(
             LogFiles files,
             long offset,
+            boolean urgent,
             List<CheckpointRecord> registration,
             Consumer<ActiveSegment> opened,
             DiskJobs.Job alone) {}
@@ -68,7 +71,7 @@ final class FirstSegments {
     /** From any thread. */
     void create(NewLog log) {
         context.jobs().submitAsync(log.files().id(), what(log), resume -> {
-            waiting.add(new Creation(log, resume));
+            (log.urgent() ? urgent : waiting).add(new Creation(log, resume));
             if (!running) {
                 running = true;
                 io.execute(this::beginBatch);
@@ -82,8 +85,10 @@ final class FirstSegments {
 
     private void beginBatch() {
         List<Creation> batch = new ArrayList<>();
-        while (batch.size() < BATCH_MAX && !waiting.isEmpty()) {
-            batch.add(waiting.remove());
+        for (ArrayDeque<Creation> queue : List.of(urgent, waiting)) {
+            while (batch.size() < BATCH_MAX && !queue.isEmpty()) {
+                batch.add(queue.remove());
+            }
         }
         running = !batch.isEmpty() && !context.outcome().isFailed();
         if (running) {

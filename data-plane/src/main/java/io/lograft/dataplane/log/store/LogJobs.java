@@ -114,12 +114,12 @@ final class LogJobs {
     }
 
     /** Makes the directory and the first segment, then registers the partition. */
-    void createFirst(long offset, boolean flushAsync) {
+    void createFirst(long offset, boolean flushAsync, boolean urgent) {
         List<CheckpointRecord> registration = List.of(
                 new CheckpointRecord.Registered(id(), directory, flushAsync),
                 new CheckpointRecord.Positions(id(), offset, offset, offset));
         Consumer<ActiveSegment> opened = first -> loop.execute(() -> owner.onOpened(first));
-        firstSegments.create(new FirstSegments.NewLog(files, offset, registration, opened, () -> {
+        firstSegments.create(new FirstSegments.NewLog(files, offset, urgent, registration, opened, () -> {
             files.createDirectory();
             ActiveSegment first = files.reset(offset);
             try {

@@ -200,6 +200,15 @@ final class PartitionLog
 
     @Override
     public void prepare() {
+        prepare(false);
+    }
+
+    @Override
+    public void prepareAsFollower() {
+        prepare(true);
+    }
+
+    private void prepare(boolean urgent) {
         if (phase != Phase.IDLE) {
             return;
         }
@@ -207,7 +216,7 @@ final class PartitionLog
         if (registered) {
             jobs.openNewest(state.idleBase, state.idleIndex);
         } else {
-            jobs.createFirst(state.endOffset, config.flushAsync());
+            jobs.createFirst(state.endOffset, config.flushAsync(), urgent);
         }
     }
 

@@ -87,7 +87,8 @@ final class CrashAnywhereTest {
             @Override
             OpenLog again(LogFixture fixture, OpenLog log) {
                 // A replay of the journal overwrites the damage.
-                boolean replayed = fixture.journalFileBytes > 0 && log.read(DAMAGED, RECORDS, 1).error == ErrorCode.NONE;
+                boolean replayed =
+                        fixture.journalFileBytes > 0 && log.read(DAMAGED, RECORDS, 1).error == ErrorCode.NONE;
                 if (replayed || log.log.endOffset() < RECORDS) {
                     return log;
                 }

@@ -1,7 +1,7 @@
 package io.lograft.dataplane.log.store;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -198,7 +198,8 @@ final class JournalTest {
         appendToAll(start(1, 1 << 20), "a");
         fixture.disk.delete(LogFixture.DIRECTORY.resolve(StoreState.FILE));
         fixture.disk.syncDirectory(LogFixture.DIRECTORY);
-        assertEquals(LogStore.Health.LOSSY, loseUnsyncedData().get(0).log.health().state());
+        assertEquals(
+                LogStore.Health.LOSSY, loseUnsyncedData().get(0).log.health().state());
     }
 
     @Test

@@ -78,6 +78,7 @@ final class Callers implements Workload {
     private static void publish(ManagedChannel channel, PublishRequest request) {
         try {
             for (PublishStatus status : MessagingServiceGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(Contestant.DELIVERY_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                     .publish(request)
                     .getStatusesList()) {
                 if (status.hasError()) {

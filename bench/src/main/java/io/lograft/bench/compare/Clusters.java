@@ -26,7 +26,7 @@ final class Clusters implements AutoCloseable {
     private final Map<String, String> adminLogin;
     private final Map<String, String> login;
     private final List<Closeable> open = new ArrayList<>();
-    private boolean equalHeap;
+
     private LograftCluster lograft;
     private LograftCluster baseline;
     private KafkaCluster kafka;
@@ -39,11 +39,6 @@ final class Clusters implements AutoCloseable {
         this.tls = tls;
         this.adminLogin = tls == null ? Map.of() : tls.keys().certificateLogin(ClusterKeys.ADMIN);
         this.login = tls == null ? Map.of() : tls.load();
-    }
-
-    /** Gives the Lograft nodes that are started from now on Kafka's heap limit. */
-    void useEqualHeap() {
-        equalHeap = true;
     }
 
     Contestant contestant(Competitor competitor) throws IOException {
@@ -84,9 +79,8 @@ final class Clusters implements AutoCloseable {
 
     private LograftCluster startLograft(String name, Path home) throws IOException {
         ClusterKeys keys = tls == null ? null : tls.keys();
-        LograftCluster cluster = equalHeap
-                ? LograftCluster.withHeap(KafkaJava.HEAP_LIMIT, directory.resolve(name), home, clock, keys)
-                : new LograftCluster(directory.resolve(name), home, clock, keys);
+        LograftCluster cluster =
+                LograftCluster.withHeap(KafkaJava.HEAP_LIMIT, directory.resolve(name), home, clock, keys);
         open.add(cluster);
         if (tls != null) {
             tls.admitToLograft(cluster.admin(), cluster.firstNodePort());

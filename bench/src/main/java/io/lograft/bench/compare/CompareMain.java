@@ -4,15 +4,20 @@ import io.lograft.base.Clock;
 import io.lograft.base.real.SystemClock;
 import io.lograft.bench.WorkingDirectory;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -20,6 +25,8 @@ import picocli.CommandLine.ParseResult;
 /** The command behind {@code bench/compare}. */
 public final class CompareMain {
     private static final Set<String> IN_MEMORY = Set.of("tmpfs", "ramfs");
+
+    private static final int LOG_LINES = 20;
 
     private CompareMain() {}
 
@@ -57,21 +64,31 @@ public final class CompareMain {
             }
             Map<Boolean, List<Cell>> cells =
                     options.cells().stream().collect(Collectors.partitioningBy(cell -> cell == Cell.RSS));
-            run(cells.get(false), options.pace(), options, results, clock);
+            List<Cell> failed = runAll(cells.get(false), options.pace(), options, results, clock);
             // RSS depends on all earlier load, so it gets new clusters. It is a sample, which needs no long rounds.
             Pace pace = options.pace();
             Pace shorter = new Pace(pace.rounds(), pace.warmUpMs() / 2, pace.extensionMs() / 2, pace.roundMs() / 3);
-            run(cells.get(true), shorter, options, results, clock);
+            failed.addAll(runAll(cells.get(true), shorter, options, results, clock));
+            if (!failed.isEmpty()) {
+                throw new IOException("the cells " + failed + " failed, see above; the others are in " + results);
+            }
         }
         System.out.println("\nresults: " + results);
     }
 
-    /** Runs the cells on one set of clusters. */
-    private static void run(List<Cell> cells, Pace pace, CompareOptions options, ResultsFile results, Clock clock)
-            throws Exception {
-        if (cells.isEmpty()) {
-            return;
+    /** After a failed cell the next one gets new clusters. Returns the failed cells. */
+    private static List<Cell> runAll(
+            List<Cell> cells, Pace pace, CompareOptions options, ResultsFile results, Clock clock) throws Exception {
+        List<Cell> failed = new ArrayList<>();
+        for (Queue<Cell> left = new ArrayDeque<>(cells); !left.isEmpty(); ) {
+            run(left, pace, options, results, clock).ifPresent(failed::add);
         }
+        return failed;
+    }
+
+    /** Takes cells from the queue and runs them on one set of clusters, until one fails. */
+    private static Optional<Cell> run(
+            Queue<Cell> cells, Pace pace, CompareOptions options, ResultsFile results, Clock clock) throws Exception {
         try (WorkingDirectory directory = WorkingDirectory.make(options.directory())) {
             refuseMemory(directory.path());
             refuseFullDisk(directory.path(), pace);
@@ -80,9 +97,7 @@ public final class CompareMain {
                 System.out.println(tls + ", client certificates, ACLs");
             }
             try (Clusters clusters = new Clusters(directory.path(), path("distribution"), path("kafka"), clock, tls)) {
-                if (cells.contains(Cell.RSS)) {
-                    clusters.useEqualHeap();
-                }
+
                 List<Contestant> contestants = new ArrayList<>();
                 for (Competitor competitor : options.competitors()) {
                     progress("starting " + competitor);
@@ -90,11 +105,31 @@ public final class CompareMain {
                 }
                 Comparison comparison =
                         new Comparison(contestants, pace, directory.path(), clock, CompareMain::progress);
-                for (Cell cell : cells) {
-                    List<Summary> summaries = comparison.run(cell);
+                for (Cell cell = cells.poll(); cell != null; cell = cells.poll()) {
+                    List<Summary> summaries;
+                    try {
+                        summaries = comparison.run(cell);
+                    } catch (IOException | RuntimeException failure) {
+                        progress(cell + " failed: " + failure);
+                        printLogs(directory.path());
+                        return Optional.of(cell);
+                    }
                     System.out.print(Report.of(cell, summaries));
                     results.save(cell.toString(), summaries);
                 }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The ends of the nodes' logs, which are deleted with the directory. */
+    private static void printLogs(Path directory) throws IOException {
+        try (Stream<Path> logs = Files.find(directory, 3, (path, attributes) -> path.endsWith("node.log"))) {
+            for (Path log : logs.toList()) {
+                List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
+                System.err.println(log + ":");
+                lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size())
+                        .forEach(System.err::println);
             }
         }
     }

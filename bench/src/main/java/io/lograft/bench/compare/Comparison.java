@@ -4,13 +4,14 @@ import io.lograft.base.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
-/** Runs cells, the contestants in turn (A, B, A, B), so that a change in the machine's speed affects all of them. */
+/** Runs cells, the contestants in a rotating order, so that a change in the machine's speed affects all of them. */
 @NullMarked
 final class Comparison {
     private static final long FIO_MS_MIN = 1_000;
@@ -48,7 +49,9 @@ final class Comparison {
         }
         DiskLimit disk = new DiskLimit(directory);
         for (int i = 1; i <= pace.rounds(); i++) {
-            for (Trial trial : trials) {
+            List<Trial> order = new ArrayList<>(trials);
+            Collections.rotate(order, 1 - i);
+            for (Trial trial : order) {
                 progress.accept(cell + ": round " + i + " of " + pace.rounds() + ", "
                         + trial.contestant().name());
                 trial.round(pace.roundMs());
@@ -70,11 +73,24 @@ final class Comparison {
         for (Trial trial : trials) {
             String name = trial.contestant().name();
             progress.accept(cell + ": " + name + " warms up");
-            WarmUp warmUp =
-                    new WarmUp(Math.max(0, pace.warmUpMs() - warmedUpMs.getOrDefault(name, 0L)), pace.extensionMs());
+            WarmUp warmUp = new WarmUp(
+                    Math.max(0, minimumMs(trial.contestant()) - warmedUpMs.getOrDefault(name, 0L)), pace.extensionMs());
             trial.warmUp(warmUp, pace.roundMs());
             warmedUpMs.merge(name, warmUp.elapsedMs(), Long::sum);
         }
+    }
+
+    /** Contestants that share a cluster warm it up for each other, so one with a cluster of its own gets as much as they together. */
+    private long minimumMs(Contestant contestant) {
+        return pace.warmUpMs()
+                * contestants.stream().mapToLong(this::sharers).max().orElseThrow()
+                / sharers(contestant);
+    }
+
+    private long sharers(Contestant contestant) {
+        return contestants.stream()
+                .filter(other -> other.directory().equals(contestant.directory()))
+                .count();
     }
 
     private void halve(List<Trial> trials) {

@@ -33,7 +33,7 @@ abstract class KafkaClientContestant implements Contestant {
 
     @Override
     public LoadProducer producerInTurn(String topic, int partitions) {
-        return new KafkaLoadProducer(options(ProducerSettings.LATENCY, PATIENT_MS), topic, partitions);
+        return new KafkaLoadProducer(options(ProducerSettings.IN_TURN, PATIENT_MS), topic, partitions);
     }
 
     @Override

@@ -87,7 +87,7 @@ final class LograftContestant implements Contestant {
     @Override
     public LoadProducer producerInTurn(String topic, int partitions) {
         return new LograftLoadProducer(
-                client.producer(config(ProducerSettings.LATENCY, PATIENT_MS)), topic, partitions);
+                client.producer(config(ProducerSettings.IN_TURN, PATIENT_MS)), topic, partitions);
     }
 
     @Override

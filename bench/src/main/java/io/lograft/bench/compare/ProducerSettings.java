@@ -21,6 +21,9 @@ record ProducerSettings(int batchBytes, long bufferBytes, int lingerMs, String c
 
     static final ProducerSettings KEYED_LATENCY = new ProducerSettings(4 << 10, 8 << 20, 0, "none", true);
 
+    /** One small batch for each of 10,000 partitions fits into the buffer of Kafka's client. */
+    static final ProducerSettings IN_TURN = new ProducerSettings(2 << 10, 32 << 20, 0, "none", false);
+
     /** A random key, or null if the records have none. */
     byte @Nullable [] nextKey() {
         if (!keyed) {

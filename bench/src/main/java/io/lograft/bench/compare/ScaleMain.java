@@ -150,7 +150,8 @@ public final class ScaleMain {
                     .max()
                     .orElseThrow();
             if (sends.failed() > 0) {
-                out.println("not acknowledged: " + sends.failed() + " records; the first: " + sends.firstFailure());
+                throw new UnacknowledgedException(contestant.name() + " did not acknowledge " + sends.failed()
+                        + " records after the kill; the first: " + sends.firstFailure());
             }
             return longestMs / MS_PER_SECOND;
         } finally {

@@ -76,7 +76,8 @@ public final class AclAuthorizer implements Authorizer {
         ClusterImage image = images.get();
         NamedResource named = NamedResource.of(resource, image);
         return named != null
-                && decisions.allows(image.security().acls(), principal, caller.peer().host(), named, operation);
+                && decisions.allows(
+                        image.security().acls(), principal, caller.peer().host(), named, operation);
     }
 
     /** Clients give up after NOT_ALLOWED, so what this node cannot decide yet is refused with a retriable code. */

@@ -4,6 +4,7 @@ import io.lograft.metadata.image.AclTable;
 import io.lograft.proto.v1.AclOperation;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+
 /** Remembers the decisions of the newest {@link AclTable}, because every produced batch needs one. Thread-safe. */
 final class DecisionCache {
     static final int ENTRIES_MAX = 10_000;

@@ -1,5 +1,9 @@
 package io.lograft.broker.access;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.lograft.metadata.image.AclTable;
 import io.lograft.proto.v1.Acl;
 import io.lograft.proto.v1.AclOperation;
@@ -7,9 +11,7 @@ import io.lograft.proto.v1.AclPatternType;
 import io.lograft.proto.v1.AclPermission;
 import io.lograft.proto.v1.AclResourceType;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+
 final class DecisionCacheTest {
     private static final AclOperation WRITE = AclOperation.ACL_OPERATION_WRITE;
     private static final Acl GRANT = Acl.newBuilder()

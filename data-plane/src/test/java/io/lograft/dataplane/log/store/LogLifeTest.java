@@ -237,7 +237,8 @@ class LogLifeTest {
             for (int i = 0; i < 20; i++) {
                 long age = i < 10 ? 2 * DAY_MS : 0;
                 log.appended(0, Batches.at(nowMs - age, i + "x".repeat(40_000)));
-                fixture.scheduler.runFor(5);
+                // Long enough to prepare the next segment, so that each holds two batches.
+                fixture.scheduler.runFor(100);
             }
             log.synced();
             fixture.scheduler.runFor(2 * LoopLogs.RETENTION_MS);
@@ -245,7 +246,7 @@ class LogLifeTest {
             log.on(() -> log.log.noteHighWatermark(20));
             fixture.scheduler.runFor(2 * LoopLogs.RETENTION_MS);
             long start = log.log.startOffset();
-            assertTrue(byTime ? start >= 8 && start <= 10 : start >= 12, "start " + start);
+            assertEquals(byTime ? 10 : 12, start);
             assertEquals(20 - start, log.values().size());
             assertEquals(ErrorCode.OFFSET_OUT_OF_RANGE, log.read(start - 1, 20, 1000).error);
             fixture.killAndStart();

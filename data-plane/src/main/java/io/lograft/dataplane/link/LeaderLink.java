@@ -173,6 +173,7 @@ public final class LeaderLink implements LinkHandler<ReplicateRequest> {
             require(followerId == UNKNOWN_BROKER, "a second Hello");
             followerId = message.getHello().getBrokerId();
             require(followerId >= 0, "broker id " + followerId);
+            intakes.forEach(intake -> intake.context().onFollowerLink(followerId, liveness));
         }
         require(followerId != UNKNOWN_BROKER, "no Hello in the first message");
         require(message.getOffersCount() <= ReplicationMessages.OFFERS_MAX, message.getOffersCount() + " offers");

@@ -1,5 +1,6 @@
 package io.lograft.dataplane.replica;
 
+import java.util.concurrent.ConcurrentHashMap;
 import io.lograft.base.EventLoop;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.BrokerPeer;
@@ -25,7 +26,8 @@ public final class ReplicaContext {
     private final BatchValidator validator = new BatchValidator();
     private final RecordValidator recordValidator = new RecordValidator();
 
-    private Map<Integer, BrokerPeer> peers = Map.of();
+    private final Map<Integer, LinkLiveness> followerLinks = new ConcurrentHashMap<>();
+    private volatile Map<Integer, BrokerPeer> peers = Map.of();
     private long ownBrokerEpoch = -1;
     private long lastGeneration;
     private boolean stopping;
@@ -52,6 +54,18 @@ public final class ReplicaContext {
         this.hints = hints;
         this.counters = counters;
         this.admissionBudget = new AdmissionQueue.Budget(options.admissionBytes());
+    }
+
+    /** A broker has opened a replication link to this node. From any loop. */
+    public void onFollowerLink(int brokerId, LinkLiveness liveness) {
+        if (peers.containsKey(brokerId)) {
+            followerLinks.put(brokerId, liveness);
+        }
+    }
+
+    /** The newest link that the broker opened; null if it opened none. */
+    LinkLiveness followerLink(int brokerId) {
+        return followerLinks.get(brokerId);
     }
 
     public DataPlaneOptions options() {

@@ -38,6 +38,8 @@ class LeaderFollowersTest {
     private final SimLoop loop = new SimNode(scheduler, "broker").newDataLoop("data");
     private final StuckLogs log = new StuckLogs(ID);
     private final Proposals proposals = new Proposals();
+    private final ReplicaContext context =
+            new ReplicaContext(OPTIONS, loop, log, proposals, () -> 0, id -> LeaderHint.UNKNOWN, new Counters());
     private final LeaderFollowers followers = followers(0);
 
     /** While a replica could join and another proposal is under way, a timer waits for the end of its patience: 10 s. */
@@ -60,6 +62,23 @@ class LeaderFollowersTest {
         onLoop(() -> proposals.accept(7));
         scheduler.runFor(OPTIONS.silentFollowerMs() + 100);
         assertEquals(List.of(LEADER, JOINING), proposals.last());
+    }
+
+    /** A follower offers only once it has created its log, which takes long when a topic has thousands of partitions. */
+    @Test
+    void aMemberThatIsStillCreatingItsLogStaysWhileItsBrokerIsHeard() {
+        context.onFollowerLink(LEAVING, FOREVER);
+        context.onFollowerLink(SILENT, new LinkLiveness(0));
+        onLoop(() -> {
+            followers.start();
+            log.growTo(10);
+            followers.onAppended(0);
+        });
+        scheduler.runFor(OPTIONS.silentFollowerMs() + 100);
+        assertEquals(List.of(LEADER, LEAVING), proposals.last());
+        onLoop(() -> proposals.accept(6));
+        scheduler.runFor(OPTIONS.replicaLagTimeMaxMs());
+        assertEquals(List.of(LEADER), proposals.last());
     }
 
     /** With an empty disk, or an old copy of its own. */
@@ -113,8 +132,7 @@ class LeaderFollowersTest {
     }
 
     private LeaderFollowers followers(long committedOffset) {
-        ReplicaContext context =
-                new ReplicaContext(OPTIONS, loop, log, proposals, () -> 0, id -> LeaderHint.UNKNOWN, new Counters());
+        
         context.setPeers(Map.of(SILENT, peer(SILENT), JOINING, peer(JOINING), LEAVING, peer(LEAVING)));
         PartitionState state = new PartitionState(
                 ID,

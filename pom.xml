@@ -24,6 +24,7 @@
     <module>client</module>
     <module>broker</module>
     <module>kafka</module>
+    <module>console</module>
     <module>server</module>
     <module>junit</module>
     <module>cli</module>
@@ -264,6 +265,11 @@
       <dependency>
         <groupId>io.lograft</groupId>
         <artifactId>lograft-kafka</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.lograft</groupId>
+        <artifactId>lograft-console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -57,6 +57,7 @@ import io.lograft.cli.group.GroupCommand;
 import io.lograft.cli.group.GroupDelete;
 import io.lograft.cli.group.GroupDeleteOffsets;
 import io.lograft.cli.group.GroupDescribe;
+import io.lograft.cli.group.GroupDiagnose;
 import io.lograft.cli.group.GroupLag;
 import io.lograft.cli.group.GroupList;
 import io.lograft.cli.group.GroupReset;
@@ -208,7 +209,7 @@ public final class CommandTree {
                         "elect-leaders",
                         "config");
             case "topic config", "config" -> List.of("get", "set", "delete");
-            case "group" -> List.of("list", "describe", "lag", "reset", "delete", "delete-offsets");
+            case "group" -> List.of("list", "describe", "lag", "diagnose", "reset", "delete", "delete-offsets");
             case "transaction" -> List.of("list", "describe", "abort");
             case "connect" ->
                 List.of(
@@ -268,6 +269,7 @@ public final class CommandTree {
             case "group list" -> new GroupList();
             case "group describe" -> new GroupDescribe();
             case "group lag" -> new GroupLag();
+            case "group diagnose" -> new GroupDiagnose();
             case "group reset" -> new GroupReset();
             case "group delete" -> new GroupDelete();
             case "group delete-offsets" -> new GroupDeleteOffsets();

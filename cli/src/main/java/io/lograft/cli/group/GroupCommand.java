@@ -15,6 +15,7 @@ import picocli.CommandLine.Spec;
             "  lograft consume flights --group radar            consume as a member of the group",
             "  lograft group describe radar",
             "  lograft group lag radar --watch",
+            "  lograft group diagnose radar",
             "  lograft group reset radar --to-earliest --dry-run"
         })
 public final class GroupCommand implements Runnable {

@@ -10,6 +10,8 @@ import io.lograft.cli.output.Json;
 import io.lograft.cli.output.Terminal;
 import io.lograft.client.Admin;
 import io.lograft.client.GroupDescription;
+import io.lograft.console.lag.GroupPartition;
+import io.lograft.console.lag.GroupPositions;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
@@ -63,7 +65,7 @@ public final class GroupDescribe implements Callable<Integer> {
             GroupReport.printMembers(out, group);
             return;
         }
-        List<GroupPartition> positions = new GroupPositions(admin).of(group);
+        List<GroupPartition> positions = new GroupPositions(admin).of(group).join();
         if (output.json()) {
             Json.print(out, json -> GroupReport.write(json, group, positions));
         } else {

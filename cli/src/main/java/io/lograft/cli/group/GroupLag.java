@@ -12,6 +12,8 @@ import io.lograft.cli.completion.GroupNames;
 import io.lograft.cli.output.Json;
 import io.lograft.cli.output.Terminal;
 import io.lograft.client.Admin;
+import io.lograft.console.lag.GroupPartition;
+import io.lograft.console.lag.GroupPositions;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
@@ -56,7 +58,8 @@ public final class GroupLag implements Callable<Integer> {
             watch.print(out -> {
                 List<GroupPartition> positions = new GroupPositions(admin)
                         .of(connection.aboutGroup(
-                                name, () -> admin.describeGroup(name).join()));
+                                name, () -> admin.describeGroup(name).join()))
+                        .join();
                 Map<TopicPartition, Long> times = firstUnread.timestampsMs(positions, TIMES_LIMIT_MS);
                 long nowMs = clock.wallMs();
                 times.replaceAll((partition, writtenMs) -> Math.max(0, nowMs - writtenMs));

@@ -10,6 +10,8 @@ import io.lograft.client.Admin;
 import io.lograft.client.ProducerDescription;
 import io.lograft.client.TopicDescription;
 import io.lograft.client.TransactionDescription;
+import io.lograft.console.health.Finding;
+import io.lograft.console.health.Severity;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;

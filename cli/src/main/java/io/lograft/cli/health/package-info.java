@@ -1,2 +1,2 @@
-/** A cluster's verdict on itself: a pure function of what it says, with the reasons and the next command for each. */
+/** The checks of {@code lograft cluster health} that ask the nodes further questions. */
 package io.lograft.cli.health;

@@ -4,14 +4,14 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.lograft.cli.common.Connection;
 import io.lograft.cli.common.PartitionRanges;
-import io.lograft.cli.group.GroupPartition;
-import io.lograft.cli.group.GroupPositions;
 import io.lograft.cli.output.Table;
 import io.lograft.cli.output.Terminal;
 import io.lograft.client.Admin;
 import io.lograft.client.GroupDescription;
 import io.lograft.client.GroupMemberDescription;
 import io.lograft.client.GroupSummary;
+import io.lograft.console.lag.GroupPartition;
+import io.lograft.console.lag.GroupPositions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -131,7 +131,7 @@ final class KafkaGroups implements KafkaDoors.Door {
         if (group.members().isEmpty()) {
             terminal.say("\nConsumer group '" + name + "' has no active members.");
         }
-        List<GroupPartition> positions = new GroupPositions(admin).of(group);
+        List<GroupPartition> positions = new GroupPositions(admin).of(group).join();
         if (positions.isEmpty() && group.members().isEmpty() && !flags.has("state")) {
             return;
         }

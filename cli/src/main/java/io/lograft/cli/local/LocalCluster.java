@@ -199,6 +199,11 @@ public final class LocalCluster {
         return nodes.get(id - 1);
     }
 
+    /** The first node's web console. */
+    public String consoleUrl() {
+        return (isSecure ? "https://" : "http://") + node(1).httpAddress() + "/";
+    }
+
     /** Where clients reach the nodes. */
     public List<Address> clientAddresses() {
         return nodes.stream().map(LocalNode::clientAddress).toList();

@@ -2,6 +2,7 @@ package io.lograft.cli.local;
 
 import io.lograft.base.Address;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * One node of a local cluster: its addresses and files, whether it runs or not. Node i uses base port + 10 (i - 1) plus
@@ -14,6 +15,12 @@ public record LocalNode(int id, Path directory, int firstPort) {
 
     static LocalNode of(Path clusterDirectory, int id, int basePort) {
         return new LocalNode(id, clusterDirectory.resolve("node-" + id), basePort + PORTS_PER_NODE * (id - 1));
+    }
+
+    /** Where this node's cluster runs a service; empty if that would be beyond the last port. */
+    Optional<Address> serviceAddress(Service service) {
+        int port = firstPort - PORTS_PER_NODE * (id - 1) + service.portOffset();
+        return port > 65_535 ? Optional.empty() : Optional.of(new Address(HOST, port));
     }
 
     public Address clientAddress() {

@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -87,8 +89,16 @@ public final class NodeProcess {
      *
      * @param launcher the distribution's {@code bin/lograft}
      */
-    public static NodeProcess start(Path launcher, LocalNode node, boolean isAudited) throws IOException {
+    public static NodeProcess start(Path launcher, LocalNode node, boolean isSecure) throws IOException {
         Files.createDirectories(node.directory());
+        // Not in the node's file, which an earlier release must still be able to read.
+        Map<String, String> services = new HashMap<>();
+        for (Service service : Service.values()) {
+            node.serviceAddress(service)
+                    .ifPresent(address -> services.put(
+                            "LOGRAFT_CONSOLE_" + service.name() + "_URL",
+                            (isSecure ? "https://" : "http://") + address));
+        }
         return start(
                 List.of(
                         launcher.toString(),
@@ -99,16 +109,23 @@ public final class NodeProcess {
                 node.logFile(),
                 node.processFile(),
                 // Relative to the node's directory, because the launcher splits these options at blanks.
-                isAudited ? "-Dlograft.audit.file=" + node.auditFile().getFileName() : "");
+                isSecure ? "-Dlograft.audit.file=" + node.auditFile().getFileName() : "",
+                services);
     }
 
     /** Starts the launcher, which is the first argument, detached in the same way. */
     static NodeProcess start(List<String> arguments, Path directory, Path log, Path processFile) throws IOException {
-        return start(arguments, directory, log, processFile, "");
+        return start(arguments, directory, log, processFile, "", Map.of());
     }
 
     private static NodeProcess start(
-            List<String> arguments, Path directory, Path log, Path processFile, String jvmOption) throws IOException {
+            List<String> arguments,
+            Path directory,
+            Path log,
+            Path processFile,
+            String jvmOption,
+            Map<String, String> variables)
+            throws IOException {
         // Without "call", cmd.exe strips the first and the last quote of a line that has several quoted arguments.
         List<String> command =
                 new ArrayList<>(WINDOWS ? List.of("cmd.exe", "/c", "call") : List.of("/bin/sh", "-c", DETACH));
@@ -120,6 +137,7 @@ public final class NodeProcess {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().keySet().removeIf(name -> name.startsWith("LOGRAFT_") && !JVM_VARIABLES.contains(name));
         builder.environment().put("lograft_size", "small");
+        builder.environment().putAll(variables);
         if (!jvmOption.isEmpty()) {
             builder.environment().merge("LOGRAFT_JVM_OPTS", jvmOption, (given, own) -> own + " " + given);
         }

@@ -27,7 +27,7 @@ final class NextSteps {
                 ? ""
                 : " --data " + cluster.directory();
         out.println();
-        out.println("The cluster keeps running. Try:");
+        out.println("The cluster keeps running. Open its web console at " + cluster.consoleUrl() + ", or try:");
         out.println("  " + lograft + " cluster describe");
         out.println("  " + lograft + " topic describe " + topic);
         out.println("  " + lograft + " consume " + topic + " --from-beginning --max-messages 3");

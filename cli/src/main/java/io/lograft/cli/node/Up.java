@@ -97,6 +97,7 @@ public final class Up implements Callable<Integer> {
                 local.start(Launcher.script(), terminal::say);
             }
             prometheus.write(Launcher.home());
+            terminal.say("web console: " + cluster.consoleUrl());
             terminal.say("to watch it: " + prometheus.command());
         } finally {
             terminal.clear();

@@ -6,6 +6,8 @@ import io.lograft.base.TopicPartition;
 import io.lograft.client.ProducerDescription;
 import io.lograft.client.TransactionDescription;
 import io.lograft.client.TransactionState;
+import io.lograft.console.health.Finding;
+import io.lograft.console.health.Severity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package io.lograft.cli.health;
+package io.lograft.console.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

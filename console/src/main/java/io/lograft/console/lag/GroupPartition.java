@@ -1,8 +1,9 @@
-package io.lograft.cli.group;
+package io.lograft.console.lag;
 
 import io.lograft.base.TopicPartition;
 import io.lograft.client.GroupMemberDescription;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How far a group is in one partition.
@@ -13,7 +14,11 @@ import java.util.OptionalLong;
  * @param member who reads it; null for nobody
  */
 public record GroupPartition(
-        TopicPartition partition, Long committed, long logStart, Long logEnd, GroupMemberDescription member) {
+        TopicPartition partition,
+        @Nullable Long committed,
+        long logStart,
+        @Nullable Long logEnd,
+        @Nullable GroupMemberDescription member) {
     /** How many offsets are left to read; empty if either end is not known. */
     public OptionalLong lag() {
         return committed == null || logEnd == null

@@ -1,4 +1,4 @@
-package io.lograft.cli.health;
+package io.lograft.console.health;
 
 import io.lograft.client.BrokerDescription;
 import io.lograft.client.ClusterDescription;

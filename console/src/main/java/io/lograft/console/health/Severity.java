@@ -1,4 +1,4 @@
-package io.lograft.cli.health;
+package io.lograft.console.health;
 
 /** What a finding means for the cluster, the worse the later. */
 public enum Severity {

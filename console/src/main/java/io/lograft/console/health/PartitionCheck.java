@@ -1,4 +1,4 @@
-package io.lograft.cli.health;
+package io.lograft.console.health;
 
 import io.lograft.base.TopicPartition;
 import io.lograft.client.PartitionDescription;

@@ -1,4 +1,4 @@
-package io.lograft.cli.health;
+package io.lograft.console.health;
 
 /**
  * One thing that is not as it should be.

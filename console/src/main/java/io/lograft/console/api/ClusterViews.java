@@ -1,0 +1,129 @@
+package io.lograft.console.api;
+
+import io.lograft.base.TopicPartition;
+import io.lograft.client.Admin;
+import io.lograft.client.BrokerDescription;
+import io.lograft.client.ClusterDescription;
+import io.lograft.client.Maintenance;
+import io.lograft.client.PartitionDescription;
+import io.lograft.client.QuorumDescription;
+import io.lograft.client.TopicDescription;
+import io.lograft.console.health.Health;
+import io.lograft.console.lag.LogRanges;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The responses about the cluster and its topics. The component names are the fields of the JSON. */
+final class ClusterViews {
+    private ClusterViews() {}
+
+    /** {@code health} and {@code quorum} need Describe on the cluster. */
+    record Overview(
+            String clusterId,
+            int controller,
+            @Nullable Verdict health,
+            @Nullable Quorum quorum,
+            List<Broker> brokers,
+            List<Topic> topics) {}
+
+    record Verdict(String verdict, List<Reason> findings) {}
+
+    record Reason(String severity, String kind, String what, String next) {}
+
+    record Quorum(int leader, long term, List<Voter> voters) {}
+
+    record Voter(int id, long lag, long silentMs) {}
+
+    record Broker(int id, String address, String rack, String state) {}
+
+    record Topic(String name, List<Placement> partitions) {}
+
+    record Placement(int leader, List<Integer> replicas, List<Integer> isr) {}
+
+    record Partition(
+            int partition,
+            int leader,
+            List<Integer> replicas,
+            List<Integer> isr,
+            @Nullable Long startOffset,
+            @Nullable Long endOffset) {}
+
+    record TopicDetail(String name, List<Partition> partitions) {}
+
+    static CompletableFuture<Overview> overview(Admin admin, boolean withHealth) {
+        return admin.describeCluster()
+                .thenCombine(
+                        admin.describeTopics(),
+                        (cluster, topics) -> new Overview(
+                                cluster.clusterId(),
+                                cluster.controllerId(),
+                                withHealth ? verdict(cluster, topics) : null,
+                                cluster.quorum().map(ClusterViews::quorum).orElse(null),
+                                cluster.brokers().stream()
+                                        .map(ClusterViews::broker)
+                                        .toList(),
+                                topics.stream().map(ClusterViews::topic).toList()));
+    }
+
+    static CompletableFuture<TopicDetail> detail(Admin admin, String name) {
+        return admin.describeTopic(name)
+                .thenCompose(topic -> LogRanges.of(admin, List.of(topic), all -> true)
+                        .thenApply(ranges -> new TopicDetail(
+                                name,
+                                topic.partitions().stream()
+                                        .map(each -> partition(name, each, ranges))
+                                        .toList())));
+    }
+
+    private static Partition partition(String topic, PartitionDescription partition, LogRanges ranges) {
+        TopicPartition id = new TopicPartition(topic, partition.partition());
+        return new Partition(
+                id.partition(),
+                partition.leader(),
+                partition.replicas(),
+                partition.isr(),
+                ranges.starts().get(id),
+                ranges.ends().get(id));
+    }
+
+    private static Verdict verdict(ClusterDescription cluster, List<TopicDescription> topics) {
+        Health health = Health.of(cluster, topics);
+        return new Verdict(
+                health.verdict(),
+                health.findings().stream()
+                        .map(finding ->
+                                new Reason(word(finding.severity()), finding.kind(), finding.what(), finding.next()))
+                        .toList());
+    }
+
+    private static Quorum quorum(QuorumDescription quorum) {
+        return new Quorum(
+                quorum.leader(),
+                quorum.term(),
+                quorum.voters().stream()
+                        .map(voter -> new Voter(
+                                voter.id(), Math.max(0, quorum.commitIndex() - voter.commitIndex()), voter.silentMs()))
+                        .toList());
+    }
+
+    private static Broker broker(BrokerDescription broker) {
+        String serving = broker.shuttingDown() ? "shutting down" : "in service";
+        String running = broker.maintenance() == Maintenance.NONE ? serving : word(broker.maintenance());
+        return new Broker(
+                broker.id(), broker.address().toString(), broker.rack(), broker.fenced() ? "out of service" : running);
+    }
+
+    private static Topic topic(TopicDescription topic) {
+        return new Topic(
+                topic.name(),
+                topic.partitions().stream()
+                        .map(each -> new Placement(each.leader(), each.replicas(), each.isr()))
+                        .toList());
+    }
+
+    static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+}

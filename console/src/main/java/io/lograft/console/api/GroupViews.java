@@ -1,0 +1,192 @@
+package io.lograft.console.api;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
+import io.lograft.base.TopicPartition;
+import io.lograft.client.Admin;
+import io.lograft.client.GroupDescription;
+import io.lograft.client.GroupMemberDescription;
+import io.lograft.client.GroupSummary;
+import io.lograft.client.OffsetAndMetadata;
+import io.lograft.client.OffsetAndTimestamp;
+import io.lograft.console.lag.GroupPartition;
+import io.lograft.console.lag.GroupPositions;
+import io.lograft.proto.v1.CommitOffsetsRequest;
+import io.lograft.proto.v1.GroupOffset;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The responses about consumer groups. The component names are the fields of the JSON. */
+final class GroupViews {
+    private static final int PAGE_SIZE = 25;
+
+    private GroupViews() {}
+
+    record Page(int total, int pageSize, List<Row> groups) {}
+
+    /** {@code lag} is null if it could not be found. */
+    record Row(
+            String name,
+            String state,
+            String type,
+            int members,
+            @Nullable Long lag) {}
+
+    record Group(
+            String name,
+            String state,
+            String type,
+            String assignor,
+            long lag,
+            List<Member> members,
+            List<Position> partitions) {}
+
+    record Member(String id, String clientId, String host, int partitions) {}
+
+    record Position(
+            String topic,
+            int partition,
+            @Nullable Long committed,
+            @Nullable Long endOffset,
+            @Nullable Long lag,
+            @Nullable String member) {}
+
+    record Move(String topic, int partition, @Nullable Long committed, long offset, long lag) {}
+
+    record Preview(List<Move> moves) {}
+
+    static CompletableFuture<Page> list(Admin admin, Query query) {
+        String filter = query.only("filter", "page").optional("filter").toLowerCase(Locale.ROOT);
+        long page = query.number("page", 0, Integer.MAX_VALUE, 0);
+        return admin.listGroups().thenCompose(all -> {
+            List<GroupSummary> matching = all.stream()
+                    .filter(group -> group.group().toLowerCase(Locale.ROOT).contains(filter))
+                    .sorted(Comparator.comparing(GroupSummary::group))
+                    .toList();
+            List<CompletableFuture<Row>> rows = matching.stream()
+                    .skip(page * PAGE_SIZE)
+                    .limit(PAGE_SIZE)
+                    .map(group -> row(admin, group))
+                    .toList();
+            return CompletableFuture.allOf(rows.toArray(CompletableFuture<?>[]::new))
+                    .thenApply(done -> new Page(
+                            matching.size(),
+                            PAGE_SIZE,
+                            rows.stream().map(CompletableFuture::join).toList()));
+        });
+    }
+
+    private static CompletableFuture<Row> row(Admin admin, GroupSummary group) {
+        return positions(admin, group.group())
+                .handle((positions, failure) -> new Row(
+                        group.group(),
+                        ClusterViews.word(group.state()),
+                        ClusterViews.word(group.type()),
+                        group.members(),
+                        failure == null ? lag(positions) : null));
+    }
+
+    static CompletableFuture<Group> describe(Admin admin, String name) {
+        return admin.describeGroup(name)
+                .thenCompose(
+                        group -> new GroupPositions(admin).of(group).thenApply(positions -> group(group, positions)));
+    }
+
+    private static Group group(GroupDescription group, List<GroupPartition> positions) {
+        return new Group(
+                group.group(),
+                ClusterViews.word(group.state()),
+                ClusterViews.word(group.type()),
+                group.assignor(),
+                lag(positions),
+                group.members().stream()
+                        .map(member -> new Member(
+                                member.memberId(),
+                                member.clientId(),
+                                member.host(),
+                                member.assigned().size()))
+                        .toList(),
+                positions.stream().map(GroupViews::position).toList());
+    }
+
+    private static Position position(GroupPartition position) {
+        GroupMemberDescription member = position.member();
+        return new Position(
+                position.partition().topic(),
+                position.partition().partition(),
+                position.committed(),
+                position.logEnd(),
+                position.lag().isPresent() ? position.lag().getAsLong() : null,
+                member == null ? null : member.memberId());
+    }
+
+    /** Changes nothing. */
+    static CompletableFuture<Preview> previewReset(Admin admin, Query query) {
+        String to = query.only("name", "topic", "to", "at").choice("to", "earliest", "latest", "time", "offset");
+        long at = to.equals("time") || to.equals("offset") ? query.number("at", 0, Long.MAX_VALUE) : 0;
+        String topic = query.optional("topic");
+        return positions(admin, query.required("name")).thenCompose(all -> {
+            List<GroupPartition> chosen = all.stream()
+                    .filter(each -> topic.isEmpty() || each.partition().topic().equals(topic))
+                    .toList();
+            CompletableFuture<Map<TopicPartition, OffsetAndTimestamp>> times = to.equals("time") && !chosen.isEmpty()
+                    ? admin.offsetsForTimes(
+                            chosen.stream().collect(Collectors.toMap(GroupPartition::partition, each -> at)))
+                    : CompletableFuture.completedFuture(Map.of());
+            return times.thenApply(found -> new Preview(chosen.stream()
+                    .map(each -> {
+                        OffsetAndTimestamp first = found.get(each.partition());
+                        return move(
+                                each,
+                                to.equals("earliest") || to.equals("offset")
+                                        ? at
+                                        : first == null ? Long.MAX_VALUE : first.offset());
+                    })
+                    .toList()));
+        });
+    }
+
+    private static Move move(GroupPartition position, long wanted) {
+        Long end = position.logEnd();
+        if (end == null) {
+            throw new LograftException(
+                    ErrorCode.NO_LEADER, position.partition() + " has no leader; reset the group once it has one");
+        }
+        long offset = Math.max(position.logStart(), Math.min(end, wanted));
+        return new Move(
+                position.partition().topic(),
+                position.partition().partition(),
+                position.committed(),
+                offset,
+                end - offset);
+    }
+
+    static CompletableFuture<Map<String, Integer>> setOffsets(Admin admin, String body) {
+        CommitOffsetsRequest request =
+                ApiJson.parse(body, CommitOffsetsRequest.newBuilder()).build();
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        for (GroupOffset offset : request.getOffsetsList()) {
+            offsets.put(
+                    new TopicPartition(offset.getTopic(), offset.getPartition()),
+                    new OffsetAndMetadata(offset.getOffset()));
+        }
+        return admin.alterGroupOffsets(request.getGroup(), offsets)
+                .thenApply(done -> Map.of("partitions", offsets.size()));
+    }
+
+    private static CompletableFuture<List<GroupPartition>> positions(Admin admin, String group) {
+        return admin.describeGroup(group).thenCompose(new GroupPositions(admin)::of);
+    }
+
+    private static long lag(List<GroupPartition> positions) {
+        return positions.stream()
+                .mapToLong(position -> position.lag().orElse(0))
+                .sum();
+    }
+}

@@ -1,0 +1,119 @@
+package io.lograft.console.api;
+
+import com.google.gson.JsonElement;
+import com.google.protobuf.ByteString;
+import io.lograft.proto.v1.Header;
+import io.lograft.proto.v1.ReceivedRecord;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+
+/** The newest or oldest records that contain a filter's text, bounded in number and in bytes. Long records are truncated. */
+final class Matches {
+    static final int BYTES_MAX = 2 << 20;
+    static final int VALUE_BYTES_MAX = 32 << 10;
+
+    private static final int FIELD_BYTES_MAX = 1 << 10;
+    private static final int HEADERS_MAX = 32;
+
+    /** {@code bytes} is the size before truncation. */
+    private record Match(int partition, ReceivedRecord record, int bytes) {}
+
+    record Line(int partition, JsonElement record, int bytes, boolean truncated) {}
+
+    /** The filter's UTF-8 bytes, one per character, so that binary records need no decoding. */
+    private final String filter;
+
+    private final int limit;
+    /** The first to be dropped is at the head. */
+    private final PriorityQueue<Match> kept;
+
+    private long keptBytes;
+    private long dropped;
+
+    Matches(String filter, int limit, boolean keepsNewest, boolean byOffset) {
+        this.filter = ByteString.copyFromUtf8(filter).toString(StandardCharsets.ISO_8859_1);
+        this.limit = limit;
+        Comparator<Match> age = Comparator.<Match>comparingLong(
+                        match -> byOffset ? 0 : match.record().getTimestampMs())
+                .thenComparingLong(match -> match.record().getOffset())
+                .thenComparingInt(Match::partition);
+        this.kept = new PriorityQueue<>(keepsNewest ? age : age.reversed());
+    }
+
+    void offer(int partition, ReceivedRecord record) {
+        if (!matches(record)) {
+            return;
+        }
+        Match match = new Match(partition, truncated(record), record.getSerializedSize());
+        kept.add(match);
+        keptBytes += match.record().getSerializedSize();
+        while (kept.size() > limit || keptBytes > BYTES_MAX) {
+            keptBytes -= kept.remove().record().getSerializedSize();
+            dropped++;
+        }
+    }
+
+    /** Matching records for which there was no room. */
+    long dropped() {
+        return dropped;
+    }
+
+    /** Removes the records, and returns their JSON with the most wanted first. */
+    List<String> drain() {
+        List<String> lines = new ArrayList<>();
+        for (Match match = kept.poll(); match != null; match = kept.poll()) {
+            lines.add(ApiJson.of(new Line(
+                    match.partition(),
+                    ApiJson.tree(match.record()),
+                    match.bytes(),
+                    match.bytes() > match.record().getSerializedSize())));
+        }
+        keptBytes = 0;
+        Collections.reverse(lines);
+        return lines;
+    }
+
+    private boolean matches(ReceivedRecord record) {
+        return filter.isEmpty()
+                || contains(record.getValue())
+                || contains(record.getKey())
+                || record.getHeadersList().stream()
+                        .anyMatch(header -> contains(header.getNameBytes()) || contains(header.getValue()));
+    }
+
+    private boolean contains(ByteString bytes) {
+        return bytes.toString(StandardCharsets.ISO_8859_1).contains(filter);
+    }
+
+    private static ReceivedRecord truncated(ReceivedRecord record) {
+        if (record.getSerializedSize() <= FIELD_BYTES_MAX && record.getHeadersCount() <= HEADERS_MAX) {
+            return record;
+        }
+        ReceivedRecord.Builder shorter = record.toBuilder().clearHeaders();
+        if (record.hasKey()) {
+            shorter.setKey(prefix(record.getKey(), FIELD_BYTES_MAX));
+        }
+        if (record.hasValue()) {
+            shorter.setValue(prefix(record.getValue(), VALUE_BYTES_MAX));
+        }
+        for (Header header : record.getHeadersList().subList(0, Math.min(HEADERS_MAX, record.getHeadersCount()))) {
+            Header.Builder copy = shorter.addHeadersBuilder()
+                    .setName(prefix(header.getNameBytes(), FIELD_BYTES_MAX).toStringUtf8());
+            if (header.hasValue()) {
+                copy.setValue(prefix(header.getValue(), FIELD_BYTES_MAX));
+            }
+        }
+        return shorter.build();
+    }
+
+    /** A copy, because a substring would retain all the bytes. */
+    private static ByteString prefix(ByteString bytes, int max) {
+        return bytes.size() <= max
+                ? bytes
+                : ByteString.copyFrom(bytes.substring(0, max).toByteArray());
+    }
+}

@@ -1,0 +1,24 @@
+package io.lograft.console.lag;
+
+import java.util.List;
+
+/**
+ * Why a group lags. The component names are the fields of the JSON output.
+ *
+ * @param lag in records, at the end of the observation
+ * @param seconds how long the group was observed; 0 if it has no members
+ * @param behind whether it failed to commit, in that time, all records that existed at the start
+ * @param causes empty if it keeps up or is catching up
+ * @param unchecked the causes that could not be examined, each with the reason
+ */
+public record Diagnosis(
+        String group,
+        long lag,
+        long seconds,
+        boolean behind,
+        String summary,
+        List<Cause> causes,
+        List<String> unchecked) {
+    /** The name is no-members, stuck-member, hot-partition, repeated-rebalances, open-transaction, quota or slow-consumers. */
+    public record Cause(String cause, String evidence) {}
+}

@@ -1,0 +1,88 @@
+// The building blocks of the pages. Strings become text nodes, never markup.
+import { h } from '../lib/vue.js';
+import { number } from './format.js';
+import { href } from './route.js';
+
+/** @import {VNodeChild} from '../lib/vue.js' */
+/** @import {ApiError, Query} from './api.js' */
+/** @import {Poll} from './state.js' */
+/** @typedef {'good' | 'warn' | 'bad' | 'plain'} Tone */
+
+/** @param {string} label @param {string} screen @param {Query} [query] */
+export const link = (label, screen, query) => h('a', { href: href(screen, query) }, label);
+
+/** @param {string} label @param {Tone} tone */
+export const badge = (label, tone) => h('span', { class: ['badge', tone] }, label);
+
+/** @param {string} text */
+export const muted = (text) => h('span', { class: 'muted' }, text);
+
+/** @param {string} label @param {() => unknown} onClick @param {Record<string, unknown>} [attributes] */
+export const button = (label, onClick, attributes) => h('button', { type: 'button', onClick: () => onClick(), ...attributes }, label);
+
+/** Shows `commands` in a message of the server as code. @param {string} text */
+export const withCode = (text) => text.split('`').map((piece, index) => (index % 2 ? h('code', piece) : piece));
+
+/** @param {string} title @param {VNodeChild} subtitle @param {VNodeChild[]} [actions] */
+export function heading(title, subtitle, actions = []) {
+  return h('div', { class: 'heading' }, [
+    h('div', [h('h1', title), h('p', { class: 'muted' }, [subtitle])]),
+    h('div', { class: 'actions' }, actions),
+  ]);
+}
+
+/** @param {string} title @param {VNodeChild} content @param {VNodeChild[]} [actions] */
+export function card(title, content, actions = []) {
+  return h('section', { class: 'card', 'aria-label': title }, [
+    h('div', { class: 'card-head' }, [h('h2', title), h('div', { class: 'actions' }, actions)]),
+    content,
+  ]);
+}
+
+/** @param {[string, VNodeChild][]} figures */
+export const tiles = (figures) => h('dl', { class: 'tiles' }, figures.map(([name, value]) => h('div', [h('dt', name), h('dd', [value])])));
+
+/** @param {string} title @param {string} advice */
+export const empty = (title, advice) => h('div', { class: 'empty' }, [h('strong', title), h('p', withCode(advice))]);
+
+/** @param {string} [text] */
+export const loading = (text = 'Loading') => h('div', { class: 'loading', role: 'status' }, [h('span', { class: 'spinner' }), `${text}…`]);
+
+/** @param {ApiError | null} error */
+export const problem = (error) => error && h('div', { class: 'notice bad', role: 'alert' }, withCode(error.message));
+
+/** @param {string} text @param {Tone} tone */
+export const notice = (text, tone) => h('div', { class: ['notice', tone], role: 'status' }, withCode(text));
+
+/** The loading, error and loaded states of a request. @template T @param {Poll<T>} poll @param {(data: T) => VNodeChild} render */
+export function loaded(poll, render) {
+  if (poll.error?.code === 'NOT_ALLOWED') return [null, empty('You do not have access to this', poll.error.message)];
+  return [problem(poll.error), poll.data === null ? !poll.error && loading() : render(poll.data)];
+}
+
+/** @template T @typedef {{title: string, cell: (row: T) => VNodeChild, class?: string}} Column */
+
+/** @template T @param {string} label @param {T[]} rows @param {Column<T>[]} columns @param {(row: T) => string} [key] */
+export function table(label, rows, columns, key) {
+  return h('div', { class: 'scroll', tabindex: 0, role: 'group', 'aria-label': `${label} table` }, [
+    h('table', { 'aria-label': label }, [
+      h('thead', [h('tr', columns.map((column) => h('th', { scope: 'col', class: column.class }, column.title)))]),
+      h('tbody', rows.map((row) => h('tr', { key: key?.(row) }, columns.map((column) => h('td', { class: column.class }, [column.cell(row)]))))),
+    ]),
+  ]);
+}
+
+/** @param {number} page from 0 @param {number} pageSize @param {number} total @param {(page: number) => void} turn */
+export function pager(page, pageSize, total, turn) {
+  return (total > pageSize || page > 0) && h('div', { class: 'pager' }, [
+    muted(`${number(Math.min(total, page * pageSize + 1))}–${number(Math.min(total, (page + 1) * pageSize))} of ${number(total)}`),
+    button('Previous', () => turn(page - 1), { disabled: page === 0 }),
+    button('Next', () => turn(page + 1), { disabled: (page + 1) * pageSize >= total }),
+  ]);
+}
+
+/** @param {string} screen @param {Query} query @param {string[]} names @param {string} current */
+export function tabs(screen, query, names, current) {
+  return h('nav', { class: 'tabs', 'aria-label': 'Sections' }, names.map((name) =>
+    h('a', { href: href(screen, { ...query, tab: name.toLowerCase() }), 'aria-current': name.toLowerCase() === current ? 'page' : undefined }, name)));
+}

@@ -1,0 +1,2 @@
+// Adds the SQL mode to the global CodeMirror.
+export {};

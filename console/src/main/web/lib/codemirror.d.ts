@@ -1,0 +1,2 @@
+// Defines the global CodeMirror.
+export {};

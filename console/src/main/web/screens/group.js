@@ -1,0 +1,81 @@
+import { h, shallowRef } from '../lib/vue.js';
+import { request } from '../common/api.js';
+import { chart, useHistory } from '../common/chart.js';
+import { compact, count, number } from '../common/format.js';
+import { usePagedTable } from '../common/list.js';
+import { parameter } from '../common/route.js';
+import { part, usePoll, useTask } from '../common/state.js';
+import { badge, button, card, empty, heading, link, loaded, loading, muted, problem, withCode } from '../common/ui.js';
+import { resetOffsets } from './group-reset.js';
+import { groupBadge } from './groups.js';
+
+/** @import {Diagnosis, Group} from '../common/model.js' */
+
+/** @param {string} name */
+function diagnosis(name) {
+  const task = useTask();
+  const found = shallowRef(/** @type {Diagnosis | null} */ (null));
+  const check = () => task.run(async (signal) => (found.value = await request('group/diagnosis', { query: { name }, signal })));
+  void check();
+  const result = () => found.value && [
+    h('p', found.value.summary),
+    h('ul', { class: 'causes' }, found.value.causes.map(({ cause, evidence }) => h('li', [badge(cause, 'warn'), h('div', withCode(evidence))]))),
+    found.value.unchecked.map((reason) => h('p', [muted(`Not checked: ${reason}`)])),
+  ];
+  return () => card('Why it lags', task.busy ? loading('Observing the group for 12 seconds') : (problem(task.error) ?? result()), [
+    button('Check again', check, { disabled: task.busy }),
+  ]);
+}
+
+export function groupScreen() {
+  const name = parameter('name');
+  const history = useHistory();
+  const group = usePoll(async (signal) => {
+    /** @type {Group} */
+    const found = await request('group', { query: { name }, signal });
+    history.add([found.lag]);
+    return found;
+  }, 2_000);
+  const resets = shallowRef(0);
+  const [memberTable, partitionTable] = [usePagedTable(), usePagedTable()];
+  function onReset() {
+    resets.value++;
+    group.refresh();
+  }
+  /** @param {Group} found */
+  const members = (found) => (found.members.length
+    ? memberTable('Members', found.members, [
+        { title: 'Member', class: 'code wrap', cell: (member) => member.id },
+        { title: 'Client', cell: (member) => member.clientId },
+        { title: 'Host', cell: (member) => member.host },
+        { title: 'Partitions', class: 'number', cell: (member) => number(member.partitions) },
+      ])
+    : empty('No members', 'No consumer of this group is running.'));
+  /** @param {Group} found */
+  const partitions = (found) => (found.partitions.length
+    ? partitionTable('Partitions', found.partitions, [
+        { title: 'Topic', class: 'wrap', cell: (each) => link(each.topic, 'topic', { name: each.topic }) },
+        { title: 'Partition', class: 'number', cell: (each) => String(each.partition) },
+        { title: 'Committed offset', class: 'number', cell: (each) => number(each.committed) },
+        { title: 'End offset', class: 'number', cell: (each) => number(each.endOffset) },
+        { title: 'Lag', class: 'number', cell: (each) => number(each.lag) },
+        { title: 'Member', class: 'code', cell: (each) => each.member ?? muted('none') },
+      ])
+    : empty('No partitions', 'The group has no assignment and no committed offset.'));
+  return () => {
+    const now = group.data;
+    return [
+      heading(name || 'Group', now ? [`${count(now.members.length, 'member')} · lag of ${count(now.lag, 'record')} `, groupBadge(now.state)] : 'Group', [
+        now && button('Reset offsets', () => resetOffsets(now, onReset), { disabled: !now.partitions.length }),
+      ]),
+      loaded(group, (found) => [
+        h('div', { class: 'columns' }, [
+          part(`diagnosis ${resets.value}`, () => diagnosis(name)),
+          card('Lag over time', chart('Lag', ['Records'], () => history.points.value, compact)),
+        ]),
+        card('Members', members(found)),
+        card('Partitions', partitions(found)),
+      ]),
+    ];
+  };
+}

@@ -1,0 +1,94 @@
+import { reactive } from '../lib/vue.js';
+import { ApiError, call, request } from '../common/api.js';
+import { confirmChange, openDialog } from '../common/dialog.js';
+import { input, pairs, textarea } from '../common/form.js';
+import { count, number, toBase64 } from '../common/format.js';
+import { usePagedTable } from '../common/list.js';
+import { href, parameter } from '../common/route.js';
+import { part, usePoll } from '../common/state.js';
+import { button, card, empty, heading, loaded, tabs } from '../common/ui.js';
+import { messageBrowser } from './messages.js';
+import { topicSettings } from './topic-settings.js';
+import { replicationBadge } from './topics.js';
+
+/** @import {TopicDetail} from '../common/model.js' */
+
+/** @param {string} topic @param {() => void} onProduced */
+function produce(topic, onProduced) {
+  const values = reactive({ key: '', value: '', headers: '', partition: '' });
+  openDialog({
+    title: 'Produce a record',
+    content: () => [
+      input('Key', values, 'key', { placeholder: 'None' }),
+      textarea('Value', values, 'value', { rows: 7 }),
+      textarea('Headers, one per line', values, 'headers', { rows: 2, placeholder: 'name=value' }),
+      input('Partition', values, 'partition', { type: 'number', min: 0, placeholder: 'By key' }),
+    ],
+    action: () => 'Produce',
+    async submit() {
+      const record = {
+        key: values.key ? toBase64(values.key) : undefined,
+        value: toBase64(values.value),
+        headers: pairs(values.headers).map(([name, value]) => ({ name, value: toBase64(value) })),
+        partition: values.partition ? Number(values.partition) : undefined,
+      };
+      /** @type {{statuses: {error?: {message: string}, partition: number, offset: string}[]}} */
+      const { statuses: [status] } = await call('MessagingService/Publish', { topic, records: [record] });
+      if (status.error) throw new ApiError(status.error.message, '');
+      onProduced();
+      return `Produced to partition ${status.partition} at offset ${status.offset}`;
+    },
+  });
+}
+
+/** @param {string} name */
+function deleteTopic(name) {
+  confirmChange({
+    title: 'Delete the topic?',
+    text: 'All its records are deleted. This cannot be undone.',
+    action: 'Delete',
+    name,
+    async submit() {
+      await call('AdminService/DeleteTopic', { name });
+      location.hash = href('topics');
+      return `Deleted the topic ${name}`;
+    },
+  });
+}
+
+export function topicScreen() {
+  const name = parameter('name');
+  const detail = usePoll((signal) => /** @type {Promise<TopicDetail>} */ (request('topic', { query: { name }, signal })), 3_000);
+  const changes = reactive({ produced: 0 });
+  const pagedTable = usePagedTable();
+  const tab = () => parameter('tab') || 'messages';
+  /** @param {TopicDetail} topic */
+  const partitions = (topic) => pagedTable('Partitions', topic.partitions, [
+    { title: 'Partition', cell: (each) => String(each.partition) },
+    { title: 'Leader', cell: (each) => (each.leader < 0 ? 'none' : String(each.leader)) },
+    { title: 'Replicas', cell: (each) => each.replicas.join(', ') },
+    { title: 'ISR', cell: (each) => each.isr.join(', ') },
+    { title: 'State', cell: (each) => replicationBadge([each]) },
+    { title: 'Start offset', class: 'number', cell: (each) => number(each.startOffset) },
+    { title: 'End offset', class: 'number', cell: (each) => number(each.endOffset) },
+  ]);
+  /** @param {TopicDetail} topic */
+  const summary = (topic) => [
+    `${count(topic.partitions.length, 'partition')} · `,
+    `about ${count(topic.partitions.reduce((sum, each) => sum + (each.endOffset ?? 0) - (each.startOffset ?? 0), 0), 'record')} `,
+    replicationBadge(topic.partitions),
+  ];
+  return () => {
+    if (detail.error?.code === 'UNKNOWN_TOPIC') return [heading(name, 'Topic'), empty('This topic does not exist', detail.error.message)];
+    return [
+      heading(name || 'Topic', detail.data ? summary(detail.data) : 'Topic', [
+        button('Delete topic', () => deleteTopic(name)),
+        button('Produce record', () => produce(name, () => changes.produced++), { class: 'primary' }),
+      ]),
+      tabs('topic', { name }, ['Messages', 'Partitions', 'Settings'], tab()),
+      tab() === 'messages' && part('messages', () => messageBrowser(name, () => changes.produced)),
+      tab() === 'partitions' && card('Partitions', loaded(detail, partitions)),
+      tab() === 'settings' && part('settings', () => topicSettings(name)),
+    ];
+  };
+}

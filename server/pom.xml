@@ -33,6 +33,10 @@
     </dependency>
     <dependency>
       <groupId>io.lograft</groupId>
+      <artifactId>lograft-console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.lograft</groupId>
       <artifactId>lograft-data-plane</artifactId>
     </dependency>
     <dependency>

@@ -89,6 +89,8 @@ class LayersTest {
                 .definedBy("io.lograft.broker..")
                 .layer("kafka")
                 .definedBy("io.lograft.kafka..")
+                .layer("console")
+                .definedBy("io.lograft.console..")
                 .layer("server")
                 .definedBy("io.lograft.server..")
                 .layer("cli")
@@ -114,9 +116,12 @@ class LayersTest {
                 .whereLayer("kafka")
                 .mayOnlyAccessLayers(
                         "security", "broker", "raft-metadata", "metadata for a look", "data-plane", "proto", "base")
+                .whereLayer("console")
+                .mayOnlyAccessLayers("client", "proto", "base")
                 .whereLayer("server")
                 .mayOnlyAccessLayers(
                         "security",
+                        "console",
                         "kafka",
                         "broker",
                         "raft-metadata",
@@ -126,7 +131,8 @@ class LayersTest {
                         "proto",
                         "base")
                 .whereLayer("cli")
-                .mayOnlyAccessLayers("security", "client", "files for a look", "metadata for a look", "proto", "base")
+                .mayOnlyAccessLayers(
+                        "security", "client", "console", "files for a look", "metadata for a look", "proto", "base")
                 .check(classes);
     }
 
@@ -140,6 +146,7 @@ class LayersTest {
                         "io.lograft.server.service..",
                         "io.lograft.server.gateway..",
                         "io.lograft.server.grpc..",
+                        "io.lograft.server.console..",
                         "io.lograft.server.http..")
                 .should()
                 .dependOnClassesThat(belongToAnyOf(

@@ -18,6 +18,8 @@ import io.lograft.proto.internal.v1.ReplicateRequest;
 import io.lograft.proto.internal.v1.ReplicateResponse;
 import io.lograft.proto.internal.v1.RunStepsRequest;
 import io.lograft.proto.internal.v1.RunStepsResponse;
+import io.lograft.proto.internal.v1.TrafficRequest;
+import io.lograft.proto.internal.v1.TrafficResponse;
 import io.lograft.proto.v1.AbortTransactionRequest;
 import io.lograft.proto.v1.AbortTransactionResponse;
 import io.lograft.proto.v1.AddOffsetsToTransactionRequest;
@@ -273,6 +275,8 @@ public final class Rpc {
             new CallType<>("lograft.internal.v1.NodeService/PrepareVoter");
     public static final CallType<ProbeRequest, ProbeResponse> PROBE =
             new CallType<>("lograft.internal.v1.NodeService/Probe");
+    public static final CallType<TrafficRequest, TrafficResponse> TRAFFIC =
+            new CallType<>("lograft.internal.v1.NodeService/Traffic");
 
     public static final StreamType<RunStepsRequest, RunStepsResponse> RUN_TRANSACTION_STEPS =
             new StreamType<>("lograft.internal.v1.TransactionPeerService/RunSteps");

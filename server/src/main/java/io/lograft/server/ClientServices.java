@@ -11,6 +11,7 @@ import io.lograft.broker.request.Listener;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.kafka.KafkaFrontEnd;
 import io.lograft.proto.Rpc;
+import io.lograft.server.console.Backend;
 import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.grpc.PortGuard;
 import io.lograft.server.kafka.KafkaPort;
@@ -38,9 +39,7 @@ final class ClientServices {
 
     /** Registers everything with a client port. */
     void serve(GrpcServer port, Listener listener) {
-        GrpcFrontEnd frontEnd = new GrpcFrontEnd(broker, listener);
-        frontEnd.serveClients(port);
-        parts.gateway().orElseThrow().serve(frontEnd.withQuotas(port), frontEnd.acceptor(Rpc.INIT_PRODUCER));
+        serveApi(port, listener);
         port.serve(health.getHealthService());
         port.serve(ProtoReflectionServiceV1.newInstance());
         port.serve(reflectionForOldTools());
@@ -57,6 +56,20 @@ final class ClientServices {
             port.secure(PortGuard.ofClients(tls, security.logins(), broker::onAccessChange));
             kafkaPort.secure(tls, security.logins());
         });
+    }
+
+    private void serveApi(NetServer port, Listener listener) {
+        GrpcFrontEnd frontEnd = new GrpcFrontEnd(broker, listener);
+        frontEnd.serveClients(port);
+        parts.gateway().orElseThrow().serve(frontEnd.withQuotas(port), frontEnd.acceptor(Rpc.INIT_PRODUCER));
+    }
+
+    Backend forConsole() {
+        return new Backend(
+                broker,
+                port -> serveApi(port, Listener.DEFAULT),
+                parts.net().clients(),
+                parts.options().nodeAddress());
     }
 
     @SuppressWarnings("deprecation") // Tools of before 2023 know no other version.

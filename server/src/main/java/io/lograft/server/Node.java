@@ -15,6 +15,8 @@ import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.AlterLogLevelsResponse;
 import io.lograft.proto.v1.DescribeConfigResponse;
 import io.lograft.proto.v1.DescribeLogLevelsResponse;
+import io.lograft.server.console.TrafficService;
+import io.lograft.server.console.WebConsole;
 import io.lograft.server.gateway.Gateway;
 import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.grpc.PortName;
@@ -67,6 +69,7 @@ final class Node {
     private final NodeParts parts;
     private final Readiness readiness;
     private final LiveOptions live;
+    private final WebConsole console;
     private final CompletableFuture<NodeFailure> ended = new CompletableFuture<>();
     private final CompletableFuture<Void> inService = new CompletableFuture<>();
     private final Object stopping = new Object();
@@ -82,6 +85,7 @@ final class Node {
         this.parts = parts;
         this.readiness = new Readiness(this::obstacle);
         this.live = new LiveOptions(parts.options(), this::adjust);
+        this.console = new WebConsole(parts.options(), parts.security());
         parts.failure().thenAccept(this::fail);
     }
 
@@ -136,6 +140,7 @@ final class Node {
             parts.ports().requireFree("raft.port", options.raftPort());
         }
         addPages(parts.http());
+        parts.http().mount(console);
         parts.http().start();
         LOG.info("HTTP on {}:{}.", options.bindAddress(), options.httpPort());
         parts.voter().ifPresent(voter -> voter.serve(parts.nodePort()));
@@ -232,6 +237,8 @@ final class Node {
         clientPort = parts.ports().clientPort(parts.threads().data());
         clientServices.serve(clientPort, Listener.DEFAULT);
         clientServices.serveGateways(broker.deferred());
+        broker.deferred().serve(Rpc.TRAFFIC, new TrafficService(dataPlane.metrics()));
+        console.attach(clientServices.forConsole());
         broker.deferred()
                 .serve(
                         Rpc.DESCRIBE_STORAGE,
@@ -412,6 +419,7 @@ final class Node {
             parts.voter().ifPresent(Voter::stop);
             stopPort(parts.nodePort());
             parts.http().stop();
+            console.close();
             parts.net().close();
             parts.threads().stop();
             parts.security().ifPresent(NodeSecurity::close);

@@ -34,6 +34,7 @@ public final class HttpEndpoint {
     private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
     private HttpGuard guard;
+    private HttpApplication application;
 
     /** @param thread one loop, for this port alone */
     public HttpEndpoint(InetSocketAddress address, NettyLoops thread, String title) {
@@ -45,6 +46,11 @@ public final class HttpEndpoint {
     /** Turns on TLS and logins, before the start. */
     public void secure(HttpGuard portGuard) {
         guard = portGuard;
+    }
+
+    /** Lets an application serve its requests, before the start. */
+    public void mount(HttpApplication mounted) {
+        application = mounted;
     }
 
     /** Adds a page, before the start. */
@@ -77,7 +83,7 @@ public final class HttpEndpoint {
     }
 
     private void accept(Channel channel) {
-        if (open.size() > CONNECTIONS_MAX) {
+        if (open.size() - (application == null ? 0 : application.connections()) > CONNECTIONS_MAX) {
             channel.close();
             return;
         }
@@ -89,6 +95,9 @@ public final class HttpEndpoint {
             pipeline.addLast(guard.tls().newHandler());
         }
         pipeline.addLast(new HttpServerCodec(LINE_BYTES_MAX, HEADER_BYTES_MAX, CHUNK_BYTES_MAX));
+        if (application != null) {
+            pipeline.addLast(new ApplicationSwitch(application));
+        }
         pipeline.addLast(new HttpExchange(pages, guard, thread.current()));
     }
 

@@ -25,7 +25,8 @@ public final class NodeOptions {
             TopicOptions.SECTION,
             GroupOptions.SECTION,
             TransactionOptions.SECTION,
-            MetricsOptions.SECTION));
+            MetricsOptions.SECTION,
+            ConsoleOptions.SECTION));
 
     private final OptionValues values;
     private final Path home;

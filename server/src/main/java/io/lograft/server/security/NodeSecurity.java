@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** The security parts of a node that has {@code tls.certificate}. Thread-safe. */
@@ -135,6 +136,11 @@ public final class NodeSecurity {
                 clientHandshakes,
                 clock,
                 refusedConnections);
+    }
+
+    /** For connections to services, whose certificates are not nodes'. */
+    public SSLContext serviceTls() {
+        return certificates.tls().context();
     }
 
     public Logins logins() {

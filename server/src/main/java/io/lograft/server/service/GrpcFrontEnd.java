@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 /** Registers the broker's API with a gRPC port. Thread-safe. */
 @NullMarked
 public final class GrpcFrontEnd {
-    /** The calls that gateways make on the node port. */
+    /** The calls that gateways and consoles make on the node port. */
     public static final List<CallType<? extends Message, ? extends Message>> GATEWAY_CALLS = List.of(
             Rpc.LIST_OFFSETS,
             Rpc.INIT_PRODUCER,
@@ -30,7 +30,11 @@ public final class GrpcFrontEnd {
             Rpc.ADD_TO_TRANSACTION,
             Rpc.ADD_OFFSETS_TO_TRANSACTION,
             Rpc.END_TRANSACTION,
-            Rpc.DESCRIBE_TRANSACTION);
+            Rpc.DESCRIBE_TRANSACTION,
+            Rpc.LIST_GROUPS,
+            Rpc.DESCRIBE_GROUP,
+            Rpc.COMMIT_OFFSETS,
+            Rpc.DESCRIBE_PRODUCERS);
 
     private final BrokerApi broker;
     private final Listener listener;

@@ -1,0 +1,92 @@
+package io.lograft.server.console;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.EventLoop;
+import io.lograft.base.LograftException;
+import io.lograft.broker.login.Login;
+import io.lograft.broker.login.Logins;
+import io.lograft.broker.login.Transport;
+import io.lograft.security.Secrets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Finds out who sent a request. A browser exchanges its password for a token, which it sends in a header: a cookie would also reach
+ * the host's other ports. Owned by the console's loop.
+ */
+final class Sessions {
+    private static final String SCHEME = "Session ";
+    private static final int SESSIONS_MAX = 1_000;
+    private static final int PER_USER_MAX = 50;
+    private static final long LIFETIME_MS = TimeUnit.HOURS.toMillis(12);
+
+    /** {@code authorization} is the header that the user logged in with, for the services; empty if there was none. */
+    record User(Login login, String authorization) {
+        @Override
+        public String toString() {
+            return login.user();
+        }
+    }
+
+    private final Logins logins;
+    private final EventLoop loop;
+    /** The oldest first. */
+    private final Map<String, User> users = new LinkedHashMap<>();
+
+    Sessions(Logins logins, EventLoop loop) {
+        this.logins = logins;
+        this.loop = loop;
+    }
+
+    /** Completes on the loop; may also throw. */
+    CompletableFuture<User> identify(Transport transport, String header) {
+        if (header.isEmpty()) {
+            return CompletableFuture.completedFuture(new User(logins.implicit(transport), ""));
+        }
+        if (!header.startsWith(SCHEME) || !transport.encrypted()) {
+            return logins.header(transport, header, loop).thenApply(login -> new User(login, header));
+        }
+        forgetEnded();
+        User user = users.get(header);
+        if (user == null) {
+            throw new LograftException(ErrorCode.UNAUTHENTICATED, "the session has ended; log in again");
+        }
+        return CompletableFuture.completedFuture(user);
+    }
+
+    /** Returns the header to send from now on. */
+    String open(User user, String header) {
+        if (header.isEmpty() || header.startsWith(SCHEME)) {
+            throw new LograftException(
+                    ErrorCode.UNAUTHENTICATED,
+                    "a session needs a password or a token; send it in the Authorization header");
+        }
+        forgetEnded();
+        Login login = user.login();
+        List<String> own = users.entrySet().stream()
+                .filter(open -> open.getValue().login().user().equals(login.user()))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (own.size() >= PER_USER_MAX) {
+            users.remove(own.get(0));
+        } else if (users.size() >= SESSIONS_MAX) {
+            users.remove(users.keySet().iterator().next());
+        }
+        String session = SCHEME + Secrets.text();
+        long expiresAtMs = Math.min(login.expiresAtMs(), loop.clock().wallMs() + LIFETIME_MS);
+        users.put(session, new User(new Login(login.user(), expiresAtMs, login.verifier()), header));
+        return session;
+    }
+
+    void close(String header) {
+        users.remove(header);
+    }
+
+    private void forgetEnded() {
+        long wallMs = loop.clock().wallMs();
+        users.values().removeIf(user -> logins.ended(user.login(), wallMs) != null);
+    }
+}

@@ -1,0 +1,13 @@
+import { defineConfig } from '@playwright/test';
+import { BROWSER } from './src/test/browser/cluster.js';
+
+export default defineConfig({
+  testDir: 'src/test/browser',
+  outputDir: 'target/browser',
+  workers: 1,
+  reporter: 'list',
+  forbidOnly: true,
+  timeout: 180_000,
+  expect: { timeout: 60_000 },
+  use: { launchOptions: BROWSER, viewport: { width: 1360, height: 860 }, ignoreHTTPSErrors: true, actionTimeout: 60_000 },
+});

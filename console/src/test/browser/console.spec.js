@@ -1,0 +1,160 @@
+import { mkdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect } from '@playwright/test';
+import { click, fill, review, rows, seriousViolations, test } from './checks.js';
+import { Cluster, ROOT } from './cluster.js';
+
+const HTML = '<img src=x onerror=alert(1)><script>alert(2)</script>';
+let cluster;
+
+test.beforeAll(async () => {
+  test.setTimeout(420_000);
+  cluster = new Cluster(28_600);
+  await cluster.up('--with', 'sql,connect');
+  await cluster.run(['topic', 'create', 'flights', '--partitions', '12']);
+  await cluster.run(['produce', 'flights'], readFileSync(join(ROOT, 'testdata/flights.jsonl')));
+});
+
+test.afterAll(async () => {
+  await cluster.wipe();
+  expect(seriousViolations.splice(0)).toEqual([]);
+});
+
+test('a topic is created, written, tailed, configured and deleted, and HTML stays text', async ({ page }) => {
+  const dialog = page.getByRole('dialog');
+  await page.goto(`${cluster.url}#/topics`);
+  await click(page, 'Create topic');
+  await fill(dialog, 'Name', 'no spaces');
+  await page.keyboard.press('Enter');
+  await expect(dialog.getByRole('alert')).toContainText('no spaces');
+  await review(page, 'topic-create');
+  await fill(dialog, 'Name', 'orders');
+  await fill(dialog, 'Partitions', '3');
+  await click(dialog, 'Create');
+  await expect(page.getByText('No records')).toBeVisible();
+
+  await page.getByLabel('Start', { exact: true }).selectOption('Live tail');
+  await click(page, 'Start tail');
+  await expect(page.getByText('Waiting for new records')).toBeVisible();
+  await click(page, 'Produce record');
+  await fill(dialog, 'Key', HTML);
+  await fill(dialog, 'Value', `{"id":12345678901234567890,"note":"${HTML}"}`);
+  await click(dialog, 'Produce');
+  await expect(rows(page, 'Messages')).toContainText([HTML]);
+  await cluster.run(['produce', 'orders'], Buffer.from([0xde, 0xad, 0xbe, 0xef, 0x0a]));
+  await expect(rows(page, 'Messages')).toContainText(['de ad be ef', HTML]);
+  await rows(page, 'Messages').last().getByRole('button').click();
+  await expect(page.locator('pre.JSON')).toHaveText(`{\n  "id": 12345678901234567890,\n  "note": "${HTML}"\n}`);
+  await expect(page.locator('main img, main script')).toHaveCount(0);
+  await review(page, 'tail');
+
+  await page.getByRole('link', { name: 'Settings' }).click();
+  await click(page, 'Edit retention.ms');
+  await fill(dialog, 'Value', '3600000');
+  await click(dialog, 'Save');
+  await expect(rows(page, 'Settings').filter({ hasText: /^retention\.ms/ })).toContainText('3600000');
+  await review(page, 'settings');
+
+  await click(page, 'Delete topic');
+  await expect(dialog.getByRole('button', { name: 'Delete' })).toBeDisabled();
+  await fill(dialog, 'Type orders to confirm', 'orders');
+  await click(dialog, 'Delete');
+  await expect(page.getByRole('link', { name: 'flights' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'orders' })).toHaveCount(0);
+  await review(page, 'topics');
+});
+
+test('a link holds a search', async ({ page }) => {
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await page.goto(`${cluster.url}#/topic?name=flights&from=earliest&filter=SFO`);
+  await expect(rows(page, 'Messages')).toHaveCount(100);
+  await expect(rows(page, 'Messages').filter({ hasText: 'SFO' })).toHaveCount(100);
+  await rows(page, 'Messages').first().getByRole('button').click();
+  await review(page, 'messages-dark');
+  await page.getByRole('link', { name: 'Partitions' }).click();
+  await expect(rows(page, 'Partitions')).toHaveCount(12);
+  await review(page, 'partitions-dark');
+});
+
+test('a group is reset after a preview, and its lag is explained as on the command line', async ({ page }) => {
+  const dialog = page.getByRole('dialog');
+  await cluster.run(['consume', 'flights', '--group', `radar/${HTML}`, '--exit-at-end']);
+  await page.goto(`${cluster.url}#/groups`);
+  await expect(page.getByRole('link', { name: `radar/${HTML}` })).toBeVisible();
+  await review(page, 'groups');
+  await page.getByRole('link', { name: `radar/${HTML}` }).click();
+  await expect(page.getByText('The group keeps up')).toBeVisible();
+  await click(page, 'Reset offsets');
+  await click(dialog, 'Preview');
+  await expect(dialog).toContainText('will have 20,000 records to read');
+  await review(page, 'group-reset');
+  expect((await cluster.json('group', 'diagnose', `radar/${HTML}`)).causes).toEqual([]);
+  await click(dialog, 'Apply reset');
+  await expect(page.getByText('no-members')).toBeVisible();
+  const { causes } = await cluster.json('group', 'diagnose', `radar/${HTML}`);
+  expect(causes).toEqual([{ cause: 'no-members', evidence: expect.stringContaining('20,000 records') }]);
+  await expect(page.getByRole('region', { name: 'Why it lags' })).toContainText(causes[0].evidence);
+  await review(page, 'group');
+});
+
+test('a query streams its rows, and is terminated from the list', async ({ page }) => {
+  await page.goto(`${cluster.url}#/sql?sql=${encodeURIComponent('SELECT COUNT(*) AS n FROM flights')}`);
+  await click(page, 'Run');
+  await expect(rows(page, 'Results')).toHaveText(['20000']);
+  await page.locator('.CodeMirror').click();
+  await page.keyboard.press('Control+a');
+  await page.keyboard.insertText("SET 'auto.offset.reset' = 'earliest';\nSELECT * FROM flights WHERE delay > 300 EMIT CHANGES;");
+  await page.keyboard.press('Control+Enter');
+  await expect(page.getByRole('columnheader', { name: 'delay' })).toBeVisible();
+  await expect(rows(page, 'Results').first()).toBeVisible();
+  await expect(rows(page, 'Running queries')).toContainText(['EMIT CHANGES']);
+  await review(page, 'sql');
+  await page.getByRole('button', { name: 'Terminate' }).scrollIntoViewIfNeeded();
+  await review(page, 'sql-queries');
+  await click(page, 'Terminate');
+  await click(page.getByRole('dialog'), 'Terminate');
+  await expect(page.getByText('No queries are running')).toBeVisible();
+});
+
+test('a connector is validated, shows the root cause of its failure, and is restarted', async ({ page }) => {
+  const dialog = page.getByRole('dialog');
+  const file = join(cluster.home, 'missing', 'flights.txt');
+  await page.goto(`${cluster.url}#/connectors`);
+  await click(page, 'Create connector');
+  await fill(dialog, 'Name', 'export');
+  await dialog.getByLabel('Class').selectOption('FileStreamSinkConnector');
+  await click(dialog, 'Validate and create');
+  await expect(dialog).toContainText('topics.regex');
+  await review(page, 'connector-create');
+  await fill(dialog, 'Settings, one per line', `topics=flights\nfile=${file}\nvalue.converter=org.apache.kafka.connect.storage.StringConverter`);
+  await click(dialog, 'Validate and create');
+  await expect(rows(page, 'Connectors')).toContainText([/failed.*NoSuchFileException/]);
+  await review(page, 'connectors');
+  mkdirSync(dirname(file));
+  await click(page, 'Restart export');
+  await click(dialog, 'Restart');
+  await expect(rows(page, 'Connectors')).toContainText([/running1 of 1/]);
+});
+
+test('a killed node goes and returns', async ({ page }) => {
+  const health = page.getByRole('region', { name: 'Health' });
+  await page.setViewportSize({ width: 1360, height: 1240 });
+  await page.goto(cluster.url);
+  const load = cluster.start(['perf', 'produce', 'flights', '--throughput', '500', '--num-records', '1000000']);
+  try {
+    await expect(health).toContainText('The cluster is healthy');
+    await expect(page.getByRole('region', { name: 'Records per second' })).toContainText(/Produced ([1-9]\d\d|[\d.]+K)/);
+    await review(page, 'overview');
+    process.kill((await cluster.json('status')).nodes[2].pid, 'SIGKILL');
+    await expect(health).toContainText('The cluster is degraded');
+    await expect(page.getByRole('img', { name: 'Partitions on broker 3: 0 leaders' })).toBeVisible();
+    await expect(rows(page, 'Brokers').last()).toContainText('out of service');
+    await click(page, 'Dark theme');
+    await review(page, 'overview-failover-dark');
+    await cluster.up();
+    await expect(health).toContainText('The cluster is healthy');
+    await expect(rows(page, 'Brokers').last()).toContainText('in service');
+  } finally {
+    load.kill();
+  }
+});

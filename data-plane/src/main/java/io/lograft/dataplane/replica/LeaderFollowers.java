@@ -279,7 +279,8 @@ final class LeaderFollowers {
 
     private long leaveDeadlineMs(ReplicaProgress replica) {
         if (leaderEpoch == 0 && replica.brokerEpoch() == ReplicaProgress.UNKNOWN) {
-            // The follower of a new partition offers only after it has created its log; until then its broker is judged.
+            // The follower of a new partition offers only after it has created its log; until then its broker is
+            // judged.
             replica.heardThrough(context.followerLink(replica.brokerId()));
         }
         return replica.leaveDeadlineMs(

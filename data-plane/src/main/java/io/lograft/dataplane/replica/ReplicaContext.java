@@ -1,6 +1,5 @@
 package io.lograft.dataplane.replica;
 
-import java.util.concurrent.ConcurrentHashMap;
 import io.lograft.base.EventLoop;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.BrokerPeer;
@@ -10,6 +9,7 @@ import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.proto.batch.BatchValidator;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 

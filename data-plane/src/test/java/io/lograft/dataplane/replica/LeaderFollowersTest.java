@@ -132,7 +132,7 @@ class LeaderFollowersTest {
     }
 
     private LeaderFollowers followers(long committedOffset) {
-        
+
         context.setPeers(Map.of(SILENT, peer(SILENT), JOINING, peer(JOINING), LEAVING, peer(LEAVING)));
         PartitionState state = new PartitionState(
                 ID,

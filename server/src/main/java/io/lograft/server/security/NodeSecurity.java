@@ -1,5 +1,8 @@
 package io.lograft.server.security;
 
+import java.security.GeneralSecurityException;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.TrustManager;
 import com.google.protobuf.Message;
 import io.lograft.base.Clock;
 import io.lograft.base.ErrorCode;
@@ -138,9 +141,16 @@ public final class NodeSecurity {
                 refusedConnections);
     }
 
-    /** For connections to services, whose certificates are not nodes'. */
+    /** For requests to services on behalf of users. It trusts the cluster's CAs, and never presents the node's certificate. */
     public SSLContext serviceTls() {
-        return certificates.tls().context();
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(
+                    new KeyManager[0], new TrustManager[] {certificates.tls().trustManager()}, null);
+            return context;
+        } catch (GeneralSecurityException unsupported) {
+            throw new IllegalStateException("the JDK has no TLS", unsupported);
+        }
     }
 
     public Logins logins() {

@@ -1,8 +1,5 @@
 package io.lograft.server.security;
 
-import java.security.GeneralSecurityException;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.TrustManager;
 import com.google.protobuf.Message;
 import io.lograft.base.Clock;
 import io.lograft.base.ErrorCode;
@@ -30,12 +27,15 @@ import io.lograft.security.tls.NodeTls;
 import io.lograft.security.tls.TlsMode;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.SecurityOptions;
+import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** The security parts of a node that has {@code tls.certificate}. Thread-safe. */

@@ -29,9 +29,10 @@ function throughput() {
   const history = useHistory();
   let last = { atMs: 0, brokers: /** @type {Traffic[]} */ ([]) };
   usePoll(async (signal) => {
+    // Before the request, because a busy page sees the response late.
+    const atMs = performance.now();
     /** @type {{brokers: Traffic[]}} */
     const { brokers } = await request('traffic', { signal });
-    const atMs = performance.now();
     if (last.atMs) {
       // A restarted broker counts from zero again.
       const growth = (/** @type {typeof COUNTERS[number]} */ name) => brokers.reduce(

@@ -34,6 +34,10 @@ public final class ApplicationProcess implements AutoCloseable {
                 "-Xms" + heapMiB + "m",
                 "-Xmx" + heapMiB + "m",
                 "-XX:+UseSerialGC",
+                // So that memory samples show only what is in use: a full collection leaves no dead objects, and
+                // a thread's first buffer does not reserve a 2 MiB chunk in another arena.
+                "-XX:MarkSweepDeadRatio=0",
+                "-Dio.netty.allocator.numDirectArenas=1",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-XX:+PerfDisableSharedMem",
                 "-Dlog4j.provider=org.apache.logging.log4j.simple.internal.SimpleProvider",

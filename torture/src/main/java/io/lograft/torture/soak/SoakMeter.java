@@ -5,6 +5,7 @@ import io.lograft.base.Clock;
 import io.netty.util.internal.PlatformDependent;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +27,7 @@ final class SoakMeter {
         System.gc();
         return new SoakSample(
                 TimeUnit.NANOSECONDS.toSeconds(clock.monotonicNs() - beganNs),
-                ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 10,
+                liveHeapKib(),
                 PlatformDependent.usedDirectMemory() >> 10,
                 residentKib(),
                 ManagementFactory.getThreadMXBean().getThreadCount(),
@@ -34,6 +35,15 @@ final class SoakMeter {
                 producer.acknowledged(),
                 reader.read(),
                 producer.takeGapMs());
+    }
+
+    /** As the last collection left it: current usage includes the allocation buffers that other threads took since. */
+    private static long liveHeapKib() {
+        long bytes = ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getType() == MemoryType.HEAP)
+                .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+                .sum();
+        return bytes >> 10;
     }
 
     private static long descriptors() {

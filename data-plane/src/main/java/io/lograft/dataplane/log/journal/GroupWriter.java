@@ -90,7 +90,7 @@ final class GroupWriter {
                     && group.remaining() >= JournalFormat.APPEND_BYTES + JournalRequest.BYTES_MAX + Integer.BYTES) {
                 Pending pending = requests.remove();
                 taken.add(pending);
-                copy(pending);
+                copy(pending, file);
             }
             if (group.position() > JournalFormat.HEADER_BYTES) {
                 JournalFormat.endGroup(group);
@@ -109,14 +109,14 @@ final class GroupWriter {
     }
 
     /** Reads the batches back from the page cache, with all that were appended while the request waited. */
-    private void copy(Pending pending) throws IOException {
+    private void copy(Pending pending, JournalFile file) throws IOException {
         JournalRequest request = pending.request;
         ActiveSegment segment = request.segment();
         // In this order, the bytes cover at least the offsets.
         long endOffset = segment.writtenEnd();
         int end = segment.writtenBytes();
         int length = end - request.position();
-        if (length <= 0 || length > JournalRequest.BYTES_MAX) {
+        if (length <= 0 || length > JournalRequest.BYTES_MAX || !file.admit(request.id(), length)) {
             return;
         }
         ByteBuffer batches = group.slice(group.position() + JournalFormat.APPEND_BYTES, length);

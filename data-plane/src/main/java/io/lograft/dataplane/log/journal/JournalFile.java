@@ -6,6 +6,7 @@ import io.lograft.base.TopicIdPartition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,10 +19,14 @@ final class JournalFile {
     /** A file grows by zeros ahead of its groups, so that few syncs have to write its size. */
     private static final int GROWTH_BYTES = 64 << 10;
 
+    /** How much of one log may wait for the rotation. While a sync writes megabytes, the disk delays every other sync. */
+    private static final int UNSYNCED_BYTES_MAX = 256 << 10;
+
     private final Disk disk;
     private final Path path;
     private final int limitBytes;
     private final Map<TopicIdPartition, Set<Path>> segments = new LinkedHashMap<>();
+    private final Map<TopicIdPartition, Integer> unsyncedBytes = new HashMap<>();
     private @Nullable DiskFile file;
     private long size;
     private long position;
@@ -65,6 +70,15 @@ final class JournalFile {
         position = end;
     }
 
+    /** Counts bytes that a log wants to add. If false, the log must sync its segment instead, and its count restarts. */
+    boolean admit(TopicIdPartition id, int bytes) {
+        boolean admitted = unsyncedBytes.merge(id, bytes, Integer::sum) <= UNSYNCED_BYTES_MAX;
+        if (!admitted) {
+            unsyncedBytes.remove(id);
+        }
+        return admitted;
+    }
+
     void add(TopicIdPartition id, Path segment) {
         segments.computeIfAbsent(id, first -> new LinkedHashSet<>()).add(segment);
     }
@@ -84,6 +98,7 @@ final class JournalFile {
     /** Its groups are no longer live, and may be overwritten. */
     void recycle() {
         segments.clear();
+        unsyncedBytes.clear();
         position = 0;
     }
 

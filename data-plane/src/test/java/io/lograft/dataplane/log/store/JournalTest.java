@@ -99,6 +99,31 @@ final class JournalTest {
     }
 
     @Test
+    void aBusyLogLeavesLittleForTheRotationToSync() {
+        List<OpenLog> busy = start(1, 8 << 20).subList(0, 1);
+        String[] values = new String[60];
+        Arrays.fill(values, "x".repeat(16 << 10));
+        for (String value : values) {
+            appendToAll(busy, value);
+            assertTrue(unsyncedSegmentBytes() <= 256 << 10, () -> unsyncedSegmentBytes() + " bytes");
+        }
+        assertEquals(values.length, syncs());
+        assertTrue(fixture.disk.files().get(FIRST_FILE) > 56 * (16 << 10), "the others are journaled");
+        assertAllHold(loseUnsyncedData().subList(0, 1), values);
+    }
+
+    private long unsyncedSegmentBytes() {
+        return fixture.disk.files().entrySet().stream()
+                .filter(file -> file.getKey().toString().endsWith(".log"))
+                .mapToLong(file -> file.getValue()
+                        - fixture.disk
+                                .durableFiles(file.getKey().getParent())
+                                .get(file.getKey().getFileName().toString())
+                                .remaining())
+                .sum();
+    }
+
+    @Test
     void replayDoesNotUndoATruncation() {
         String large = "x".repeat(JournalRequest.BYTES_MAX);
         List<OpenLog> logs = start(1, 1 << 20);

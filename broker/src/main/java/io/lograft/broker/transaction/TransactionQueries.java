@@ -47,13 +47,16 @@ record TransactionQueries(DataPlane dataPlane, MetadataView view, EventLoop plan
 
     /** Callers continue after the last id of a page, so a page is never empty while more follow. */
     private ListTransactionsResponse visiblePage(List<Integer> led, ListTransactionsRequest first, Request request) {
+        // Whoever can see open transactions in all partitions must see their owners too, or they would seem to hang.
+        boolean all = request.allows(new Resource.Cluster());
         ListTransactionsRequest message = first;
         while (true) {
             ListTransactionsResponse page =
                     dataPlane.transactions().list(led, message, planner.clock().wallMs());
             List<TransactionDescription> visible = page.getTransactionsList().stream()
-                    .filter(one -> request.allows(
-                            new Resource.TransactionalId(one.getProducer().getTransactionalId())))
+                    .filter(one -> all
+                            || request.allows(new Resource.TransactionalId(
+                                    one.getProducer().getTransactionalId())))
                     .toList();
             if (!visible.isEmpty() || !page.getMore()) {
                 return page.toBuilder()

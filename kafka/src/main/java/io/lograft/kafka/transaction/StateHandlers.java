@@ -8,6 +8,8 @@ import static io.lograft.proto.v1.TransactionState.TRANSACTION_STATE_PREPARE_ABO
 import static io.lograft.proto.v1.TransactionState.TRANSACTION_STATE_PREPARE_COMMIT;
 
 import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.Resource;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.ResponseBudget;
 import io.lograft.kafka.request.TransactionCalls;
@@ -128,7 +130,14 @@ final class StateHandlers {
                                 .setError(error)
                                 .build())
                 .thenCompose(page -> {
+                    // Unlike gRPC, Kafka's protocol does not accept Describe on the cluster for this.
                     var entries = page.getTransactionsList().stream()
+                            .filter(one -> request.broker()
+                                    .allows(
+                                            request.caller(),
+                                            RequestKind.LIST_TRANSACTIONS,
+                                            new Resource.TransactionalId(
+                                                    one.getProducer().getTransactionalId())))
                             .map(one -> new ListTransactionsResponseData.TransactionState()
                                     .setTransactionalId(one.getProducer().getTransactionalId())
                                     .setProducerId(one.getProducer().getProducerId())
@@ -146,8 +155,9 @@ final class StateHandlers {
                     response.transactionStates().addAll(entries);
                     return page.getMore()
                             ? listPages(
-                                    query.setAfter(
-                                            entries.get(entries.size() - 1).transactionalId()),
+                                    query.setAfter(page.getTransactions(page.getTransactionsCount() - 1)
+                                            .getProducer()
+                                            .getTransactionalId()),
                                     response,
                                     budget,
                                     request)

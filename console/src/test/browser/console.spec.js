@@ -118,7 +118,7 @@ test('a query streams its rows, and is terminated from the list', async ({ page 
 
 test('a connector is validated, shows the root cause of its failure, and is restarted', async ({ page }) => {
   const dialog = page.getByRole('dialog');
-  const file = join(cluster.home, 'missing', 'flights.txt');
+  const file = join(cluster.home, 'missing', 'api.key=hunter2');
   await page.goto(`${cluster.url}#/connectors`);
   await click(page, 'Create connector');
   await fill(dialog, 'Name', 'export');
@@ -128,7 +128,7 @@ test('a connector is validated, shows the root cause of its failure, and is rest
   await review(page, 'connector-create');
   await fill(dialog, 'Settings, one per line', `topics=flights\nfile=${file}\nvalue.converter=org.apache.kafka.connect.storage.StringConverter`);
   await click(dialog, 'Validate and create');
-  await expect(rows(page, 'Connectors')).toContainText([/failed.*NoSuchFileException/]);
+  await expect(rows(page, 'Connectors')).toContainText([/failed.*NoSuchFileException.*api\.key=\*{8}/]);
   await review(page, 'connectors');
   mkdirSync(dirname(file));
   await click(page, 'Restart export');

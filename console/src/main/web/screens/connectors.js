@@ -11,12 +11,21 @@ import { badge, button, card, empty, heading, loaded, muted, notice, problem } f
 /** @param {string} name */
 const path = (name) => `connect/connectors/${encodeURIComponent(name)}`;
 
-/** The innermost exception of the first failure, without credentials in URLs and connection strings. @param {Connector} status */
+// The patterns of the command line's SecretMask.
+const SECRET_WORDS = 'password|passwd|passphrase|pwd|secret|token|credential|jaas|authorization|user[._]info'
+  + '|(?:api|access|account|private|keystore|license|ssl)[._-]?key';
+const SECRETS = [
+  /(:\/\/[^/:\s]*:)[^/\s]+(?=@)/g,
+  /(jdbc:oracle:\w+:\w+\/)\S+(?=@)/g,
+  /(authorization\W{1,4}(?:basic|bearer) )[^\s,"]+/gi,
+  new RegExp(String.raw`((?:${SECRET_WORDS})s?(?:\s*=|"\s*:)\s*)(?:"[^"]*"|'[^']*'|\{[^}]*}|[^\s&;]+)`, 'gi'),
+];
+
+/** The innermost exception of the first failure, without credentials in URLs, connection strings and headers. @param {Connector} status */
 function rootCause(status) {
   const trace = [status.connector, ...status.tasks].find((each) => each.trace)?.trace;
-  return trace?.split('\nCaused by: ').pop()?.replace(/\r?\n\t(at |\.\.\. )[^]*/, '')
-    .replace(/(:\/\/[^/:\s]*:)[^/\s]+(?=@)/g, '$1********')
-    .replace(/((?:password|pwd|secret|token)\s*=\s*)("[^"]*"|[^\s&;]+)/gi, '$1********');
+  const root = trace?.split('\nCaused by: ').pop()?.replace(/\r?\n\t(at |\.\.\. )[^]*/, '');
+  return root && SECRETS.reduce((text, secret) => text.replace(secret, '$1********'), root);
 }
 
 /** @param {Connector} status */
@@ -41,7 +50,10 @@ async function createConnector(onCreated, signal) {
     ],
     action: () => 'Validate and create',
     async submit() {
-      const config = { ...Object.fromEntries(pairs(values.configs)), name: values.name.trim(), 'connector.class': values.type };
+      const given = Object.fromEntries(pairs(values.configs));
+      // Kafka's default of 3 fails on fewer brokers.
+      if ('errors.deadletterqueue.topic.name' in given) given['errors.deadletterqueue.topic.replication.factor'] ??= '-1';
+      const config = { ...given, name: values.name.trim(), 'connector.class': values.type };
       errors.value = [];
       if (/[/\\%]|^\.{0,2}$/.test(config.name)) throw new ApiError('Connect cannot address this name. Choose one without / \\ and %.', '');
       /** @type {Validation} */

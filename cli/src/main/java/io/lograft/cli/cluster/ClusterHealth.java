@@ -7,7 +7,6 @@ import io.lograft.cli.common.ConnectionOptions;
 import io.lograft.cli.common.ExitCode;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.common.WatchOption;
-import io.lograft.cli.health.TransactionCheck;
 import io.lograft.cli.output.Json;
 import io.lograft.cli.output.Terminal;
 import io.lograft.client.Admin;
@@ -15,8 +14,10 @@ import io.lograft.client.ClusterDescription;
 import io.lograft.client.TopicDescription;
 import io.lograft.console.health.Finding;
 import io.lograft.console.health.Health;
+import io.lograft.console.health.TransactionCheck;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -37,6 +38,8 @@ import picocli.CommandLine.Mixin;
             "  lograft cluster health --output json"
         })
 public final class ClusterHealth implements Callable<Integer> {
+    private static final Duration TRANSACTIONS_LIMIT = Duration.ofSeconds(2);
+
     @Mixin
     private ConnectionOptions target;
 
@@ -56,7 +59,8 @@ public final class ClusterHealth implements Callable<Integer> {
                 ClusterDescription cluster = connection.describeWithQuorum();
                 List<TopicDescription> topics = admin.describeTopics().join();
                 Health health = Health.of(cluster, topics)
-                        .with(TransactionCheck.run(admin, topics, new SystemClock().wallMs()));
+                        .with(TransactionCheck.run(admin, topics, new SystemClock().wallMs(), TRANSACTIONS_LIMIT)
+                                .join());
                 healthy = health.isHealthy();
                 print(out, health);
             });

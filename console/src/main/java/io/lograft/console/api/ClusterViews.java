@@ -9,7 +9,9 @@ import io.lograft.client.PartitionDescription;
 import io.lograft.client.QuorumDescription;
 import io.lograft.client.TopicDescription;
 import io.lograft.console.health.Health;
+import io.lograft.console.health.TransactionCheck;
 import io.lograft.console.lag.LogRanges;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The responses about the cluster and its topics. The component names are the fields of the JSON. */
 final class ClusterViews {
+    /** Short, so that the overview keeps up with a failover. */
+    private static final Duration TRANSACTIONS_LIMIT = Duration.ofMillis(500);
+
     private ClusterViews() {}
 
     /** {@code health} and {@code quorum} need Describe on the cluster. */
@@ -52,19 +57,30 @@ final class ClusterViews {
 
     record TopicDetail(String name, List<Partition> partitions) {}
 
-    static CompletableFuture<Overview> overview(Admin admin, boolean withHealth) {
-        return admin.describeCluster()
-                .thenCombine(
-                        admin.describeTopics(),
-                        (cluster, topics) -> new Overview(
-                                cluster.clusterId(),
-                                cluster.controllerId(),
-                                withHealth ? verdict(cluster, topics) : null,
-                                cluster.quorum().map(ClusterViews::quorum).orElse(null),
-                                cluster.brokers().stream()
-                                        .map(ClusterViews::broker)
-                                        .toList(),
-                                topics.stream().map(ClusterViews::topic).toList()));
+    static CompletableFuture<Overview> overview(Admin admin, boolean withHealth, long wallMs) {
+        CompletableFuture<ClusterDescription> cluster = admin.describeCluster();
+        return admin.describeTopics().thenCompose(topics -> {
+            if (!withHealth) {
+                return cluster.thenApply(described -> overview(described, topics, null));
+            }
+            return cluster.thenCombine(
+                    TransactionCheck.run(admin, topics, wallMs, TRANSACTIONS_LIMIT),
+                    (described, findings) -> overview(
+                            described,
+                            topics,
+                            verdict(Health.of(described, topics).with(findings))));
+        });
+    }
+
+    private static Overview overview(
+            ClusterDescription cluster, List<TopicDescription> topics, @Nullable Verdict verdict) {
+        return new Overview(
+                cluster.clusterId(),
+                cluster.controllerId(),
+                verdict,
+                cluster.quorum().map(ClusterViews::quorum).orElse(null),
+                cluster.brokers().stream().map(ClusterViews::broker).toList(),
+                topics.stream().map(ClusterViews::topic).toList());
     }
 
     static CompletableFuture<TopicDetail> detail(Admin admin, String name) {
@@ -88,8 +104,7 @@ final class ClusterViews {
                 ranges.ends().get(id));
     }
 
-    private static Verdict verdict(ClusterDescription cluster, List<TopicDescription> topics) {
-        Health health = Health.of(cluster, topics);
+    private static Verdict verdict(Health health) {
         return new Verdict(
                 health.verdict(),
                 health.findings().stream()

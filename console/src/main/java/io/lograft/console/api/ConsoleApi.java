@@ -48,7 +48,11 @@ public final class ConsoleApi {
     /** {@code route} is the method and the path below the API's prefix, such as {@code GET overview}. */
     public CompletableFuture<String> respond(Access access, String route, Query query, String body) {
         CompletableFuture<?> result = switch (route) {
-            case "GET overview" -> with(access, admin -> ClusterViews.overview(admin, access.mayDescribeCluster()));
+            case "GET overview" ->
+                with(
+                        access,
+                        admin -> ClusterViews.overview(
+                                admin, access.mayDescribeCluster(), loop.clock().wallMs()));
             case "GET traffic" -> traffic(access);
             case "GET topic" ->
                 with(

@@ -82,7 +82,7 @@ final class PartitionCheck {
     }
 
     /** For example {@code 7 partitions (a-0, a-1, a-2, b-0, b-1, ...)}. */
-    private static String named(List<TopicPartition> partitions) {
+    static String named(List<TopicPartition> partitions) {
         String some = partitions.stream()
                 .limit(NAMED_MAX)
                 .map(TopicPartition::toString)

@@ -34,6 +34,7 @@ public final class GrpcFrontEnd {
             Rpc.LIST_GROUPS,
             Rpc.DESCRIBE_GROUP,
             Rpc.COMMIT_OFFSETS,
+            Rpc.LIST_TRANSACTIONS,
             Rpc.DESCRIBE_PRODUCERS);
 
     private final BrokerApi broker;

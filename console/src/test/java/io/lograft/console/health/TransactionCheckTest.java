@@ -1,4 +1,4 @@
-package io.lograft.cli.health;
+package io.lograft.console.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -6,8 +6,6 @@ import io.lograft.base.TopicPartition;
 import io.lograft.client.ProducerDescription;
 import io.lograft.client.TransactionDescription;
 import io.lograft.client.TransactionState;
-import io.lograft.console.health.Finding;
-import io.lograft.console.health.Severity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -92,13 +92,15 @@ final class GroupWriter {
                 taken.add(pending);
                 copy(pending, file);
             }
+            // Their own syncs need not wait for the group's.
+            Predicate<Pending> declined = pending -> pending.endPosition == 0;
+            answer(taken.stream().filter(declined).toList(), false);
+            taken.removeIf(declined);
             if (group.position() > JournalFormat.HEADER_BYTES) {
                 JournalFormat.endGroup(group);
                 host.sync(() -> file.append(group));
                 nextGroup++;
-                taken.stream()
-                        .filter(pending -> pending.endPosition > 0)
-                        .forEach(pending -> file.add(pending.request.id(), pending.request.path()));
+                taken.forEach(pending -> file.add(pending.request.id(), pending.request.path()));
             }
             durable = true;
         } finally {
@@ -137,7 +139,7 @@ final class GroupWriter {
                 byLoop.computeIfAbsent(pending.loop, first -> new ArrayList<>()).add(pending));
         byLoop.forEach((loop, own) -> loop.execute(() -> {
             for (Pending pending : own) {
-                if (durable && pending.endPosition > 0) {
+                if (durable) {
                     pending.request.answer().onJournaled(pending.endOffset, pending.endPosition);
                 } else {
                     pending.request.answer().onDeclined();

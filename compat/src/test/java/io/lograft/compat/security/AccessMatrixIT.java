@@ -34,6 +34,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.CreateAclsResponseData;
 import org.apache.kafka.common.message.DeleteAclsResponseData;
+import org.apache.kafka.common.message.ListTransactionsRequestData;
+import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -188,6 +190,18 @@ class AccessMatrixIT {
                 return answer.contains("rrorCode=" + expected.code());
             }
         });
+    }
+
+    @Test
+    void describeOnTheClusterListsNoTransactionsWithKafkasProtocol() throws Exception {
+        setAcls(Stream.of(SecureCluster.acl(USER, "Describe cluster")));
+        try (WireClient client = new WireClient(cluster.nodes.bootstrapServers(), user)) {
+            ListTransactionsResponseData response = client.call(
+                    new ListTransactionsRequestData(),
+                    KafkaApi.LIST_TRANSACTIONS.maxVersion(),
+                    ListTransactionsResponseData.class);
+            assertEquals(new ListTransactionsResponseData(), response);
+        }
     }
 
     private static String kafkaCall(WireClient client, Rule rule, String request) throws Exception {

@@ -49,13 +49,14 @@ public final class TransactionListing {
 
     /** The matching transactional IDs of all coordinators. An ID whose coordinator moves can appear twice. */
     public CompletableFuture<List<TransactionDescription>> list(ListTransactionsRequest filter, long timeoutMs) {
-        return collect(() -> nodes().map(node -> pages(node, filter, new ArrayList<>())), timeoutMs);
+        return collect(() -> nodes().map(node -> pages(node, filter, new ArrayList<>(), timeoutMs)), timeoutMs);
     }
 
     /** The oldest open transaction of every partition that has a leader. */
     public CompletableFuture<List<PartitionProducers>> oldestOpen(long timeoutMs) {
         return collect(
-                () -> nodes().map(node -> describe(node, DescribeProducersRequest.getDefaultInstance())), timeoutMs);
+                () -> nodes().map(node -> describe(node, DescribeProducersRequest.getDefaultInstance(), timeoutMs)),
+                timeoutMs);
     }
 
     /** The producers of one partition. The caller keeps the topic's metadata watched. */
@@ -76,7 +77,7 @@ public final class TransactionListing {
                     if (leader == null) {
                         throw new LograftException(ErrorCode.NO_LEADER, name + " has no leader");
                     }
-                    return Stream.of(describe(leader, request));
+                    return Stream.of(describe(leader, request, timeoutMs));
                 },
                 timeoutMs);
     }
@@ -93,20 +94,21 @@ public final class TransactionListing {
     }
 
     private CompletableFuture<List<TransactionDescription>> pages(
-            Address node, ListTransactionsRequest request, List<TransactionDescription> found) {
-        return call(node, Rpc.LIST_TRANSACTIONS, request).thenCompose(page -> {
+            Address node, ListTransactionsRequest request, List<TransactionDescription> found, long timeoutMs) {
+        return call(node, Rpc.LIST_TRANSACTIONS, request, timeoutMs).thenCompose(page -> {
             Failures.check(page.getError());
             found.addAll(page.getTransactionsList());
             if (!page.getMore()) {
                 return CompletableFuture.completedFuture(found);
             }
             String last = found.get(found.size() - 1).getProducer().getTransactionalId();
-            return pages(node, request.toBuilder().setAfter(last).build(), found);
+            return pages(node, request.toBuilder().setAfter(last).build(), found, timeoutMs);
         });
     }
 
-    private CompletableFuture<List<PartitionProducers>> describe(Address node, DescribeProducersRequest request) {
-        return call(node, Rpc.DESCRIBE_PRODUCERS, request).thenApply(reply -> {
+    private CompletableFuture<List<PartitionProducers>> describe(
+            Address node, DescribeProducersRequest request, long timeoutMs) {
+        return call(node, Rpc.DESCRIBE_PRODUCERS, request, timeoutMs).thenApply(reply -> {
             reply.getPartitionsList().forEach(partition -> Failures.check(partition.getError()));
             return reply.getPartitionsList();
         });
@@ -146,9 +148,9 @@ public final class TransactionListing {
                         parts.stream().flatMap(part -> part.join().stream()).toList());
     }
 
-    private <Q, P> CompletableFuture<P> call(Address node, CallType<Q, P> type, Q request) {
+    private <Q, P> CompletableFuture<P> call(Address node, CallType<Q, P> type, Q request, long timeoutMs) {
         CompletableFuture<P> result = new CompletableFuture<>();
-        net.call(node, type, request, CALL_TIMEOUT_MS, loop, new CallHandler<>() {
+        net.call(node, type, request, Math.min(timeoutMs, CALL_TIMEOUT_MS), loop, new CallHandler<>() {
             @Override
             public void onReply(P reply) {
                 result.complete(reply);

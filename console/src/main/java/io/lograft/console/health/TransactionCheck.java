@@ -24,6 +24,11 @@ public final class TransactionCheck {
     private static final long GRACE_MS = 10_000;
 
     private static final int PRODUCERS_MAX = 20;
+    private static final List<Finding> UNCHECKED = List.of(new Finding(
+            Severity.HINT,
+            "transactions-unchecked",
+            "open transactions were not checked, because not every node reported them",
+            "lograft transaction list --open"));
 
     private TransactionCheck() {}
 
@@ -35,8 +40,8 @@ public final class TransactionCheck {
         }
         Admin quick = admin.within(limit);
         return quick.describeOldestTransactions()
-                .thenCompose(open -> examine(quick, open, wallMs))
-                .exceptionally(TransactionCheck::unchecked);
+                .thenCompose(open -> examine(quick, open, wallMs).exceptionally(failure -> UNCHECKED))
+                .exceptionally(failure -> isUnsupported(failure) ? List.of() : UNCHECKED);
     }
 
     private static CompletableFuture<List<Finding>> examine(Admin admin, List<ProducerDescription> open, long wallMs) {
@@ -69,14 +74,9 @@ public final class TransactionCheck {
                 .toList();
     }
 
-    private static List<Finding> unchecked(Throwable failure) {
-        return failure.getCause() instanceof LograftException refused && refused.code() == ErrorCode.UNSUPPORTED_VERSION
-                ? List.of()
-                : List.of(new Finding(
-                        Severity.HINT,
-                        "transactions-unchecked",
-                        "open transactions were not checked, because not every node reported them",
-                        "lograft transaction list --open"));
+    private static boolean isUnsupported(Throwable failure) {
+        return failure.getCause() instanceof LograftException refused
+                && refused.code() == ErrorCode.UNSUPPORTED_VERSION;
     }
 
     /** One finding per producer; the partitions come oldest first. */
@@ -123,6 +123,9 @@ public final class TransactionCheck {
 
     private static String coarse(long ms) {
         Duration duration = Duration.ofMillis(ms);
+        if (duration.toHours() >= 2) {
+            return duration.toHours() + " h";
+        }
         return duration.toMinutes() < 2 ? duration.toSeconds() + " s" : duration.toMinutes() + " min";
     }
 }

@@ -15,7 +15,7 @@ public record FeatureLevel(int number, String release) {
     public static final FeatureLevel OLDEST = new FeatureLevel(1, "0.1.0");
 
     /** The newest level that this release reads and writes. New clusters begin with it. */
-    public static final FeatureLevel NEWEST = new FeatureLevel(8, "0.1.0");
+    public static final FeatureLevel NEWEST = new FeatureLevel(9, "0.1.0");
 
     /** From here on every node learns from the controller who votes, so that the quorum may change. */
     public static final int QUORUM_CHANGES = 2;
@@ -34,6 +34,9 @@ public record FeatureLevel(int number, String release) {
 
     /** From here on every node can replay the journal of a data directory. */
     public static final int JOURNAL = 8;
+
+    /** From here on every broker applies the cluster's topic defaults, and reads and replicates batches above 8 MiB. */
+    public static final int KAFKA_SETTINGS = 9;
 
     /** Whether every node of a cluster at this level can read the message; its definition says since when it exists. */
     public boolean allows(Message message) {

@@ -5,7 +5,19 @@
 ARG JAVA=eclipse-temurin:17.0.20.1_1-jre-noble@sha256:900322f4cc1b9da9d730ae4bb56d8a1dabbaa9cfa32809fc8b542b600370a045
 
 FROM ${JAVA} AS prepared
-COPY . /opt/lograft
+# Only what was shipped: the build context may also hold the keys of `lograft tls init`.
+WORKDIR /opt/lograft
+COPY LICENSE NOTICE README.md sbom.cdx.json ./
+COPY docker/health.sh docker/
+COPY bin bin/
+COPY conf conf/
+COPY docs docs/
+COPY lib lib/
+COPY licenses licenses/
+COPY monitoring monitoring/
+COPY sample sample/
+COPY services services/
+COPY share share/
 # Nodes and commands start in half the time.
 RUN /opt/lograft/bin/class-archive
 

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -159,6 +160,26 @@ final class PackagesTest {
             assertEquals(9095, options.httpPort(), "where prometheus.yml looks");
             assertEquals(name.equals(NODES.get(0)), service.containsKey("build"), "one builds the image for all");
         }
+    }
+
+    /** The guides create keys in the build context. Only BuildKit reads an ignore file that is named after the Dockerfile. */
+    @Test
+    void noBuilderCopiesKeysIntoTheImage() throws IOException {
+        List<String> sources = Pattern.compile("(?m)^COPY (?!--from)(.+) \\S+$")
+                .matcher(Files.readString(DOCKERFILE))
+                .results()
+                .flatMap(copy -> Stream.of(copy.group(1).split(" ", -1)))
+                .toList();
+
+        assertTrue(
+                sources.containsAll(List.of("bin", "conf", "lib", "services", "docker/health.sh")), sources::toString);
+        assertEquals(
+                List.of(),
+                sources.stream()
+                        .filter(source -> source.matches("\\./?|.*\\*.*|tls.*|docker"))
+                        .toList());
+        assertTrue(
+                Files.readAllLines(DISTRIBUTION.resolve(".dockerignore")).containsAll(List.of("**/tls", "**/*.pem")));
     }
 
     @Test

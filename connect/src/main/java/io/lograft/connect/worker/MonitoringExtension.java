@@ -1,6 +1,7 @@
 package io.lograft.connect.worker;
 
 import io.lograft.base.Version;
+import io.lograft.connect.security.BrowserFilter;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -10,15 +11,17 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.connect.rest.ConnectRestExtension;
 import org.apache.kafka.connect.rest.ConnectRestExtensionContext;
 
-/** Adds {@link MetricsResource} and {@link LagResource} to the worker's REST API. */
+/** Adds {@link BrowserFilter}, {@link MetricsResource} and {@link LagResource} to the worker's REST API. */
 public final class MonitoringExtension implements ConnectRestExtension {
     /** Jersey wrongly warns that it ignores a resource that is registered as an instance. */
     private static final Logger PROVIDERS = Logger.getLogger("org.glassfish.jersey.internal.inject.Providers");
 
     private final Map<String, Object> clientProperties = new HashMap<>();
+    private BrowserFilter browsers = new BrowserFilter(Map.of());
 
     @Override
     public void configure(Map<String, ?> worker) {
+        browsers = new BrowserFilter(worker);
         clientProperties.putAll(worker);
         clientProperties.keySet().retainAll(AdminClientConfig.configNames());
         clientProperties.keySet().removeAll(Set.of("client.id", "config.providers"));
@@ -28,6 +31,7 @@ public final class MonitoringExtension implements ConnectRestExtension {
     @Override
     public void register(ConnectRestExtensionContext context) {
         PROVIDERS.setLevel(Level.SEVERE);
+        context.configurable().register(browsers);
         context.configurable().register(new MetricsResource());
         context.configurable().register(new LagResource(context.clusterState(), clientProperties));
     }

@@ -193,10 +193,15 @@ public final class SaslSession implements ConnectionState {
         return response;
     }
 
-    /** Clients give up after a failed login, so one that the node could not decide only loses its connection. */
+    /** Clients give up after a failed login, so one that the node did not decide only loses its connection. */
     private SaslAuthenticateResponseData refuse(Throwable failure, KafkaRequest request) {
         if (!(failure.getCause() instanceof LograftException refused) || refused.code() == ErrorCode.NOT_READY) {
             throw new CompletionException(Objects.requireNonNullElse(failure.getCause(), failure));
+        }
+        if (refused.code() == ErrorCode.THROTTLED) {
+            // As the reason to close a connection, THROTTLED would be reported as a lack of memory.
+            throw new CompletionException(
+                    new LograftException(ErrorCode.NOT_READY, String.valueOf(refused.getMessage())));
         }
         request.whenFinished(() -> disconnect.accept(ErrorCode.NONE, String.valueOf(refused.getMessage())));
         return new SaslAuthenticateResponseData()

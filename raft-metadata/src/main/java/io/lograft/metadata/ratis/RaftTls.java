@@ -5,6 +5,8 @@ import io.lograft.security.tls.Tls;
 import io.lograft.security.tls.TlsMode;
 import java.util.List;
 import java.util.Objects;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
@@ -14,6 +16,8 @@ import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiators;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.grpc.netty.ProtocolNegotiationEvent;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelFutureListener;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandler;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.ByteToMessageDecoder;
@@ -21,6 +25,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.ApplicationProtocolConfi
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.ClientAuth;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.JdkSslContext;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
 import org.jspecify.annotations.NullMarked;
@@ -29,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 /** TLS between voters. Ratis has no port that takes both TLS and plaintext, which a rolling change needs, so this one looks at the first byte. */
 @NullMarked
 final class RaftTls implements InternalProtocolNegotiator.ProtocolNegotiator {
+    private static final Logger LOG = LogManager.getLogger(RaftTls.class);
+
     private final NodeTls node;
     private final InternalProtocolNegotiator.ProtocolNegotiator plaintext =
             InternalProtocolNegotiators.serverPlaintext();
@@ -94,9 +101,26 @@ final class RaftTls implements InternalProtocolNegotiator.ProtocolNegotiator {
                 boolean tls = TlsMode.startsHandshake(in.getByte(in.readerIndex()));
                 context.pipeline().addAfter(context.name(), null, (tls ? encrypted : plaintext).newHandler(grpc));
                 context.fireUserEventTriggered(Objects.requireNonNull(negotiation));
+                if (tls) {
+                    closeWhenDistrusted(context.channel());
+                }
                 context.pipeline().remove(this);
             }
         };
+    }
+
+    private void closeWhenDistrusted(Channel channel) {
+        ChannelHandlerContext socket = channel.pipeline().context(SslHandler.class);
+        SslHandler handler = (SslHandler) socket.handler();
+        var unused = handler.handshakeFuture().addListener(done -> {
+            if (done.isSuccess()) {
+                Runnable forget = node.tls().watchClient(handler.engine().getSession(), why -> {
+                    LOG.warn("The Raft port closed a connection from {}: {}", channel.remoteAddress(), why);
+                    socket.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
+                });
+                var unusedListener = channel.closeFuture().addListener(closed -> forget.run());
+            }
+        });
     }
 
     @Override

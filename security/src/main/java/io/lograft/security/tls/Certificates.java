@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
@@ -56,10 +57,17 @@ public final class Certificates {
 
     /** The certificate that the peer has presented; null if none. */
     public static @Nullable X509Certificate ofPeer(SSLSession session) {
+        return chainOfPeer(session).stream().findFirst().orElse(null);
+    }
+
+    /** The peer's certificate, then its issuers; empty if it has presented none. */
+    public static List<X509Certificate> chainOfPeer(SSLSession session) {
         try {
-            return (X509Certificate) session.getPeerCertificates()[0];
+            return Stream.of(session.getPeerCertificates())
+                    .map(X509Certificate.class::cast)
+                    .toList();
         } catch (SSLPeerUnverifiedException none) {
-            return null;
+            return List.of();
         }
     }
 

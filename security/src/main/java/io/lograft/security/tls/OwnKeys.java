@@ -28,6 +28,11 @@ final class OwnKeys extends X509ExtendedKeyManager {
         this.versions = new Versions(0, first, first);
     }
 
+    /** Counts the replacements. */
+    long version() {
+        return versions.number();
+    }
+
     KeyMaterial current() {
         return versions.current();
     }

@@ -2,47 +2,34 @@ package io.lograft.security.tls;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
-import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** One side's TLS configuration. Its files can be reloaded, which affects later handshakes only. Thread-safe. */
+/** One side's TLS configuration. Its files can be reloaded, which ends the resumption of earlier sessions. Thread-safe. */
 public final class Tls {
     public static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
-
-    /** A resumed session skips the certificate checks, so this is how long a removed CA can still be accepted. */
-    private static final int SESSION_TIMEOUT_S = 60;
-
-    private static final int SESSIONS_MAX = 1_000;
 
     private final TlsFiles files;
     private final Consumer<KeyMaterial> check;
     private final OwnKeys keys;
     private final PeerTrust trust;
+    private final ConnectedClients clients;
     private final SSLContext context;
 
-    private Tls(TlsFiles files, Consumer<KeyMaterial> check, OwnKeys keys, PeerTrust trust) {
+    private Tls(TlsFiles files, Consumer<KeyMaterial> check, OwnKeys keys, PeerTrust trust, ConnectedClients clients) {
         this.files = files;
         this.check = check;
         this.keys = keys;
         this.trust = trust;
-        try {
-            this.context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[] {keys}, new TrustManager[] {trust}, null);
-        } catch (GeneralSecurityException unsupported) {
-            throw new IllegalStateException("the JDK has no TLS", unsupported);
-        }
-        for (var sessions : List.of(context.getServerSessionContext(), context.getClientSessionContext())) {
-            sessions.setSessionTimeout(SESSION_TIMEOUT_S);
-            sessions.setSessionCacheSize(SESSIONS_MAX);
-        }
+        this.clients = clients;
+        this.context = RenewedContext.of(keys, true, trust);
     }
 
     /**
@@ -58,7 +45,8 @@ public final class Tls {
     public static Tls load(TlsFiles files, Consumer<KeyMaterial> check) {
         OwnKeys keys = new OwnKeys(parse(files, KeyMaterial.Contents.read(files), check));
         String ca = files.ca() == null ? "the JDK's trust store" : files.ca().toString();
-        return new Tls(files, check, keys, new PeerTrust(keys::current, ca, true, null));
+        return new Tls(
+                files, check, keys, new PeerTrust(keys::current, ca, true, null), new ConnectedClients(keys::current));
     }
 
     private static KeyMaterial parse(TlsFiles files, KeyMaterial.Contents contents, Consumer<KeyMaterial> check) {
@@ -75,12 +63,12 @@ public final class Tls {
 
     /** A view that accepts only nodes as peers. It shares this object's files and reloads. */
     public Tls requiring(NodeSubject subject) {
-        return new Tls(files, check, keys, trust.requiring(subject));
+        return new Tls(files, check, keys, trust.requiring(subject), clients);
     }
 
     /** A view that accepts a trusted certificate for any host. Whoever holds one can then pose as the server. */
     public Tls withoutHostVerification() {
-        return new Tls(files, check, keys, trust.withoutHostVerification());
+        return new Tls(files, check, keys, trust.withoutHostVerification(), clients);
     }
 
     /**
@@ -93,8 +81,26 @@ public final class Tls {
         if (contents.equals(keys.current().contents())) {
             return false;
         }
+        List<X509Certificate> trustedBefore = keys.current().trusted();
         keys.replace(parse(files, contents, check));
+        if (!keys.current().trusted().containsAll(trustedBefore)) {
+            clients.checkAll();
+        }
         return true;
+    }
+
+    /**
+     * Checks the certificate of an accepted connection now, and again whenever a reload removes a CA. {@code onDistrusted} gets the
+     * reason, at most once and on any thread. Returns what to run when the connection has closed.
+     */
+    public Runnable watchClient(SSLSession session, Consumer<String> onDistrusted) {
+        List<X509Certificate> chain = Certificates.chainOfPeer(session);
+        return chain.isEmpty() ? () -> {} : clients.add(chain, onDistrusted);
+    }
+
+    /** A new context with the same trust, which never presents the own certificate. */
+    public SSLContext anonymousContext() {
+        return RenewedContext.of(keys, false, trust);
     }
 
     public KeyMaterial material() {

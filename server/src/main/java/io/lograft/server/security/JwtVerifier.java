@@ -4,6 +4,8 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.KeySourceException;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.proc.BadJOSEException;
@@ -36,6 +38,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.logging.log4j.LogManager;
 
 /** Checks signed JSON Web Tokens against an identity provider's keys, which it caches. Thread-safe. */
@@ -55,7 +58,7 @@ final class JwtVerifier implements TokenVerifier {
     private final Executor workers;
     private final Clock clock;
     private final ThrottledWarning warning;
-    private volatile boolean lastFetchFailed;
+    private final AtomicLong successfulFetches = new AtomicLong();
 
     JwtVerifier(NodeOptions options, URI url, Executor workers, Clock clock) {
         this.userClaim = options.get(SecurityOptions.USER_CLAIM);
@@ -64,7 +67,8 @@ final class JwtVerifier implements TokenVerifier {
         this.warning = new ThrottledWarning(LogManager.getLogger(JwtVerifier.class), clock);
         Set<JWSAlgorithm> algorithms = new HashSet<>(JWSAlgorithm.Family.RSA);
         algorithms.addAll(JWSAlgorithm.Family.EC);
-        processor.setJWSKeySelector(new JWSVerificationKeySelector<>(algorithms, keys(options, url)));
+        processor.setJWSKeySelector(
+                new JWSVerificationKeySelector<>(algorithms, confirmingAbsence(keys(options, url))));
         processor.setJWSTypeVerifier(new DefaultJOSEObjectTypeVerifier<>(
                 JOSEObjectType.JWT, new JOSEObjectType("at+jwt"), new JOSEObjectType("application/at+jwt"), null));
         processor.setJWTClaimsSetVerifier(new DefaultJWTClaimsVerifier<>(
@@ -73,6 +77,18 @@ final class JwtVerifier implements TokenVerifier {
                         .issuer(options.find(SecurityOptions.ISSUER).orElseThrow())
                         .build(),
                 new HashSet<>(List.of("exp", userClaim))));
+    }
+
+    /** The provider may have published a key since the last fetch, so only a new fetch shows that it is absent. */
+    private JWKSource<SecurityContext> confirmingAbsence(JWKSource<SecurityContext> cached) {
+        return (selector, context) -> {
+            long before = successfulFetches.get();
+            List<JWK> found = cached.get(selector, context);
+            if (found.isEmpty() && successfulFetches.get() == before) {
+                throw new KeySourceException("the cached keys may be outdated");
+            }
+            return found;
+        };
     }
 
     private JWKSource<SecurityContext> keys(NodeOptions options, URI url) {
@@ -87,13 +103,13 @@ final class JwtVerifier implements TokenVerifier {
         ResourceRetriever noting = location -> {
             try {
                 var keys = http.retrieveResource(location);
-                lastFetchFailed = false;
+                JWKSet.parse(keys.getContent());
+                successfulFetches.incrementAndGet();
                 return keys;
-            } catch (IOException failed) {
-                lastFetchFailed = true;
+            } catch (IOException | ParseException failed) {
                 warning.warn("Cannot read the token keys from oauth.jwks.url=" + url + " (" + failed
                         + "); check the URL and oauth.jwks.ca");
-                throw failed;
+                throw new IOException(failed);
             }
         };
         try {
@@ -137,11 +153,9 @@ final class JwtVerifier implements TokenVerifier {
             }
             return new Login(claims.getStringClaim(userClaim), expiry.toEpochMilli(), null);
         } catch (KeySourceException noKey) {
-            throw lastFetchFailed
-                    ? new LograftException(
-                            ErrorCode.NOT_READY,
-                            "the node cannot read the keys at oauth.jwks.url; retry, and see its log")
-                    : refused("its key is not at oauth.jwks.url");
+            throw new LograftException(
+                    ErrorCode.NOT_READY,
+                    "the node does not have the token's key, and cannot read oauth.jwks.url now; retry, and see its log");
         } catch (BadJOSEException | JOSEException invalid) {
             throw refused(String.valueOf(invalid.getMessage()).replace("Expired JWT", "it has expired"));
         } catch (ParseException malformed) {

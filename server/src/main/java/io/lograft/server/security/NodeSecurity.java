@@ -27,20 +27,20 @@ import io.lograft.security.tls.NodeTls;
 import io.lograft.security.tls.TlsMode;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.SecurityOptions;
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** The security parts of a node that has {@code tls.certificate}. Thread-safe. */
 public final class NodeSecurity {
     private static final int WAITING_MAX = 4_096;
+
+    /** All clients of a node connect at once after its restart. A connection has one step of its handshake waiting at a time. */
+    private static final int CLIENT_HANDSHAKES_WAITING_MAX = 16_384;
 
     private final NodeOptions options;
     private final Clock clock;
@@ -72,7 +72,7 @@ public final class NodeSecurity {
         this.auditWriter = new AuditWriter(options.nodeId().value(), clock);
         this.audit = new AuditLog(auditWriter, images, clock);
         int threads = Math.max(1, options.dataLoops() / 2);
-        this.clientHandshakes = new BoundedWorkers("tls-clients", threads, WAITING_MAX);
+        this.clientHandshakes = new BoundedWorkers("tls-clients", threads, CLIENT_HANDSHAKES_WAITING_MAX);
         this.hashing = new BoundedWorkers("login", threads, WAITING_MAX / 4);
         this.tokens = new BoundedWorkers("token", threads + 1, WAITING_MAX / 16);
         this.logins = new Logins(
@@ -143,14 +143,7 @@ public final class NodeSecurity {
 
     /** For requests to services on behalf of users. It trusts the cluster's CAs, and never presents the node's certificate. */
     public SSLContext serviceTls() {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(
-                    new KeyManager[0], new TrustManager[] {certificates.tls().trustManager()}, null);
-            return context;
-        } catch (GeneralSecurityException unsupported) {
-            throw new IllegalStateException("the JDK has no TLS", unsupported);
-        }
+        return certificates.tls().anonymousContext();
     }
 
     public Logins logins() {

@@ -9,7 +9,6 @@ import io.lograft.security.tls.TlsErrors;
 import io.lograft.security.tls.TlsMode;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
@@ -18,6 +17,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import javax.net.ssl.SSLEngine;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** TLS on one port. It looks at a connection's first byte, so that it can take plaintext too, or tell a plaintext client why not. Thread-safe. */
 public final class PortTls {
     private static final Logger LOG = LogManager.getLogger(PortTls.class);
-    private static final int HANDSHAKE_TIMEOUT_MS = 10_000;
+    private static final int HANDSHAKE_TIMEOUT_MS = 30_000;
     private static final String GRPC = "h2";
 
     /** What a port serves. */
@@ -98,11 +98,12 @@ public final class PortTls {
         // Kafka's clients offer no protocol. An empty choice goes on without one.
         engine.setHandshakeApplicationProtocolSelector(
                 (own, offered) -> kind != Kind.HTTP && offered.contains(GRPC) ? GRPC : "");
-        SslHandler handler = new SslHandler(engine, handshakes);
+        SslHandler handler = new SslHandler(engine, step -> runHandshakeStep(channel, step));
         handler.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT_MS);
         var unused = handler.handshakeFuture().addListener(done -> {
             if (done.isSuccess()) {
                 closeAtExpiry(channel, Certificates.ofPeer(engine.getSession()));
+                closeWhenDistrusted(channel, engine.getSession());
             } else {
                 TlsErrors.explain(done.cause()).ifPresent(why -> refused(channel, why));
             }
@@ -110,20 +111,41 @@ public final class PortTls {
         return handler;
     }
 
+    /** Under overload a connection is closed without a TLS alert, which Kafka's clients would take for a final refusal. */
+    private void runHandshakeStep(Channel channel, Runnable step) {
+        try {
+            handshakes.execute(() -> {
+                if (channel.isActive()) {
+                    step.run();
+                }
+            });
+        } catch (RejectedExecutionException full) {
+            refused(channel, "too many handshakes are waiting; the client can retry");
+            channel.eventLoop().execute(() -> drop(channel));
+        }
+    }
+
+    private void closeWhenDistrusted(Channel channel, SSLSession session) {
+        Runnable forget = tls.watchClient(session, why -> {
+            refused(channel, why);
+            drop(channel);
+        });
+        var unused = channel.closeFuture().addListener(closed -> forget.run());
+    }
+
+    /** Closes the socket past all handlers, which would first finish the open calls. */
+    private static void drop(Channel channel) {
+        ChannelHandlerContext first = channel.pipeline().firstContext();
+        if (first != null) {
+            var unused = first.close();
+        }
+    }
+
     /** Nodes keep their connections: losing them all at once would be a failover. */
     private void closeAtExpiry(Channel channel, @Nullable X509Certificate peer) {
         if (peer != null && kind != Kind.NODES) {
             long leftMs = Certificates.expiry(peer).toEpochMilli() - clock.wallMs();
-            Future<?> timer = channel.eventLoop()
-                    .schedule(
-                            () -> {
-                                channel.pipeline()
-                                        .firstContext()
-                                        .close()
-                                        .addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
-                            },
-                            leftMs,
-                            TimeUnit.MILLISECONDS);
+            Future<?> timer = channel.eventLoop().schedule(() -> drop(channel), leftMs, TimeUnit.MILLISECONDS);
             var unused = channel.closeFuture().addListener(closed -> timer.cancel(false));
         }
     }

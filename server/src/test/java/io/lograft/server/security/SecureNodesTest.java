@@ -1,6 +1,7 @@
 package io.lograft.server.security;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -124,6 +125,10 @@ class SecureNodesTest {
     private static final int NODE = 1;
     private static final int RAFT = 2;
     private static final int HTTP = 3;
+    private static final byte[] HTTP2_PREFACE =
+            "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] HEALTH_REQUEST =
+            "GET /health/live HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
     private final CertificateAuthority ca = CertificateAuthority.create(DAY);
     private final List<Integer> ports = FreePorts.of(12);
@@ -301,18 +306,21 @@ class SecureNodesTest {
         }
     }
 
+    private static SSLSocket http2Socket(int port, ClientSecurity security) throws IOException {
+        SSLSocket socket =
+                (SSLSocket) security.tls().context().getSocketFactory().createSocket(HOST, port);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setApplicationProtocols(new String[] {"h2"});
+        socket.setSSLParameters(parameters);
+        socket.setSoTimeout((int) PATIENCE.toMillis());
+        return socket;
+    }
+
     /** Whether the port answers HTTP/2's preface. */
     private boolean speaksTo(int port, ClientSecurity security) throws IOException {
-        try (SSLSocket socket =
-                (SSLSocket) security.tls().context().getSocketFactory().createSocket(HOST, port)) {
-            SSLParameters parameters = socket.getSSLParameters();
-            parameters.setApplicationProtocols(new String[] {"h2"});
-            socket.setSSLParameters(parameters);
-            socket.setSoTimeout((int) PATIENCE.toMillis());
+        try (SSLSocket socket = http2Socket(port, security)) {
             try {
-                socket.getOutputStream()
-                        .write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0"
-                                .getBytes(StandardCharsets.US_ASCII));
+                socket.getOutputStream().write(HTTP2_PREFACE);
                 return socket.getInputStream().read() >= 0;
             } catch (IOException refused) {
                 return false;
@@ -705,5 +713,78 @@ class SecureNodesTest {
             assertEquals(
                     20, producer.send(new ProducerRecord("bulk", value)).join().offset());
         }
+    }
+
+    @Test
+    void aRemovedCaLosesItsConnectionsAndSessionsOnEveryPort() throws Exception {
+        CertificateAuthority old = CertificateAuthority.create(DAY);
+        CertifiedKey stolen = old.issueNode("stolen", List.of(HOST), DAY);
+        Files.writeString(caFile, ca.own().certificatePem() + old.own().certificatePem());
+        await().atMost(PATIENCE).until(() -> speaksTo(port(1, NODE), asCertificate(stolen)));
+        ClientSecurity resuming = asCertificate(stolen);
+        List<Socket> open = new ArrayList<>();
+        try {
+            for (int kind : List.of(CLIENT, NODE, RAFT, HTTP)) {
+                SSLSocket socket = http2Socket(port(1, kind), resuming);
+                open.add(socket);
+                socket.getOutputStream().write(kind == HTTP ? HEALTH_REQUEST : HTTP2_PREFACE);
+                assertTrue(socket.getInputStream().read() >= 0);
+            }
+
+            Files.writeString(caFile, ca.own().certificatePem());
+
+            await().atMost(PATIENCE).until(() -> !speaksTo(port(1, NODE), asCertificate(stolen)));
+            for (Socket socket : open) {
+                assertFalse(speaksTo(socket.getPort(), resuming), "a new connection to " + socket.getPort());
+                socket.setSoTimeout(5_000);
+                assertDoesNotThrow(() -> socket.getInputStream().readAllBytes(), "an open one to " + socket.getPort());
+            }
+        } finally {
+            for (Socket socket : open) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    void aKafkaClientOverTheLimitOfFailuresIsNotToldThatItsPasswordIsWrong() throws Exception {
+        admin.admin().security().createUser("rotating", "new").join();
+        await().atMost(PATIENCE)
+                .until(() -> whoAmI(ClientSecurity.tls(caFile).withPassword("rotating", "new"))
+                        .equals("User:rotating"));
+        List<Socket> attempts = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            attempts.add(startPlainLogin());
+        }
+        for (Socket attempt : attempts) {
+            byte[] message = "\0rotating\0old".getBytes(StandardCharsets.US_ASCII);
+            DataOutputStream out = new DataOutputStream(attempt.getOutputStream());
+            out.writeInt(14 + message.length);
+            out.write(HexFormat.of().parseHex("0024" + "0000" + "00000002" + "ffff"));
+            out.writeInt(message.length);
+            out.write(message);
+        }
+
+        List<String> answers = new ArrayList<>();
+        for (Socket attempt : attempts) {
+            try (attempt) {
+                answers.add(new String(attempt.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1));
+            }
+        }
+
+        assertTrue(answers.contains(""), "a throttled attempt only loses its connection");
+        answers.stream().filter(answer -> !answer.isEmpty()).forEach(answer -> assertContains("wrong user", answer));
+    }
+
+    private Socket startPlainLogin() throws IOException {
+        Socket socket =
+                ClientSecurity.tls(caFile).tls().context().getSocketFactory().createSocket(HOST, port(1, CLIENT));
+        socket.setSoTimeout(20_000);
+        DataOutputStream out = new DataOutputStream(socket.getOutputStream());
+        out.write(HexFormat.of().parseHex("00000011" + "0011" + "0001" + "00000001" + "ffff"));
+        out.writeUTF("PLAIN");
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        assertEquals(0, ByteBuffer.wrap(in.readNBytes(in.readInt())).getShort(Integer.BYTES));
+        return socket;
     }
 }

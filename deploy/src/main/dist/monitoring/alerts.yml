@@ -181,6 +181,16 @@ groups:
           description: "At the limit it can neither open logs nor take connections."
           runbook: docs/runbooks/LograftOpenFiles.md
 
+      - alert: LograftLimitReached
+        expr: lograft_limit_reached == 1
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.instance }} refuses clients at the limit {{ $labels.limit }}"
+          description: "Clients that it already serves keep working. New ones wait or fail."
+          runbook: docs/runbooks/LograftLimitReached.md
+
       - alert: LograftCertificateExpiring
         expr: lograft_tls_certificate_expiry_timestamp_seconds - time() < 14 * 86400
         for: 5m

@@ -1,5 +1,7 @@
 package io.lograft.client;
 
+import io.lograft.proto.v1.DescribeLimitsRequest;
+import io.lograft.proto.v1.DescribeLimitsResponse;
 import io.lograft.base.CallType;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
@@ -412,6 +414,18 @@ public final class Admin {
                 .thenApply(answer -> {
                     Failures.check(answer.reply().getError());
                     return BrokerStorage.of(answer.reply());
+                });
+    }
+
+    /** The limits at which a broker has refused clients in the last minute; {@link ErrorCode#UNKNOWN_BROKER} also if it is down. */
+    public CompletableFuture<List<BrokerLimit>> describeLimits(int broker) {
+        DescribeLimitsRequest request = DescribeLimitsRequest.newBuilder().setBroker(broker).build();
+        return call(Rpc.DESCRIBE_LIMITS, request, DescribeLimitsResponse::getError, false)
+                .thenApply(answer -> {
+                    Failures.check(answer.reply().getError());
+                    return answer.reply().getReachedList().stream()
+                            .map(limit -> new BrokerLimit(limit.getName(), limit.getEffect(), limit.getRemedy()))
+                            .toList();
                 });
     }
 

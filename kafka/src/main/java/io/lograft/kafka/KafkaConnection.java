@@ -366,7 +366,7 @@ final class KafkaConnection implements KafkaSession {
             return;
         }
         boolean room = exchanges.size() < PIPELINED_MAX
-                && (heldBytes <= PREPAID_BYTES || stateMemory.bytesInFlight() < stateMemory.bytesMax() * 3 / 4);
+                && (heldBytes <= PREPAID_BYTES || stateMemory.bytesInFlight() < stateMemory.bytesMax() / 8 * 7);
         // A half-closed connection ends when it reads and finds nothing, which would drop the requests that it holds.
         boolean taking = client.intake() == Intake.OPEN
                 || (client.intake() == Intake.HOLDING && !halfClosed && frameBytes < HELD_FRAME_BYTES_MAX);

@@ -1,5 +1,7 @@
 package io.lograft.proto;
 
+import io.lograft.proto.v1.DescribeLimitsRequest;
+import io.lograft.proto.v1.DescribeLimitsResponse;
 import io.lograft.base.CallType;
 import io.lograft.base.StreamType;
 import io.lograft.proto.internal.v1.ControlRequest;
@@ -182,6 +184,8 @@ public final class Rpc {
             new CallType<>("lograft.v1.AdminService/PlanReassignment");
     public static final CallType<DescribeStorageRequest, DescribeStorageResponse> DESCRIBE_STORAGE =
             new CallType<>("lograft.v1.AdminService/DescribeStorage");
+    public static final CallType<DescribeLimitsRequest, DescribeLimitsResponse> DESCRIBE_LIMITS =
+            new CallType<>("lograft.v1.AdminService/DescribeLimits");
     public static final CallType<UnregisterBrokerRequest, UnregisterBrokerResponse> UNREGISTER_BROKER =
             new CallType<>("lograft.v1.AdminService/UnregisterBroker");
 

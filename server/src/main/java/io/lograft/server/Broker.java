@@ -123,6 +123,7 @@ final class Broker {
         deferred.defer(nodePort, Rpc.RUN_TRANSACTION_STEPS);
         deferred.defer(nodePort, Rpc.JOIN_GROUP);
         deferred.defer(nodePort, Rpc.DESCRIBE_STORAGE);
+        deferred.defer(nodePort, Rpc.DESCRIBE_LIMITS);
         deferred.defer(nodePort, Rpc.TRAFFIC);
     }
 

@@ -33,7 +33,7 @@ final class ClientServices {
     ClientServices(BrokerApi broker, NodeParts parts) {
         this.broker = broker;
         this.parts = parts;
-        this.kafkaMetrics = new KafkaMetrics(parts.metrics());
+        this.kafkaMetrics = parts.metrics().kafka();
         setServing(false);
     }
 

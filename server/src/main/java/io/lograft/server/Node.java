@@ -1,5 +1,8 @@
 package io.lograft.server;
 
+import io.lograft.server.limit.ClientLimits;
+import io.lograft.server.store.FileHandles;
+import io.lograft.server.limit.ReachedLimits;
 import io.lograft.base.Address;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
@@ -177,7 +180,7 @@ final class Node {
         parts.memory().produce().limitTo(live.get(LimitOptions.IN_FLIGHT_BYTES_MAX));
         int connections = live.get(LimitOptions.CONNECTIONS_MAX);
         int perIp = live.get(LimitOptions.CONNECTIONS_PER_IP_MAX);
-        parts.nodePort().limitConnections(connections, perIp);
+        Ports.limitNodes(parts.nodePort(), connections, perIp);
         clientPort.limitConnections(connections, perIp);
         store.adjust(cleaner());
     }
@@ -235,7 +238,11 @@ final class Node {
         watchLag(broker, dataPlane.groups());
         clientServices = new ClientServices(Wiring.requests(parts, broker, dataPlane), parts);
         clientPort = parts.ports().clientPort(parts.threads().data());
+        clientPort.limitDescriptors(() -> FileHandles.forClients(dataPlane.metrics().replicas()));
+        clientPort.reserveForAdmins();
         clientServices.serve(clientPort, Listener.DEFAULT);
+        ReachedLimits limits = ClientLimits.watch(clientPort, dataPlane, parts.metrics(), live, httpLoop());
+        broker.deferred().serve(Rpc.DESCRIBE_LIMITS, (request, peer, loop, reply) -> reply.reply(limits.describe()));
         clientServices.serveGateways(broker.deferred());
         broker.deferred().serve(Rpc.TRAFFIC, new TrafficService(dataPlane.metrics()));
         console.attach(clientServices.forConsole());

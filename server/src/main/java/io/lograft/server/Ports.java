@@ -56,14 +56,26 @@ final class Ports {
     }
 
     GrpcServer nodePort(NettyLoops loops, NettyLoops control) {
-        return new GrpcServer(
+        GrpcServer port = new GrpcServer(
                 new PortName("node port", "node.port"),
                 bind(options.nodePort()),
                 limits(NODE_MESSAGE_BYTES, NODE_CALLS),
                 loops,
                 methods,
                 Optional.of(control));
+        limitNodes(port, options.get(LimitOptions.CONNECTIONS_MAX), options.get(LimitOptions.CONNECTIONS_PER_IP_MAX));
+        return port;
     }
+
+    /** No memory pool bounds the node port's connections, so it has limits of its own where the options set none. */
+    static void limitNodes(GrpcServer nodePort, int max, int perIpMax) {
+        nodePort.limitConnections(
+                max == Integer.MAX_VALUE ? NODE_CONNECTIONS : max,
+                perIpMax == Integer.MAX_VALUE ? NODE_CONNECTIONS_PER_IP : perIpMax);
+    }
+
+    private static final int NODE_CONNECTIONS = 10_000;
+    private static final int NODE_CONNECTIONS_PER_IP = 256;
 
     /** A gateway opens a stream for each of its callers' streams, all on one connection; it bounds its callers itself. */
     private static final int NODE_CALLS = 100_000;

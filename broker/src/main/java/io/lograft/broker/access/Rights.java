@@ -38,6 +38,7 @@ public final class Rights {
                     PLAN_BALANCE,
                     PLAN_REASSIGNMENT,
                     DESCRIBE_STORAGE,
+                    DESCRIBE_LIMITS,
                     DESCRIBE_CLUSTER,
                     DESCRIBE_TOPICS,
                     WATCH_METADATA,

@@ -70,9 +70,14 @@ public final class NodeMemory {
         return connections;
     }
 
+    /** Charges a new connection, if that leaves a quarter of {@link #connections} for the requests of the admitted ones. */
+    public boolean admitConnection(int bytes) {
+        return connections.bytesInFlight() + bytes <= connections.bytesMax() / 4 * 3 && connections.tryTake(bytes);
+    }
+
     /** The error text for something that does not fit into {@link #connections}. */
     public String connectionsFull() {
-        return "open connections, calls and fetch subscriptions have reached connection.state.bytes.max="
+        return "open connections, calls and fetch subscriptions take " + connections.bytesInFlight() + " bytes of connection.state.bytes.max="
                 + connections.bytesMax() + "; retry later, close unused clients, or give the node a larger heap";
     }
 }

@@ -1,5 +1,6 @@
 package io.lograft.cli.cluster;
 
+import io.lograft.console.health.LimitCheck;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lograft.base.real.SystemClock;
 import io.lograft.cli.common.Connection;
@@ -38,7 +39,7 @@ import picocli.CommandLine.Mixin;
             "  lograft cluster health --output json"
         })
 public final class ClusterHealth implements Callable<Integer> {
-    private static final Duration TRANSACTIONS_LIMIT = Duration.ofSeconds(2);
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
 
     @Mixin
     private ConnectionOptions target;
@@ -58,9 +59,9 @@ public final class ClusterHealth implements Callable<Integer> {
             watch.print(out -> {
                 ClusterDescription cluster = connection.describeWithQuorum();
                 List<TopicDescription> topics = admin.describeTopics().join();
-                Health health = Health.of(cluster, topics)
-                        .with(TransactionCheck.run(admin, topics, new SystemClock().wallMs(), TRANSACTIONS_LIMIT)
-                                .join());
+                var limits = LimitCheck.run(admin, cluster, CHECK_TIMEOUT);
+Health health = Health.of(cluster, topics)
+                        .with(TransactionCheck.run(admin, topics, new SystemClock().wallMs(), CHECK_TIMEOUT).join()).with(limits.join());
                 healthy = health.isHealthy();
                 print(out, health);
             });

@@ -1,5 +1,6 @@
 package io.lograft.console.api;
 
+import io.lograft.console.health.LimitCheck;
 import io.lograft.base.TopicPartition;
 import io.lograft.client.Admin;
 import io.lograft.client.BrokerDescription;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** The responses about the cluster and its topics. The component names are the fields of the JSON. */
 final class ClusterViews {
     /** Short, so that the overview keeps up with a failover. */
-    private static final Duration TRANSACTIONS_LIMIT = Duration.ofMillis(500);
+    private static final Duration CHECK_TIMEOUT = Duration.ofMillis(500);
 
     private ClusterViews() {}
 
@@ -63,12 +64,10 @@ final class ClusterViews {
             if (!withHealth) {
                 return cluster.thenApply(described -> overview(described, topics, null));
             }
-            return cluster.thenCombine(
-                    TransactionCheck.run(admin, topics, wallMs, TRANSACTIONS_LIMIT),
-                    (described, findings) -> overview(
-                            described,
-                            topics,
-                            verdict(Health.of(described, topics).with(findings))));
+            var transactions = TransactionCheck.run(admin, topics, wallMs, CHECK_TIMEOUT);
+            return cluster.thenCompose(described -> LimitCheck.run(admin, described, CHECK_TIMEOUT)
+                    .thenApply(Health.of(described, topics)::with)
+                    .thenCombine(transactions, (health, findings) -> overview(described, topics, verdict(health.with(findings)))));
         });
     }
 

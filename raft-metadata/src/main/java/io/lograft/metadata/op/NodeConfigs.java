@@ -9,14 +9,14 @@ import java.util.List;
 public final class NodeConfigs {
     public static final ConfigKey CONNECTIONS_MAX = new ConfigKey(
             "connections.max",
-            "10000",
-            new ConfigType.Whole(1, 1_000_000, false),
-            "Maximum open connections on each of the client and node ports.");
+            "2147483647",
+            new ConfigType.Whole(1, Integer.MAX_VALUE, false),
+            "Maximum open connections on each of the client and node ports. By default only memory and file descriptors limit clients.");
     public static final ConfigKey CONNECTIONS_PER_IP_MAX = new ConfigKey(
             "connections.per.ip.max",
-            "256",
-            new ConfigType.Whole(1, 1_000_000, false),
-            "Maximum open connections per IP address on each port.");
+            "2147483647",
+            new ConfigType.Whole(1, Integer.MAX_VALUE, false),
+            "Maximum open connections per IP address on each port. By default clients have no such limit.");
     public static final ConfigKey IN_FLIGHT_BYTES_MAX = new ConfigKey(
             "in.flight.bytes.max",
             "33554432",
@@ -40,7 +40,7 @@ public final class NodeConfigs {
             new ConfigType.Whole(60_000, 3_650L * 86_400_000, false),
             "A consumer group and its offsets are deleted after it has been empty for this long.");
     public static final ConfigKey GROUP_MEMBERS_MAX = new ConfigKey(
-            "group.members.max", "5000", new ConfigType.Whole(1, 10_000, false), "Maximum members per consumer group.");
+            "group.members.max", "10000", new ConfigType.Whole(1, 10_000, false), "Maximum members per consumer group.");
     public static final ConfigKey GROUP_STATE_BYTES_MAX = new ConfigKey(
             "group.state.bytes.max",
             "33554432",

@@ -1,5 +1,9 @@
 package io.lograft.server.grpc;
 
+import io.lograft.base.Clock;
+import java.util.EnumMap;
+import java.util.function.IntSupplier;
+import io.lograft.base.real.SystemClock;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
@@ -13,14 +17,19 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /**
- * Sits in a listening channel and closes, before a byte is read, connections past the port's limits. Each limit is
- * logged when it begins to be exceeded, not for every connection. Thread-safe.
+ * Sits in a listening channel and closes, before a byte is read, connections past the port's limits that the
+ * {@link AdminReserve} does not take. Thread-safe.
  */
 @Sharable
 final class ConnectionGate extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LogManager.getLogger(ConnectionGate.class);
 
+    private static final long WARNING_INTERVAL_MS = 60_000;
+
     private final String port;
+    private final AdminReserve reserve;
+    private final Clock clock = new SystemClock();
+    private volatile IntSupplier descriptors = () -> Integer.MAX_VALUE;
     /** Guards the fields below. */
     private final Object lock = new Object();
 
@@ -28,13 +37,26 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
     private int connectionsPerIpMax;
     private final Map<InetAddress, Integer> byAddress = new HashMap<>();
     private int open;
-    private boolean totalReported;
-    private InetAddress addressReported;
+    private final Map<ConnectionLimit, Long> nextWarningMs = new EnumMap<>(ConnectionLimit.class);
+    private final Map<ConnectionLimit, Long> refusals = new EnumMap<>(ConnectionLimit.class);
 
-    ConnectionGate(String port, PortLimits limits) {
+
+    ConnectionGate(String port, PortLimits limits, AdminReserve reserve) {
         this.port = port;
+        this.reserve = reserve;
         this.connectionsMax = limits.connectionsMax();
         this.connectionsPerIpMax = limits.connectionsPerIpMax();
+    }
+
+    /** The number of file descriptors that this port's connections may take. */
+    void limitDescriptors(IntSupplier available) {
+        descriptors = available;
+    }
+
+    long refusals(ConnectionLimit limit) {
+        synchronized (lock) {
+            return refusals.getOrDefault(limit, 0L);
+        }
     }
 
     /** Other limits, for connections that come from now on. */
@@ -49,11 +71,13 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         Channel accepted = (Channel) message;
         InetAddress address = addressOf(accepted.remoteAddress());
-        if (!admit(address)) {
+        String refusal = admit(address);
+        if (refusal == null) {
+            accepted.closeFuture().addListener(closed -> leave(address));
+        } else if (!reserve.admit(accepted, refusal)) {
             accepted.unsafe().closeForcibly();
             return;
         }
-        accepted.closeFuture().addListener(closed -> leave(address));
         context.fireChannelRead(accepted);
     }
 
@@ -64,51 +88,42 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private boolean admit(InetAddress address) {
+    /** Counts the connection and returns null, or returns why it is refused. */
+    private String admit(InetAddress address) {
+        int descriptorsMax = descriptors.getAsInt();
         synchronized (lock) {
-            if (open >= connectionsMax) {
-                if (!totalReported) {
-                    totalReported = true;
-                    LOG.warn(
-                            "the {} has {} connections open, connections.max={} allows no more, and it refuses what comes;"
-                                    + " look for clients that leak connections, or raise that option",
-                            port,
-                            open,
-                            connectionsMax);
-                }
-                return false;
-            }
             int ofAddress = byAddress.getOrDefault(address, 0);
+            if (open >= connectionsMax) {
+                return refuse(ConnectionLimit.TOTAL, open + " connections, and connections.max=" + connectionsMax + " allows no more");
+            }
+            if (open >= descriptorsMax) {
+                return refuse(ConnectionLimit.FILE_DESCRIPTORS, open + " connections, and the limit of open files (ulimit -n) allows no more");
+            }
             if (ofAddress >= connectionsPerIpMax) {
-                if (!address.equals(addressReported)) {
-                    addressReported = address;
-                    LOG.warn(
-                            "the {} has {} connections open from {}, connections.per.ip.max={} allows no more, and it"
-                                    + " refuses what comes from there; look for a client that leaks connections, or raise"
-                                    + " that option",
-                            port,
-                            ofAddress,
-                            address.getHostAddress(),
-                            connectionsPerIpMax);
-                }
-                return false;
+                return refuse(ConnectionLimit.PER_ADDRESS, ofAddress + " connections from " + address.getHostAddress()
+                        + ", and connections.per.ip.max=" + connectionsPerIpMax + " allows no more");
             }
             open++;
             byAddress.put(address, ofAddress + 1);
-            return true;
+            return null;
         }
+    }
+
+    private String refuse(ConnectionLimit limit, String state) {
+        refusals.merge(limit, 1L, Long::sum);
+        String reason = "the " + port + " has " + state;
+        long nowMs = clock.monotonicMs();
+        if (nowMs >= nextWarningMs.getOrDefault(limit, Long.MIN_VALUE)) {
+            nextWarningMs.put(limit, nowMs + WARNING_INTERVAL_MS);
+            LOG.warn("Refused a connection: {}. Look for clients that leak connections, or raise the limit. This is logged once a minute.", reason);
+        }
+        return reason;
     }
 
     private void leave(InetAddress address) {
         synchronized (lock) {
             open--;
             byAddress.computeIfPresent(address, (same, count) -> count == 1 ? null : count - 1);
-            if (open <= connectionsMax / 2) {
-                totalReported = false;
-            }
-            if (address.equals(addressReported) && byAddress.getOrDefault(address, 0) <= connectionsPerIpMax / 2) {
-                addressReported = null;
-            }
         }
     }
 

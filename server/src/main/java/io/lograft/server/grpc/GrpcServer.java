@@ -1,5 +1,6 @@
 package io.lograft.server.grpc;
 
+import java.util.function.IntSupplier;
 import io.grpc.BindableService;
 import io.grpc.Codec;
 import io.grpc.DecompressorRegistry;
@@ -61,6 +62,7 @@ public final class GrpcServer implements NetServer {
     private final NettyLoops loops;
     private final Optional<NettyLoops> control;
     private final MethodTable methods;
+    private final AdminReserve reserve;
     private final ConnectionGate gate;
     private final MemoryGate memory;
     private final PortLimits limits;
@@ -95,8 +97,9 @@ public final class GrpcServer implements NetServer {
         this.methods = methods;
         this.otherChannels = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE, true);
         this.limits = limits;
-        this.gate = new ConnectionGate(name.title(), limits);
-        this.memory = new MemoryGate(limits.memory(), peers, this.loops, limits.messageBytesMax());
+        this.reserve = new AdminReserve();
+        this.gate = new ConnectionGate(name.title(), limits, reserve);
+        this.memory = new MemoryGate(limits.memory(), peers, this.loops, limits.messageBytesMax(), reserve);
     }
 
     private GrpcServer(PortName name, InetSocketAddress address, GrpcServer first) {
@@ -108,6 +111,7 @@ public final class GrpcServer implements NetServer {
         this.loops = first.loops;
         this.methods = first.methods;
         this.limits = first.limits;
+        this.reserve = first.reserve;
         this.gate = first.gate;
         this.memory = first.memory;
     }
@@ -223,6 +227,21 @@ public final class GrpcServer implements NetServer {
     /** Other limits for connections that come from now on. */
     public void limitConnections(int max, int perIpMax) {
         gate.limitTo(max, perIpMax);
+    }
+
+    /** Refuses connections beyond this number of file descriptors. */
+    public void limitDescriptors(IntSupplier available) {
+        gate.limitDescriptors(available);
+    }
+
+    /** Keeps a few connections beyond the limits for administrative calls. */
+    public void reserveForAdmins() {
+        reserve.open();
+    }
+
+    /** The connections that were refused at this limit. */
+    public long refusals(ConnectionLimit limit) {
+        return limit == ConnectionLimit.MEMORY ? memory.refusedConnections() : gate.refusals(limit);
     }
 
     /** Connections open now. */

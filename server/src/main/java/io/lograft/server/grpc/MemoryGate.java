@@ -35,21 +35,25 @@ final class MemoryGate extends ChannelInboundHandlerAdapter implements ServerInt
     private static final int CONNECTION_BYTES = 8 << 10;
     private static final int TLS_CONNECTION_BYTES = 48 << 10;
     private static final int CALL_BYTES = 4 << 10;
+    private static final long CLOSE_DELAY_MS = 20;
     private static final long WARNING_INTERVAL_MS = 60_000;
 
     private record Socket(
             @Nullable SocketAddress local, @Nullable SocketAddress remote) {}
 
     private final NodeMemory memory;
+    private final AdminReserve reserve;
     private final Peers peers;
     private final NettyLoops loops;
     private final int messageBytesMax;
     private final Map<Socket, Channel> channels = new ConcurrentHashMap<>();
     private final LongAdder rejections = new LongAdder();
+    private final LongAdder refusedConnections = new LongAdder();
     private volatile int connectionBytes = CONNECTION_BYTES;
     private volatile long nextWarningMs = Long.MIN_VALUE;
 
-    MemoryGate(NodeMemory memory, Peers peers, NettyLoops loops, int messageBytesMax) {
+    MemoryGate(NodeMemory memory, Peers peers, NettyLoops loops, int messageBytesMax, AdminReserve reserve) {
+        this.reserve = reserve;
         this.memory = memory;
         this.peers = peers;
         this.loops = loops;
@@ -66,16 +70,24 @@ final class MemoryGate extends ChannelInboundHandlerAdapter implements ServerInt
         return rejections.sum();
     }
 
+    long refusedConnections() {
+        return refusedConnections.sum();
+    }
+
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         Channel accepted = (Channel) message;
         Socket socket = new Socket(accepted.localAddress(), accepted.remoteAddress());
-        int bytes = peers == Peers.NODES ? 0 : connectionBytes;
-        if (bytes > 0 && !memory.connections().tryTake(bytes)) {
+        boolean charged = peers != Peers.NODES && !AdminReserve.holds(accepted);
+        int bytes = charged && memory.admitConnection(connectionBytes) ? connectionBytes : 0;
+        if (charged && bytes == 0) {
+            refusedConnections.increment();
             rejected("a connection from " + socket.remote() + ": " + memory.connectionsFull());
-            // Only a registered channel completes its close future, which ConnectionGate counts on.
-            context.channel().eventLoop().register(accepted).addListener(ChannelFutureListener.CLOSE);
-            return;
+            if (!reserve.admit(accepted, "the node has no memory for further connections (connection.state.bytes.max)")) {
+                // Only a registered channel completes its close future, which ConnectionGate counts on.
+                context.channel().eventLoop().register(accepted).addListener(ChannelFutureListener.CLOSE);
+                return;
+            }
         }
         channels.put(socket, accepted);
         accepted.closeFuture().addListener(closed -> {
@@ -96,6 +108,12 @@ final class MemoryGate extends ChannelInboundHandlerAdapter implements ServerInt
             return refuse(call, ErrorCode.UNREACHABLE, "the connection is closed");
         }
         String method = call.getMethodDescriptor().getFullMethodName();
+        String full = AdminReserve.refusal(channel, method);
+        if (full != null) {
+            // The delay lets the refusal leave first.
+            loops.current().schedule(CLOSE_DELAY_MS, () -> AdminReserve.close(channel));
+            return refuse(call, ErrorCode.THROTTLED, full);
+        }
         CallPools pools = CallPools.of(memory, peers, method);
         int bytes = pools.fromClient() ? CALL_BYTES : 0;
         if (bytes > 0 && !memory.connections().tryTake(bytes)) {

@@ -13,8 +13,14 @@ public final class KafkaMetrics implements KafkaObserver {
 
     private final RequestStats<KafkaApi, String> stats = new RequestStats<>(List.<KafkaApi>of(), SUCCESS);
 
-    public KafkaMetrics(NodeMetrics metrics) {
+    KafkaMetrics(NodeMetrics metrics) {
         stats.bindTo(metrics, Metric.KAFKA_REQUESTS, Metric.KAFKA_REQUEST_ERRORS);
+    }
+
+    /** The members that were refused because their group was full. */
+    public long refusedMembers() {
+        String full = "GROUP_MAX_SIZE_REACHED";
+        return stats.count(KafkaApi.JOIN_GROUP, full) + stats.count(KafkaApi.CONSUMER_GROUP_HEARTBEAT, full);
     }
 
     @Override

@@ -40,6 +40,7 @@ public final class NodeMetrics implements HttpPage.Content {
     private final List<Runnable> refreshes = new ArrayList<>();
     private final List<Gathering> gatherings = new CopyOnWriteArrayList<>();
     private final RequestMetrics requests = new RequestMetrics(this);
+    private final KafkaMetrics kafka = new KafkaMetrics(this);
     private final GroupMetrics groups = new GroupMetrics(this);
 
     /** Asks other threads for their figures. */
@@ -68,6 +69,10 @@ public final class NodeMetrics implements HttpPage.Content {
     /** What the services tell. */
     public RequestMetrics requests() {
         return requests;
+    }
+
+    public KafkaMetrics kafka() {
+        return kafka;
     }
 
     /** What is seen of consumer groups. */

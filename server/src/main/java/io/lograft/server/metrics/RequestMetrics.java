@@ -23,6 +23,11 @@ public final class RequestMetrics implements RequestListener {
         metrics.bind(Metric.DELIVERED_BYTES, deliveredBytes::sum);
     }
 
+    /** The members that were refused because their group or the group state was full. */
+    public long refusedMembers() {
+        return stats.count(RequestKind.JOIN_GROUP, ErrorCode.THROTTLED);
+    }
+
     @Override
     public void onAnswered(RequestKind kind, long latencyNs, ErrorCode error) {
         stats.record(kind, latencyNs, error);

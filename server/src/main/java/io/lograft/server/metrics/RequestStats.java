@@ -49,6 +49,13 @@ public final class RequestStats<R extends Enum<R>, E> {
         }
     }
 
+    /** The requests of this type that have failed with this error. */
+    long count(R request, E error) {
+        OfType<E> type = types.get(request);
+        LongAdder count = type == null ? null : type.errors.get(error);
+        return count == null ? 0 : count.sum();
+    }
+
     private void readErrors(Readings into) {
         types.forEach((request, type) ->
                 type.errors.forEach((error, count) -> into.value(count.doubleValue(), label(request), label(error))));

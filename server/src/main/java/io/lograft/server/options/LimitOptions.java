@@ -43,7 +43,7 @@ public final class LimitOptions {
             "connection.state.bytes.max",
             1 << 20,
             16L << 30,
-            "Memory for the connections (8 KiB each, or 48 KiB with TLS), calls (4 KiB) and fetch subscriptions (512 bytes) of clients. Further ones are refused.");
+            "Memory for the connections (8 KiB each, or 48 KiB with TLS), calls (4 KiB) and fetch subscriptions (512 bytes) of clients. New connections are refused above three quarters of it.");
 
     public static final Option<Long> PRODUCER_STATE_BYTES_MAX = Option.pool(
             "producer.state.bytes.max",

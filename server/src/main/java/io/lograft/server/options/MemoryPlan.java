@@ -32,7 +32,7 @@ public final class MemoryPlan {
             new Share(LimitOptions.UNFINISHED_BYTES_MAX, 12, 8, 512, 0, 4),
             new Share(LimitOptions.RESPONSE_BYTES_MAX, 8, 8, 512, 1, 1.5),
             new Share(LimitOptions.GATEWAY_BYTES_MAX, 16, 16, 512, 2, 0),
-            new Share(LimitOptions.CONNECTION_STATE_BYTES_MAX, 7, 4, 1_024, 1, 0),
+            new Share(LimitOptions.CONNECTION_STATE_BYTES_MAX, 7, 4, 8_192, 1, 0),
             new Share(LimitOptions.PRODUCER_STATE_BYTES_MAX, 16, 2, 1_024, 1, 0),
             new Share(TransactionOptions.STATE_BYTES_MAX, 48, 1, 512, 1, 0),
             new Share(GroupOptions.STATE_BYTES_MAX, 14, 2, 1_024, 1, 0));

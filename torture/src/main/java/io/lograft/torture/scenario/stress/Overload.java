@@ -58,12 +58,6 @@ public record Overload(int divisor) implements BenchScenario {
                         .toList());
     }
 
-    /** All clients come from one address. */
-    @Override
-    public Map<String, String> options() {
-        return Map.of("connections.per.ip.max", "10000");
-    }
-
     @Override
     public Hosts hosts(Stage stage) {
         return Hosts.LOOPBACK;

@@ -1,7 +1,5 @@
 package io.lograft.client;
 
-import io.lograft.proto.v1.DescribeLimitsRequest;
-import io.lograft.proto.v1.DescribeLimitsResponse;
 import io.lograft.base.CallType;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
@@ -20,6 +18,8 @@ import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.CreateTopicResponse;
 import io.lograft.proto.v1.DescribeClusterRequest;
 import io.lograft.proto.v1.DescribeClusterResponse;
+import io.lograft.proto.v1.DescribeLimitsRequest;
+import io.lograft.proto.v1.DescribeLimitsResponse;
 import io.lograft.proto.v1.DescribeStorageRequest;
 import io.lograft.proto.v1.DescribeStorageResponse;
 import io.lograft.proto.v1.DescribeTopicsRequest;
@@ -419,7 +419,8 @@ public final class Admin {
 
     /** The limits at which a broker has refused clients in the last minute; {@link ErrorCode#UNKNOWN_BROKER} also if it is down. */
     public CompletableFuture<List<BrokerLimit>> describeLimits(int broker) {
-        DescribeLimitsRequest request = DescribeLimitsRequest.newBuilder().setBroker(broker).build();
+        DescribeLimitsRequest request =
+                DescribeLimitsRequest.newBuilder().setBroker(broker).build();
         return call(Rpc.DESCRIBE_LIMITS, request, DescribeLimitsResponse::getError, false)
                 .thenApply(answer -> {
                     Failures.check(answer.reply().getError());

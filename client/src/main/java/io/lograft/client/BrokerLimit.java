@@ -1,6 +1,7 @@
 package io.lograft.client;
 
 import org.jspecify.annotations.NullMarked;
+
 /**
  * A limit at which a broker refuses clients.
  *

@@ -28,7 +28,8 @@ final class Descriptions {
                 message.getPartitionsList().stream()
                         .map(Descriptions::partition)
                         .toList(),
-                message.getConfigsMap());
+                message.getConfigsMap(),
+                message.getInheritedConfigsMap());
     }
 
     static PartitionDescription partition(Partition message) {

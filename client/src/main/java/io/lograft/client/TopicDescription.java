@@ -10,14 +10,26 @@ import java.util.Map;
  * @param id another one for each creation of the same name
  * @param partitions by index
  * @param configs settings that differ from their defaults
+ * @param inheritedConfigs the cluster's topic defaults that {@code configs} does not override
  */
 public record TopicDescription(
-        String name, TopicId id, List<PartitionDescription> partitions, Map<String, String> configs) {
+        String name,
+        TopicId id,
+        List<PartitionDescription> partitions,
+        Map<String, String> configs,
+        Map<String, String> inheritedConfigs) {
     private static final int DEFAULT_MIN_ISR = 2;
 
     public TopicDescription {
         partitions = List.copyOf(partitions);
         configs = Map.copyOf(configs);
+        inheritedConfigs = Map.copyOf(inheritedConfigs);
+    }
+
+    /** A topic that inherits nothing. */
+    public TopicDescription(
+            String name, TopicId id, List<PartitionDescription> partitions, Map<String, String> configs) {
+        this(name, id, partitions, configs, Map.of());
     }
 
     /**
@@ -25,7 +37,7 @@ public record TopicDescription(
      * min.insync.replicas}, but never more than there are replicas, those not counted that are being added.
      */
     public int minInsyncReplicas(PartitionDescription partition) {
-        String set = configs.get("min.insync.replicas");
+        String set = configs.getOrDefault("min.insync.replicas", inheritedConfigs.get("min.insync.replicas"));
         int wanted = set == null ? DEFAULT_MIN_ISR : Integer.parseInt(set);
         return Math.min(
                 wanted, partition.replicas().size() - partition.addingReplicas().size());

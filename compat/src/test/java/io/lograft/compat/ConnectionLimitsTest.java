@@ -1,33 +1,33 @@
 package io.lograft.compat;
 
-import org.junit.jupiter.api.AfterEach;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
-import org.apache.kafka.common.message.ApiVersionsResponseData;
-import java.util.ArrayList;
-import java.time.Duration;
-import io.lograft.console.health.Finding;
-import java.io.IOException;
-import io.lograft.console.health.LimitCheck;
-import java.util.List;
-import io.lograft.client.LograftClient;
-import io.grpc.ManagedChannel;
-import io.grpc.ManagedChannelBuilder;
-import java.util.Map;
-import io.lograft.proto.v1.MessagingServiceGrpc;
-import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.message.MetadataResponseData;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.lograft.proto.v1.PublishRequest;
-import io.grpc.StatusRuntimeException;
-import org.junit.jupiter.api.Test;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.awaitility.Awaitility.await;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.lograft.junit.LograftCluster;
+
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
+import io.grpc.StatusRuntimeException;
 import io.lograft.client.ConfigTarget;
-import io.lograft.client.NewTopic;
+import io.lograft.client.LograftClient;
+import io.lograft.console.health.Finding;
+import io.lograft.console.health.LimitCheck;
+import io.lograft.junit.LograftCluster;
+import io.lograft.proto.v1.MessagingServiceGrpc;
+import io.lograft.proto.v1.PublishRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node at a connection limit keeps serving its clients, says so, and can still be administered. */
 class ConnectionLimitsTest {
@@ -59,9 +59,18 @@ class ConnectionLimitsTest {
             for (int i = 0; i < 1_000; i++) {
                 large.topics().add(new MetadataRequestData.MetadataRequestTopic().setName("absent-" + i));
             }
-            assertEquals(1_000, served.get(0).call(large, 9, MetadataResponseData.class).topics().size());
+            assertEquals(
+                    1_000,
+                    served.get(0)
+                            .call(large, 9, MetadataResponseData.class)
+                            .topics()
+                            .size());
             assertEquals(List.of("broker 1 refuses new connections at " + limit + "=" + value), findings(cluster));
-            assertEquals(1, MetricsPage.sum(Integer.parseInt(cluster.httpAddress(1).replaceAll(".*:", "")), "lograft_limit_reached{limit=\"" + limit + "\"}"));
+            assertEquals(
+                    1,
+                    MetricsPage.sum(
+                            Integer.parseInt(cluster.httpAddress(1).replaceAll(".*:", "")),
+                            "lograft_limit_reached{limit=\"" + limit + "\"}"));
         }
     }
 
@@ -71,14 +80,21 @@ class ConnectionLimitsTest {
             cluster.createTopic("orders", 1);
             assertTrue(connect(cluster, 30) < 30);
             try (LograftClient operator = LograftClient.connect(cluster.bootstrapServers())) {
-                ManagedChannel channel = ManagedChannelBuilder.forTarget(cluster.bootstrapServers()).usePlaintext().build();
+                ManagedChannel channel = ManagedChannelBuilder.forTarget(cluster.bootstrapServers())
+                        .usePlaintext()
+                        .build();
                 StatusRuntimeException refused = assertThrows(
                         StatusRuntimeException.class,
-                        () -> MessagingServiceGrpc.newBlockingStub(channel).publish(PublishRequest.newBuilder().setTopic("orders").build()));
+                        () -> MessagingServiceGrpc.newBlockingStub(channel)
+                                .publish(PublishRequest.newBuilder()
+                                        .setTopic("orders")
+                                        .build()));
                 channel.shutdownNow();
                 assertTrue(refused.getMessage().contains("connections.max=20"), refused::getMessage);
 
-                operator.admin().alterConfig(ConfigTarget.cluster(), Map.of("connections.max", "100"), List.of()).join();
+                operator.admin()
+                        .alterConfig(ConfigTarget.cluster(), Map.of("connections.max", "100"), List.of())
+                        .join();
             }
             await().until(() -> connect(cluster, 10) == 10);
         }
@@ -101,7 +117,8 @@ class ConnectionLimitsTest {
 
     private static List<String> findings(LograftCluster cluster) {
         try (LograftClient operator = LograftClient.connect(cluster.bootstrapServers())) {
-            return LimitCheck.run(operator.admin(), operator.admin().describeCluster().join(), Duration.ofSeconds(30))
+            return LimitCheck.run(
+                            operator.admin(), operator.admin().describeCluster().join(), Duration.ofSeconds(30))
                     .join()
                     .stream()
                     .map(Finding::what)

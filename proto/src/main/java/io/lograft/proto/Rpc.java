@@ -1,7 +1,5 @@
 package io.lograft.proto;
 
-import io.lograft.proto.v1.DescribeLimitsRequest;
-import io.lograft.proto.v1.DescribeLimitsResponse;
 import io.lograft.base.CallType;
 import io.lograft.base.StreamType;
 import io.lograft.proto.internal.v1.ControlRequest;
@@ -68,6 +66,8 @@ import io.lograft.proto.v1.DescribeFeaturesRequest;
 import io.lograft.proto.v1.DescribeFeaturesResponse;
 import io.lograft.proto.v1.DescribeGroupRequest;
 import io.lograft.proto.v1.DescribeGroupResponse;
+import io.lograft.proto.v1.DescribeLimitsRequest;
+import io.lograft.proto.v1.DescribeLimitsResponse;
 import io.lograft.proto.v1.DescribeLogLevelsRequest;
 import io.lograft.proto.v1.DescribeLogLevelsResponse;
 import io.lograft.proto.v1.DescribeProducersRequest;

@@ -24,10 +24,12 @@ import io.lograft.server.bridge.DataPlaneFeed;
 import io.lograft.server.bridge.DeferredServices;
 import io.lograft.server.bridge.JournalSwitch;
 import io.lograft.server.bridge.ListenerPublisher;
+import io.lograft.server.bridge.OptionPublisher;
 import io.lograft.server.bridge.RecoveredReplicas;
 import io.lograft.server.bridge.TopicCatalogFeed;
 import io.lograft.server.dir.DataDirectories;
 import io.lograft.server.dir.DirectoryRefusedException;
+import io.lograft.server.options.ClusterOptions;
 import io.lograft.server.options.GroupOptions;
 import io.lograft.server.options.LiveOptions;
 import io.lograft.server.options.NamedListener;
@@ -192,6 +194,9 @@ final class Broker {
                 session::control,
                 threads.intake());
         view.watch(listeners, listeners::check);
+        OptionPublisher published = new OptionPublisher(
+                options.nodeId().value(), ClusterOptions.published(options), session::control, threads.intake());
+        view.watch(published, published::check);
         return made;
     }
 

@@ -1,8 +1,5 @@
 package io.lograft.server;
 
-import io.lograft.server.limit.ClientLimits;
-import io.lograft.server.store.FileHandles;
-import io.lograft.server.limit.ReachedLimits;
 import io.lograft.base.Address;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
@@ -30,6 +27,8 @@ import io.lograft.server.http.HttpPage;
 import io.lograft.server.http.ProcessPages;
 import io.lograft.server.lag.GroupLag;
 import io.lograft.server.lag.LagSettings;
+import io.lograft.server.limit.ClientLimits;
+import io.lograft.server.limit.ReachedLimits;
 import io.lograft.server.metrics.ReplicaMetrics;
 import io.lograft.server.metrics.TopicSettings;
 import io.lograft.server.options.GroupOptions;
@@ -43,6 +42,7 @@ import io.lograft.server.options.SecurityOptions;
 import io.lograft.server.rehearsal.Rehearsal;
 import io.lograft.server.security.NodeSecurity;
 import io.lograft.server.service.LogLevels;
+import io.lograft.server.store.FileHandles;
 import io.lograft.server.store.NodeStore;
 import io.lograft.server.store.StorageService;
 import io.lograft.server.store.StoreOptions;
@@ -159,7 +159,7 @@ final class Node {
         nodePort.serve(
                 Rpc.DESCRIBE_CONFIG,
                 (request, peer, loop, reply) -> reply.reply(DescribeConfigResponse.newBuilder()
-                        .addAllEntries(live.startedWith())
+                        .addAllEntries(request.getPlainValues() ? live.plainlyStartedWith() : live.startedWith())
                         .build()));
         nodePort.serve(
                 Rpc.DESCRIBE_LOG_LEVELS,
@@ -238,7 +238,8 @@ final class Node {
         watchLag(broker, dataPlane.groups());
         clientServices = new ClientServices(Wiring.requests(parts, broker, dataPlane), parts);
         clientPort = parts.ports().clientPort(parts.threads().data());
-        clientPort.limitDescriptors(() -> FileHandles.forClients(dataPlane.metrics().replicas()));
+        clientPort.limitDescriptors(
+                () -> FileHandles.forClients(dataPlane.metrics().replicas()));
         clientPort.reserveForAdmins();
         clientServices.serve(clientPort, Listener.DEFAULT);
         ReachedLimits limits = ClientLimits.watch(clientPort, dataPlane, parts.metrics(), live, httpLoop());

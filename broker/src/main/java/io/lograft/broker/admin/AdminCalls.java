@@ -1,7 +1,5 @@
 package io.lograft.broker.admin;
 
-import io.lograft.proto.v1.DescribeLimitsRequest;
-import io.lograft.proto.v1.DescribeLimitsResponse;
 import io.lograft.base.ErrorCode;
 import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.ControllerAccess;
@@ -29,6 +27,8 @@ import io.lograft.proto.v1.DeleteTopicResponse;
 import io.lograft.proto.v1.DescribeClusterResponse;
 import io.lograft.proto.v1.DescribeConfigResponse;
 import io.lograft.proto.v1.DescribeFeaturesResponse;
+import io.lograft.proto.v1.DescribeLimitsRequest;
+import io.lograft.proto.v1.DescribeLimitsResponse;
 import io.lograft.proto.v1.DescribeLogLevelsRequest;
 import io.lograft.proto.v1.DescribeLogLevelsResponse;
 import io.lograft.proto.v1.DescribeStorageRequest;
@@ -216,9 +216,20 @@ public final class AdminCalls {
                         brokers.passedOn(
                                 Rpc.DESCRIBE_STORAGE,
                                 DescribeStorageRequest::getBroker,
-                                error -> DescribeStorageResponse.newBuilder().setError(error).build())),
-new Call<>(Rpc.DESCRIBE_LIMITS, RequestKind.DESCRIBE_LIMITS, request -> Resource.cluster(), DescribeLimitsResponse::getError,
-brokers.passedOn(Rpc.DESCRIBE_LIMITS, DescribeLimitsRequest::getBroker, error -> DescribeLimitsResponse.newBuilder().setError(error).build())));
+                                error -> DescribeStorageResponse.newBuilder()
+                                        .setError(error)
+                                        .build())),
+                new Call<>(
+                        Rpc.DESCRIBE_LIMITS,
+                        RequestKind.DESCRIBE_LIMITS,
+                        request -> Resource.cluster(),
+                        DescribeLimitsResponse::getError,
+                        brokers.passedOn(
+                                Rpc.DESCRIBE_LIMITS,
+                                DescribeLimitsRequest::getBroker,
+                                error -> DescribeLimitsResponse.newBuilder()
+                                        .setError(error)
+                                        .build())));
     }
 
     private List<Call<?, ?>> cluster() {

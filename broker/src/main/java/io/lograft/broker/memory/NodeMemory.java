@@ -77,7 +77,8 @@ public final class NodeMemory {
 
     /** The error text for something that does not fit into {@link #connections}. */
     public String connectionsFull() {
-        return "open connections, calls and fetch subscriptions take " + connections.bytesInFlight() + " bytes of connection.state.bytes.max="
-                + connections.bytesMax() + "; retry later, close unused clients, or give the node a larger heap";
+        return "open connections, calls and fetch subscriptions take " + connections.bytesInFlight()
+                + " bytes of connection.state.bytes.max=" + connections.bytesMax()
+                + "; retry later, close unused clients, or give the node a larger heap";
     }
 }

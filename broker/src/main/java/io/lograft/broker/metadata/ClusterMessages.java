@@ -68,10 +68,20 @@ public final class ClusterMessages {
         return message.build();
     }
 
+    /** With the inherited settings among its own, which is where producers of every release look. */
+    public static Topic withEffectiveConfigs(Topic topic) {
+        return topic.getInheritedConfigsCount() == 0
+                ? topic
+                : topic.toBuilder()
+                        .putAllConfigs(topic.getInheritedConfigsMap())
+                        .clearInheritedConfigs()
+                        .build();
+    }
+
     /** With only the settings that producers must obey, for a caller without the right to describe them all. */
     public static Topic withoutPrivateConfigs(Topic topic) {
-        Topic.Builder visible = topic.toBuilder().clearConfigs();
-        topic.getConfigsMap().forEach((key, value) -> {
+        Topic.Builder visible = topic.toBuilder().clearConfigs().clearInheritedConfigs();
+        withEffectiveConfigs(topic).getConfigsMap().forEach((key, value) -> {
             if (key.equals("max.message.bytes")
                     || key.equals("cleanup.policy")
                     || key.startsWith("message.timestamp.")) {
@@ -86,7 +96,8 @@ public final class ClusterMessages {
         return Topic.newBuilder()
                 .setId(Messages.bytes(topic.id()))
                 .setName(topic.name())
-                .putAllConfigs(topic.configs());
+                .putAllConfigs(topic.overrides())
+                .putAllInheritedConfigs(topic.inherited());
     }
 
     private static Partition partition(int index, PartitionImage partition) {

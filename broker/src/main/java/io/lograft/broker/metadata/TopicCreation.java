@@ -47,6 +47,9 @@ public final class TopicCreation {
     /** The effective settings of a topic that was just created or validated. */
     public List<ConfigEntry> settingsOf(Topic topic) {
         return DescribeConfig.ofTopic(
-                topic.getConfigsMap(), topic.getPartitions(0).getReplicasCount());
+                view.image(),
+                topic.getConfigsMap(),
+                topic.getInheritedConfigsMap(),
+                topic.getPartitions(0).getReplicasCount());
     }
 }

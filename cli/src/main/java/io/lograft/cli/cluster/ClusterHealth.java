@@ -1,6 +1,5 @@
 package io.lograft.cli.cluster;
 
-import io.lograft.console.health.LimitCheck;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.lograft.base.real.SystemClock;
 import io.lograft.cli.common.Connection;
@@ -15,6 +14,7 @@ import io.lograft.client.ClusterDescription;
 import io.lograft.client.TopicDescription;
 import io.lograft.console.health.Finding;
 import io.lograft.console.health.Health;
+import io.lograft.console.health.LimitCheck;
 import io.lograft.console.health.TransactionCheck;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -60,8 +60,10 @@ public final class ClusterHealth implements Callable<Integer> {
                 ClusterDescription cluster = connection.describeWithQuorum();
                 List<TopicDescription> topics = admin.describeTopics().join();
                 var limits = LimitCheck.run(admin, cluster, CHECK_TIMEOUT);
-Health health = Health.of(cluster, topics)
-                        .with(TransactionCheck.run(admin, topics, new SystemClock().wallMs(), CHECK_TIMEOUT).join()).with(limits.join());
+                Health health = Health.of(cluster, topics)
+                        .with(TransactionCheck.run(admin, topics, new SystemClock().wallMs(), CHECK_TIMEOUT)
+                                .join())
+                        .with(limits.join());
                 healthy = health.isHealthy();
                 print(out, health);
             });

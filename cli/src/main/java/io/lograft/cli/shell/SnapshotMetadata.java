@@ -74,7 +74,7 @@ final class SnapshotMetadata implements Metadata {
                     partition.reassignment().adding(),
                     partition.reassignment().removing()));
         }
-        return new TopicDescription(name, topic.id(), partitions, topic.configs());
+        return new TopicDescription(name, topic.id(), partitions, topic.overrides(), topic.inherited());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.lograft.console.api;
 
-import io.lograft.console.health.LimitCheck;
 import io.lograft.base.TopicPartition;
 import io.lograft.client.Admin;
 import io.lograft.client.BrokerDescription;
@@ -10,6 +9,7 @@ import io.lograft.client.PartitionDescription;
 import io.lograft.client.QuorumDescription;
 import io.lograft.client.TopicDescription;
 import io.lograft.console.health.Health;
+import io.lograft.console.health.LimitCheck;
 import io.lograft.console.health.TransactionCheck;
 import io.lograft.console.lag.LogRanges;
 import java.time.Duration;
@@ -67,7 +67,9 @@ final class ClusterViews {
             var transactions = TransactionCheck.run(admin, topics, wallMs, CHECK_TIMEOUT);
             return cluster.thenCompose(described -> LimitCheck.run(admin, described, CHECK_TIMEOUT)
                     .thenApply(Health.of(described, topics)::with)
-                    .thenCombine(transactions, (health, findings) -> overview(described, topics, verdict(health.with(findings)))));
+                    .thenCombine(
+                            transactions,
+                            (health, findings) -> overview(described, topics, verdict(health.with(findings)))));
         });
     }
 

@@ -4,11 +4,12 @@ import io.lograft.client.Admin;
 import io.lograft.client.BrokerDescription;
 import io.lograft.client.BrokerLimit;
 import io.lograft.client.ClusterDescription;
-import java.util.concurrent.CompletableFuture;
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
 /** Finds brokers that refuse clients at a limit. */
 @NullMarked
 public final class LimitCheck {
@@ -21,13 +22,16 @@ public final class LimitCheck {
             if (!broker.fenced()) {
                 all = all.thenCombine(
                         admin.within(timeout).describeLimits(broker.id()).exceptionally(failure -> List.of()),
-                        (before, reached) -> Stream.concat(before.stream(), reached.stream().map(limit -> finding(broker.id(), limit))).toList());
+                        (before, reached) -> Stream.concat(
+                                        before.stream(), reached.stream().map(limit -> finding(broker.id(), limit)))
+                                .toList());
             }
         }
         return all;
     }
 
     private static Finding finding(int broker, BrokerLimit limit) {
-        return new Finding(Severity.DEGRADED, "limit-reached", "broker " + broker + " " + limit.effect(), limit.remedy());
+        return new Finding(
+                Severity.DEGRADED, "limit-reached", "broker " + broker + " " + limit.effect(), limit.remedy());
     }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * Settings of a topic that its logs need.
  *
- * @param segmentBytes a segment is rolled before it grows past this; 1 MiB..1 GiB
+ * @param segmentBytes a segment is rolled before it grows past this; 1 MiB or more
  * @param segmentMs a segment is rolled when its first record is this old; 1 or more
  * @param retentionMs records older than this may be deleted; -1 for ever
  * @param retentionBytes the log may be cut from its start above this size; -1 unlimited

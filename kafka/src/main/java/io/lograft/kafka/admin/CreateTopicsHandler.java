@@ -110,8 +110,7 @@ final class CreateTopicsHandler implements KafkaHandler<CreateTopicsRequestData>
             call.addAssignments(ReplicaAssignment.newBuilder()
                     .addAllReplicas(topic.assignments().find(index).brokerIds()));
         }
-        topic.configs()
-                .forEach(config -> call.putConfigs(config.name(), ConfigValues.toStore(config.name(), config.value())));
+        topic.configs().forEach(config -> call.putConfigs(config.name(), config.value()));
         return call;
     }
 

@@ -87,7 +87,8 @@ final class DeleteTopicsHandler implements KafkaHandler<DeleteTopicsRequestData>
                         result.setTopicId(TopicRef.uuid(
                                 TopicId.fromBytes(response.getTopicId().toByteArray())));
                     }
-                    return AdminError.ofTopic(response.getError());
+                    return AdminError.ofTopic(response.getError())
+                            .replacing(Errors.INVALID_CONFIG, Errors.TOPIC_DELETION_DISABLED);
                 });
     }
 }

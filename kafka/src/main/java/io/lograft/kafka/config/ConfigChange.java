@@ -37,12 +37,13 @@ record ConfigChange(ConfigTarget target, List<Edit> edits, boolean replace, bool
                 .setReplace(replace)
                 .setValidateOnly(validateOnly);
         for (Edit edit : edits) {
-            String value = ConfigValues.toStore(edit.key(), Objects.requireNonNullElse(edit.value(), ""));
+            String key = target.type() == ConfigTarget.BROKER ? BrokerKeys.ownName(edit.key()) : edit.key();
+            String value = Objects.requireNonNullElse(edit.value(), "");
             switch (edit.operation()) {
-                case SET -> call.putSet(edit.key(), value);
-                case APPEND -> call.putAppend(edit.key(), value);
-                case SUBTRACT -> call.putSubtract(edit.key(), value);
-                default -> call.addRemove(edit.key());
+                case SET -> call.putSet(key, value);
+                case APPEND -> call.putAppend(key, value);
+                case SUBTRACT -> call.putSubtract(key, value);
+                default -> call.addRemove(key);
             }
         }
         return target.type() == ConfigTarget.LOGGERS

@@ -3,6 +3,7 @@ package io.lograft.kafka.config;
 import io.lograft.proto.v1.ConfigEntry;
 import io.lograft.proto.v1.ConfigSource;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Translates settings between Kafka's view and Lograft's. */
 public final class ConfigValues {
@@ -20,27 +21,16 @@ public final class ConfigValues {
 
     private ConfigValues() {}
 
-    /** Moves a value that Kafka accepts, but that lies beyond a limit of Lograft, to that limit. */
-    public static String toStore(String key, String value) {
-        if (!value.matches("[0-9]{1,10}") || Long.parseLong(value) > Integer.MAX_VALUE) {
-            return value;
+    public static @Nullable String value(ConfigEntry entry) {
+        if (entry.getAbsent()) {
+            return null;
         }
-        int number = Integer.parseInt(value);
-        return switch (key) {
-            case "max.message.bytes" -> Integer.toString(Math.min(number, 8 << 20));
-            case "segment.bytes" -> Integer.toString(Math.min(number, 1 << 30));
-            case "leader.replication.throttled.rate" -> Integer.toString(Math.max(number, 1024));
-            default -> value;
-        };
-    }
-
-    public static String value(ConfigEntry entry) {
         return entry.getSource() == ConfigSource.CONFIG_SOURCE_DEFAULT ? defaultValue(entry) : entry.getValue();
     }
 
     /** Kafka producers have Kafka's default timestamp bound. */
     static String defaultValue(ConfigEntry entry) {
-        return entry.getName().equals("message.timestamp.after.max.ms") ? "3600000" : entry.getDefaultValue();
+        return entry.getName().endsWith("message.timestamp.after.max.ms") ? "3600000" : entry.getDefaultValue();
     }
 
     /** MirrorMaker copies every writable setting, and Kafka would refuse {@code flush}. */

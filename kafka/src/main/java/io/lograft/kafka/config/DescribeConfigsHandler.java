@@ -4,6 +4,7 @@ import io.lograft.kafka.request.AdminError;
 import io.lograft.kafka.request.AdminRequests;
 import io.lograft.kafka.request.KafkaHandler;
 import io.lograft.kafka.request.KafkaRequest;
+import io.lograft.metadata.image.InheritedSettings;
 import io.lograft.metadata.op.Outcome;
 import io.lograft.metadata.op.TopicNames;
 import io.lograft.proto.Rpc;
@@ -22,6 +23,7 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsSynonym;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** Describes the settings of topics, brokers, the cluster, loggers and groups. */
 final class DescribeConfigsHandler implements KafkaHandler<DescribeConfigsRequestData> {
@@ -90,9 +92,16 @@ final class DescribeConfigsHandler implements KafkaHandler<DescribeConfigsReques
                         DescribeConfigRequest.newBuilder()
                                 .setResource(target.resource())
                                 .setIncludeWithoutEffect(true)
+                                .setPlainValues(true)
                                 .build(),
                         DescribeConfigResponse.getDefaultInstance())
-                .thenApply(response -> new Found(target.translate(response.getError()), response.getEntriesList()));
+                .thenApply(response -> new Found(
+                        target.translate(response.getError()),
+                        target.type() == ConfigTarget.BROKER && !response.hasError()
+                                ? BrokerKeys.complete(
+                                        response.getEntriesList(),
+                                        request.image().brokers().size())
+                                : response.getEntriesList()));
     }
 
     private static DescribeConfigsResourceResult translate(
@@ -109,17 +118,31 @@ final class DescribeConfigsHandler implements KafkaHandler<DescribeConfigsReques
                 .setConfigType(ConfigValues.type(entry));
         if (message.includeSynonyms()) {
             if (config.configSource() != ConfigValues.DEFAULT) {
-                config.synonyms().add(synonym(entry, config.value(), config.configSource()));
+                boolean inherited = target.type() == ConfigTarget.TOPIC && !entry.getIsSet();
+                config.synonyms()
+                        .add(synonym(
+                                inherited ? brokerName(entry) : entry.getName(),
+                                config.value(),
+                                config.configSource()));
             }
-            config.synonyms().add(synonym(entry, ConfigValues.defaultValue(entry), ConfigValues.DEFAULT));
+            config.synonyms()
+                    .add(synonym(
+                            target.type() == ConfigTarget.TOPIC ? brokerName(entry) : entry.getName(),
+                            entry.getAbsent() ? null : ConfigValues.defaultValue(entry),
+                            ConfigValues.DEFAULT));
         }
         return config;
     }
 
-    private static DescribeConfigsSynonym synonym(ConfigEntry entry, String value, byte source) {
-        return new DescribeConfigsSynonym()
-                .setName(entry.getName())
-                .setValue(value)
-                .setSource(source);
+    private static String brokerName(ConfigEntry ofTopic) {
+        return InheritedSettings.SYNONYMS.stream()
+                .filter(synonym -> synonym.topicKey().equals(ofTopic.getName()))
+                .map(InheritedSettings.Synonym::brokerKey)
+                .findFirst()
+                .orElse(ofTopic.getName());
+    }
+
+    private static DescribeConfigsSynonym synonym(String name, @Nullable String value, byte source) {
+        return new DescribeConfigsSynonym().setName(name).setValue(value).setSource(source);
     }
 }

@@ -3,6 +3,7 @@ package io.lograft.kafka.metadata;
 import io.lograft.kafka.request.KafkaHandler;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.wire.KafkaApi;
+import io.lograft.kafka.wire.KafkaVersion;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FeatureLevel;
 import java.util.List;
@@ -39,7 +40,7 @@ public record ApiVersionsHandler(Supplier<List<KafkaApi>> served) implements Kaf
                 .forEach((name, level) -> response.supportedFeatures()
                         .add(new SupportedFeatureKey()
                                 .setName(name)
-                                .setMinVersion((short) 1)
+                                .setMinVersion(name.equals("metadata.version") ? level.shortValue() : 1)
                                 .setMaxVersion(level.shortValue())));
         features(image.level())
                 .forEach((name, level) -> response.finalizedFeatures()
@@ -52,8 +53,15 @@ public record ApiVersionsHandler(Supplier<List<KafkaApi>> served) implements Kaf
 
     /** The features of a cluster at this level. */
     static Map<String, Integer> features(FeatureLevel level) {
-        Map<String, Integer> features = new TreeMap<>(
-                Map.of(LEVEL_FEATURE, level.number(), "group.version", 1, "eligible.leader.replicas.version", 1));
+        Map<String, Integer> features = new TreeMap<>(Map.of(
+                LEVEL_FEATURE,
+                level.number(),
+                "metadata.version",
+                KafkaVersion.METADATA_LEVEL,
+                "group.version",
+                1,
+                "eligible.leader.replicas.version",
+                1));
         if (level.number() >= FeatureLevel.TRANSACTIONS) {
             features.put("transaction.version", 2);
         }

@@ -173,7 +173,7 @@ final class ImageBuilder {
         TopicId id = RecordIds.topicId(record.getTopicId());
         check(!topics.containsKey(id), "topic id " + id + " exists");
         check(!topicIds.containsKey(record.getName()), "topic name " + record.getName() + " exists");
-        topics = topics.plus(id, new TopicImage(id, record.getName(), PartitionTable.EMPTY, TreePMap.empty()));
+        topics = topics.plus(id, inherit(new TopicImage(id, record.getName(), PartitionTable.EMPTY, TreePMap.empty())));
         topicIds = topicIds.plus(record.getName(), id);
         touchedTopics.add(id);
     }
@@ -264,7 +264,7 @@ final class ImageBuilder {
         switch (record.getResourceCase()) {
             case TOPIC_ID -> {
                 TopicImage topic = knownTopic(RecordIds.topicId(record.getTopicId()));
-                replace(topic.withConfigs(changed(topic.configs(), record)));
+                replace(inherit(topic.withConfigs(changed(topic.overrides(), record))));
             }
             case BROKER_ID -> {
                 PSortedMap<String, String> before = brokerConfigs.get(record.getBrokerId());
@@ -273,7 +273,11 @@ final class ImageBuilder {
                         ? brokerConfigs.minus(record.getBrokerId())
                         : brokerConfigs.plus(record.getBrokerId(), after);
             }
-            case CLUSTER -> clusterConfigs = changed(clusterConfigs, record);
+            case CLUSTER -> {
+                var before = InheritedSettings.of(level, clusterConfigs);
+                clusterConfigs = changed(clusterConfigs, record);
+                passOnDefaults(before);
+            }
             case RESOURCE_NOT_SET ->
                 throw new MetadataFormatException("the entry at index " + index
                         + " configures a kind of resource that this version does not know; start the newer version that"
@@ -300,7 +304,20 @@ final class ImageBuilder {
     private void raiseLevel(FeatureLevelRecord record) {
         FeatureLevel raised = LevelRecords.level(record);
         check(raised.number() > level.number(), "feature level goes from " + level.number() + " to " + raised.number());
+        var before = InheritedSettings.of(level, clusterConfigs);
         level = raised;
+        passOnDefaults(before);
+    }
+
+    private TopicImage inherit(TopicImage topic) {
+        return InheritedSettings.inherit(topic, InheritedSettings.of(level, clusterConfigs));
+    }
+
+    private void passOnDefaults(Map<String, InheritedSettings.Default> before) {
+        var defaults = InheritedSettings.of(level, clusterConfigs);
+        if (!defaults.equals(before)) {
+            topics.values().forEach(topic -> replace(InheritedSettings.inherit(topic, defaults)));
+        }
     }
 
     private TopicImage knownTopic(TopicId id) {

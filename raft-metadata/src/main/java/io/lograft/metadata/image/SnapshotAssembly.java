@@ -187,6 +187,10 @@ final class SnapshotAssembly {
                     + partitions + " partitions, and says it has " + end.getBrokers() + ", " + end.getTopics() + " and "
                     + end.getPartitions());
         }
+        var defaults = InheritedSettings.of(level, clusterConfigs);
+        for (TopicImage stored : topics.values()) {
+            topics = topics.plus(stored.id(), InheritedSettings.inherit(stored, defaults));
+        }
         ended = true;
     }
 }

@@ -122,7 +122,7 @@ public final class SnapshotWriter {
                 .setTopic(TopicSnapshot.newBuilder()
                         .setTopicId(RecordIds.bytes(topic.id()))
                         .setName(topic.name())
-                        .addAllConfigs(settings(topic.configs()))
+                        .addAllConfigs(settings(topic.overrides()))
                         .setPartitionCount(topic.partitions().size())));
         int count = topic.partitions().size();
         for (int first = 0; first < count; first += SnapshotFormat.PARTITIONS_PER_ITEM) {

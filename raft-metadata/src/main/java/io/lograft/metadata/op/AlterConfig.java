@@ -34,7 +34,10 @@ public final class AlterConfig {
         Outcome outcome = resource.outcome().done() ? ConfigEdits.check(written, resource.table()) : resource.outcome();
         AlterConfigRequest request = outcome.done() ? ConfigEdits.resolve(written, resource) : written;
         if (outcome.done() && resource.topic() != null) {
-            outcome = InternalTopics.checkChange(resource.topic().name());
+            outcome = InternalTopics.checkSettings(resource.topic(), request);
+        }
+        if (outcome.done() && request.getResource().hasBroker()) {
+            outcome = DefaultConfigs.checkBroker(request.getSetMap().keySet());
         }
         if (outcome.done()) {
             outcome = resource.table().check(request.getSetMap(), request.getRemoveList());
@@ -46,16 +49,24 @@ public final class AlterConfig {
             outcome = GroupConfigs.check(image, request.getResource().getGroup());
         }
         if (outcome.done()) {
-            outcome = KafkaConfigs.checkLevel(
-                    image, resource.table(), request.getSetMap().keySet());
+            outcome = KafkaConfigs.checkLevel(image, resource.table(), request.getSetMap());
+        }
+        if (outcome.done()) {
+            outcome = HeapLimits.checkBatches(image, request.getSetMap());
+        }
+        List<MetadataRecord> records = outcome.done() ? records(image, request, resource) : List.of();
+        if (!records.isEmpty()) {
+            ClusterImage after = image.apply(records.subList(0, 1), ClusterImage.UNCOMMITTED, image.term());
+            outcome = HeapLimits.checkPools(
+                    after, request.getResource(), request.getSetMap().keySet());
         }
         if (!outcome.done()) {
             return Decision.noChange(AlterConfigResponse.newBuilder()
                     .setError(Failures.error(outcome))
                     .build());
         }
-        List<MetadataRecord> records = request.getValidateOnly() ? List.of() : records(image, request, resource);
-        return new Decision<>(records, AlterConfigResponse.getDefaultInstance());
+        return new Decision<>(
+                request.getValidateOnly() ? List.of() : records, AlterConfigResponse.getDefaultInstance());
     }
 
     private static List<MetadataRecord> records(
@@ -80,9 +91,8 @@ public final class AlterConfig {
         removed.forEach(key -> record.addRemove(prefix + key));
         List<MetadataRecord> records = new ArrayList<>();
         records.add(MetadataRecord.newBuilder().setConfig(record).build());
-        if (request.getResource().getResourceCase() == ConfigResource.ResourceCase.TOPIC) {
-            records.addAll(
-                    partitionChanges(image, image.topic(request.getResource().getTopic()), after));
+        if (request.getResource().hasTopic() || request.getResource().hasCluster()) {
+            records.addAll(partitionChanges(image, records));
         }
         if (request.getResource().hasBroker()) {
             records.addAll(
@@ -102,10 +112,22 @@ public final class AlterConfig {
         };
     }
 
-    private static List<MetadataRecord> partitionChanges(
-            ClusterImage image, TopicImage topic, Map<String, String> after) {
+    /** What these changes of settings mean for the partitions of the topics that have or inherit them. */
+    static List<MetadataRecord> partitionChanges(ClusterImage image, List<MetadataRecord> settings) {
+        ClusterImage after = image.apply(settings, ClusterImage.UNCOMMITTED, image.term());
         PartitionEdits edits = new PartitionEdits();
         Brokers brokers = Brokers.of(image);
+        for (TopicImage topic : image.topics()) {
+            Map<String, String> configs = after.topic(topic.id()).configs();
+            if (!configs.equals(topic.configs())) {
+                changePartitions(topic, configs, brokers, edits);
+            }
+        }
+        return edits.records();
+    }
+
+    private static void changePartitions(
+            TopicImage topic, Map<String, String> after, Brokers brokers, PartitionEdits edits) {
         for (int index = 0; index < topic.partitions().size(); index++) {
             PartitionImage partition = topic.partitions().get(index);
             int before = TopicConfigs.minInsyncReplicas(topic.configs(), partition);
@@ -124,6 +146,5 @@ public final class AlterConfig {
                         PartitionTransition.of(partition, after, brokers).next());
             }
         }
-        return edits.records();
     }
 }

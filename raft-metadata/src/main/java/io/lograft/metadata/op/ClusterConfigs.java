@@ -1,6 +1,7 @@
 package io.lograft.metadata.op;
 
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.InheritedSettings;
 import java.util.List;
 
 /** The settings of the cluster and of single brokers that the controller goes by. Pure. */
@@ -16,6 +17,7 @@ final class ClusterConfigs {
     static final String LEADER_IMBALANCE = "leader.imbalance.per.broker.percentage";
     static final String REPLICA_REBALANCE = "auto.replica.rebalance.enable";
     static final String PARTITIONS_PER_BROKER = "partitions.per.broker.max";
+    static final String DELETE_TOPICS = "delete.topic.enable";
     static final String CORDONED = "cordoned";
     static final String MAINTENANCE = "maintenance";
 
@@ -30,6 +32,7 @@ final class ClusterConfigs {
                                     "true",
                                     SWITCH,
                                     "Create a topic when a Kafka client first uses it. Upgrading to feature level 5 sets this to false."),
+                            new ConfigKey(DELETE_TOPICS, "true", SWITCH, "Allow topics to be deleted."),
                             new ConfigKey(
                                     NUM_PARTITIONS,
                                     "1",
@@ -61,7 +64,7 @@ final class ClusterConfigs {
                             new ConfigKey(
                                     THROTTLED_RATE,
                                     "-1",
-                                    new ConfigType.Whole(1_024, Long.MAX_VALUE, true),
+                                    new ConfigType.Whole(1, Long.MAX_VALUE, true),
                                     "Maximum bytes per second that each broker sends to all out-of-sync replicas combined; -1 is "
                                             + "unlimited. Set by `lograft topic reassign --throttle`."),
                             new ConfigKey(
@@ -88,7 +91,8 @@ final class ClusterConfigs {
                                     "Automatically balance replica counts and disk usage like `lograft cluster balance`, a few "
                                             + "replicas at a time.")))
             .with(NodeConfigs.ALL)
-            .with(KafkaConfigs.BROKER);
+            .with(KafkaConfigs.BROKER)
+            .with(DefaultConfigs.OF_TOPICS);
 
     static final ConfigTable BROKER = new ConfigTable(
                     "broker",
@@ -149,7 +153,8 @@ final class ClusterConfigs {
     }
 
     static String value(ClusterImage image, String key) {
-        String set = image.clusterConfigs().get(key);
+        String set = image.clusterConfigs()
+                .getOrDefault(key, image.clusterConfigs().get(InheritedSettings.FILE_PREFIX + key));
         return set != null ? set : CLUSTER.key(key).defaultValue();
     }
 }

@@ -21,6 +21,7 @@ final class ConfigEdits {
                     Stream.of(TopicConfigs.FLUSH, ClusterConfigs.CORDONED, ClusterConfigs.MAINTENANCE),
                     ClusterConfigs.CLUSTER.keys().stream()
                             .filter(key -> !KafkaConfigs.BROKER.contains(key)
+                                    && !DefaultConfigs.isTopicDefault(key.name())
                                     && !key.name().equals(ClusterConfigs.THROTTLED_RATE))
                             .map(ConfigKey::name))
             .collect(Collectors.toUnmodifiableSet());
@@ -44,7 +45,9 @@ final class ConfigEdits {
     static AlterConfigRequest resolve(AlterConfigRequest request, ConfigResources resource) {
         Map<String, String> set = new TreeMap<>(request.getSetMap());
         for (String name : listNames(request)) {
-            String current = resource.configs()
+            String current = (resource.topic() == null
+                            ? resource.configs()
+                            : resource.topic().configs())
                     .getOrDefault(name, resource.table().key(name).defaultValue());
             Set<String> items = items(set.getOrDefault(name, current) + "," + request.getAppendOrDefault(name, ""));
             items.removeAll(items(request.getSubtractOrDefault(name, "")));

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
  */
 public record ConfigKey(String name, String defaultValue, ConfigType type, String description) {
     /** The value in the plain form that every release reads, such as 604800000 for 7d; unchanged if not understood. */
-    String canonical(String value) {
+    public String canonical(String value) {
         if (type instanceof ConfigType.Whole) {
             OptionalLong number = Quantity.ofSetting(name).tryParse(value);
             return number.isPresent() ? Long.toString(number.getAsLong()) : value;
@@ -30,7 +30,7 @@ public record ConfigKey(String name, String defaultValue, ConfigType type, Strin
     }
 
     /** The type as Kafka names it. */
-    String typeName() {
+    public String typeName() {
         if (type instanceof ConfigType.Whole whole) {
             return whole.max() <= Integer.MAX_VALUE ? "int" : "long";
         }

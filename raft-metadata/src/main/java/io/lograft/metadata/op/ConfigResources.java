@@ -22,7 +22,7 @@ record ConfigResources(Outcome outcome, ConfigTable table, Map<String, String> c
                 TopicImage topic = image.topic(resource.getTopic());
                 yield topic == null
                         ? missing(TopicNames.unknown(resource.getTopic()))
-                        : new ConfigResources(Outcome.DONE, TopicConfigs.TABLE, topic.configs(), topic);
+                        : new ConfigResources(Outcome.DONE, TopicConfigs.TABLE, topic.overrides(), topic);
             }
             case BROKER -> {
                 int id = resource.getBroker();

@@ -7,6 +7,9 @@ public sealed interface ConfigType {
     /** Null if the value is allowed, else why not, continuing "the value 'x' ...". */
     String problem(String value);
 
+    /** The allowed values, for people. */
+    String allowed();
+
     /**
      * A whole number.
      *
@@ -16,8 +19,13 @@ public sealed interface ConfigType {
      */
     record Whole(long min, long max, boolean unlimited) implements ConfigType {
         @Override
+        public String allowed() {
+            return (unlimited ? "-1 or " : "") + min + ".." + max;
+        }
+
+        @Override
         public String problem(String value) {
-            String allowed = (unlimited ? "-1 or " : "") + min + ".." + max;
+            String allowed = allowed();
             try {
                 long number = Long.parseLong(value);
                 boolean fits = (number >= min && number <= max) || (unlimited && number == -1);
@@ -35,6 +43,11 @@ public sealed interface ConfigType {
      */
     record Choice(List<String> values) implements ConfigType {
         @Override
+        public String allowed() {
+            return String.join(" or ", values);
+        }
+
+        @Override
         public String problem(String value) {
             return values.contains(value) ? null : "is not one of " + String.join(", ", values);
         }
@@ -47,6 +60,11 @@ public sealed interface ConfigType {
      * @param max greatest
      */
     record Fraction(double min, double max) implements ConfigType {
+        @Override
+        public String allowed() {
+            return min + ".." + max;
+        }
+
         @Override
         public String problem(String value) {
             try {

@@ -116,7 +116,8 @@ public final class CreateTopic {
         Map<String, String> configs =
                 TopicConfigs.TABLE.canonical(request.body().getConfigsMap());
         Outcome valid = numbers.done() ? TopicConfigs.TABLE.check(configs, List.of()) : numbers;
-        return valid.done() ? KafkaConfigs.checkLevel(image, TopicConfigs.TABLE, configs.keySet()) : valid;
+        Outcome known = valid.done() ? KafkaConfigs.checkLevel(image, TopicConfigs.TABLE, configs) : valid;
+        return known.done() ? HeapLimits.checkBatches(image, configs) : known;
     }
 
     private static MetadataRecord settings(TopicId topic, Map<String, String> configs) {

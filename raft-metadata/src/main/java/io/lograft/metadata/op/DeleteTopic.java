@@ -1,6 +1,7 @@
 package io.lograft.metadata.op;
 
 import io.lograft.base.Decision;
+import io.lograft.base.ErrorCode;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.RecordIds;
 import io.lograft.metadata.image.TopicImage;
@@ -14,7 +15,7 @@ import java.util.List;
 public final class DeleteTopic {
     private DeleteTopic() {}
 
-    /** UNKNOWN_TOPIC, NOT_ALLOWED. */
+    /** UNKNOWN_TOPIC, NOT_ALLOWED, INVALID_CONFIG. */
     public static Decision<MetadataRecord, DeleteTopicResponse> decide(
             ClusterImage image, DeleteTopicRequest request, long nowMs) {
         TopicImage topic = image.topic(request.getName());
@@ -25,6 +26,12 @@ public final class DeleteTopic {
         }
         Outcome same = RecreatedTopics.check(image, request.getName(), request.getTopicId());
         Outcome allowed = same.done() ? InternalTopics.checkChange(request.getName()) : same;
+        if (allowed.done() && !Boolean.parseBoolean(ClusterConfigs.value(image, ClusterConfigs.DELETE_TOPICS))) {
+            allowed = Outcome.of(
+                    ErrorCode.INVALID_CONFIG,
+                    "topic deletion is disabled; to enable it, run: lograft config set --cluster "
+                            + ClusterConfigs.DELETE_TOPICS + "=true");
+        }
         if (!allowed.done()) {
             return Decision.noChange(DeleteTopicResponse.newBuilder()
                     .setError(Failures.error(allowed))

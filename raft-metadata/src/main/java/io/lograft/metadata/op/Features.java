@@ -65,16 +65,25 @@ public final class Features {
                     .build());
         }
         UpgradeFeaturesResponse raised = response.setLevel(target).build();
-        return request.body().getValidateOnly() ? Decision.noChange(raised) : new Decision<>(records(before), raised);
+        return request.body().getValidateOnly() ? Decision.noChange(raised) : new Decision<>(records(image), raised);
     }
 
     /** The node that decides knows the target too, so it is the newest level of this release. */
-    private static List<MetadataRecord> records(int before) {
+    private static List<MetadataRecord> records(ClusterImage image) {
+        int before = image.level().number();
         MetadataRecord level = MetadataRecord.newBuilder()
                 .setFeatureLevel(LevelRecords.record(FeatureLevel.NEWEST))
                 .build();
-        if (before >= FeatureLevel.KAFKA_PROTOCOL) {
+        if (before >= FeatureLevel.KAFKA_SETTINGS
+                || (before >= FeatureLevel.KAFKA_PROTOCOL
+                        && !image.clusterConfigs().containsKey(DefaultConfigs.CLEANUP_POLICY))) {
             return List.of(level);
+        }
+        if (before >= FeatureLevel.KAFKA_PROTOCOL) {
+            // It was stored without effect, and would now start to compact every topic.
+            ConfigRecord.Builder noPolicy =
+                    ConfigRecord.newBuilder().setCluster(true).addRemove(DefaultConfigs.CLEANUP_POLICY);
+            return List.of(MetadataRecord.newBuilder().setConfig(noPolicy).build(), level);
         }
         // Operators of an existing cluster rely on topics being created explicitly.
         ConfigRecord.Builder noAutoCreation = ConfigRecord.newBuilder()

@@ -1,9 +1,15 @@
 package io.lograft.metadata.op;
 
 import io.lograft.base.ErrorCode;
+import io.lograft.metadata.image.TopicImage;
+import io.lograft.proto.v1.AlterConfigRequest;
 import io.lograft.proto.v1.CreateTopicRequest;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The topics that the cluster keeps for itself. Clients may read them, and move their replicas; all else would break what
@@ -27,6 +33,13 @@ public final class InternalTopics {
                     TopicConfigs.SEGMENT_BYTES, Integer.toString(16 << 20)))
             .build();
 
+    private static final List<String> TUNABLE = List.of(
+            TopicConfigs.MIN_INSYNC_REPLICAS,
+            TopicConfigs.UNCLEAN_ELECTION,
+            TopicConfigs.SEGMENT_BYTES,
+            TopicConfigs.SEGMENT_MS,
+            TopicConfigs.MIN_CLEANABLE_DIRTY_RATIO);
+
     private InternalTopics() {}
 
     /** How the topic is created, the numbers of its partitions and copies apart; null if there is no such internal topic. */
@@ -47,6 +60,25 @@ public final class InternalTopics {
                         "topic '" + name
                                 + "' holds the consumer groups or transactions of this cluster and can only be read, or moved to"
                                 + " other brokers; to change what it holds, use the group and transaction commands");
+    }
+
+    /** {@code NOT_ALLOWED} if the request changes a setting that the topic's coordinators depend on. */
+    static Outcome checkSettings(TopicImage topic, AlterConfigRequest request) {
+        if (!isInternal(topic.name())) {
+            return Outcome.DONE;
+        }
+        return Stream.concat(request.getSetMap().keySet().stream(), request.getRemoveList().stream())
+                .filter(key -> !Objects.equals(
+                        request.getSetMap().get(key), topic.overrides().get(key)))
+                .filter(key -> TopicConfigs.TABLE.key(key) != null)
+                .filter(key -> !TUNABLE.contains(key) && !KafkaConfigs.isWithoutEffect(TopicConfigs.TABLE.key(key)))
+                .min(Comparator.naturalOrder())
+                .map(key -> Outcome.of(
+                        ErrorCode.NOT_ALLOWED,
+                        "topic '" + topic.name()
+                                + "' holds the consumer groups or transactions of this cluster, which depend on " + key
+                                + "; only " + String.join(", ", TUNABLE) + " can be changed"))
+                .orElse(Outcome.DONE);
     }
 
     /** {@code INVALID_TOPIC} if clients may not create a topic of this name. */

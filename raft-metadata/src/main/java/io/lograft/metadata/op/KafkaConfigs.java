@@ -4,8 +4,10 @@ import io.lograft.base.ErrorCode;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.GroupSettings;
-import java.util.Collection;
+import io.lograft.proto.batch.BatchSizes;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /** Kafka's settings that are checked and stored so that its tools work, but that have no effect. Pure. */
@@ -13,6 +15,7 @@ import org.jspecify.annotations.NullMarked;
 final class KafkaConfigs {
     static final ConfigType SWITCH = new ConfigType.Choice(List.of("true", "false"));
 
+    private static final String NO_EFFECT = "No effect: ";
     private static final String UNLIMITED = Long.toString(Long.MAX_VALUE);
     private static final String FLUSH = "the topic setting flush decides when records are synced";
     private static final String INDEX = "indexes are sized automatically";
@@ -62,42 +65,55 @@ final class KafkaConfigs {
                             "list",
                             "(compact,)?delete(,compact)?",
                             "a list with delete, because topics keep deleting records"),
-                    "set cleanup.policy on each topic"));
+                    "set it for the cluster, not for one broker"));
 
     private KafkaConfigs() {}
 
     static boolean isWithoutEffect(ConfigKey key) {
-        return TOPIC.contains(key) || BROKER.contains(key);
+        return key.description().startsWith(NO_EFFECT);
     }
 
-    /** Refuses settings that nodes of an older release would ignore, and could not remove. */
-    static Outcome checkLevel(ClusterImage image, ConfigTable table, Collection<String> names) {
-        for (String name : names) {
-            if (image.level().number() < FeatureLevel.KAFKA_PROTOCOL && needsLevel(table, name)) {
-                return Outcome.of(
-                        ErrorCode.UNSUPPORTED_VERSION,
-                        name + " needs feature level " + FeatureLevel.KAFKA_PROTOCOL + ", and the cluster is at "
-                                + image.level().number()
-                                + "; once all nodes are upgraded, run: lograft feature upgrade");
+    /** Refuses valid settings that nodes of an older release would ignore or fail on, and could not remove. */
+    static Outcome checkLevel(ClusterImage image, ConfigTable table, Map<String, String> set) {
+        for (Map.Entry<String, String> setting : new TreeMap<>(set).entrySet()) {
+            int level = levelOf(table, setting.getKey(), setting.getValue());
+            if (image.level().number() < level) {
+                return needsLevel(image, setting.getKey() + "=" + setting.getValue(), level);
             }
         }
         return Outcome.DONE;
     }
 
-    private static boolean needsLevel(ConfigTable table, String name) {
+    static Outcome needsLevel(ClusterImage image, String what, int level) {
+        return Outcome.of(
+                ErrorCode.UNSUPPORTED_VERSION,
+                what + " needs feature level " + level + ", and the cluster is at "
+                        + image.level().number() + "; once all nodes are upgraded, run: lograft feature upgrade");
+    }
+
+    private static int levelOf(ConfigTable table, String name, String value) {
+        if (table == ClusterConfigs.CLUSTER
+                && (DefaultConfigs.isTopicDefault(name) || name.equals(ClusterConfigs.DELETE_TOPICS))) {
+            // Kafka's default changes nothing, and older releases accept it.
+            return name.equals(DefaultConfigs.CLEANUP_POLICY) && value.equals("delete")
+                    ? FeatureLevel.KAFKA_PROTOCOL
+                    : FeatureLevel.KAFKA_SETTINGS;
+        }
         return switch (name) {
+            case TopicConfigs.MAX_MESSAGE_BYTES ->
+                Long.parseLong(value) > BatchSizes.BYTES_PORTABLE ? FeatureLevel.KAFKA_SETTINGS : 0;
             case TopicConfigs.COMPRESSION_TYPE,
                     TopicConfigs.UNCLEAN_ELECTION,
                     ClusterConfigs.AUTO_CREATE_TOPICS,
                     GroupSettings.SESSION_TIMEOUT,
-                    GroupSettings.HEARTBEAT_INTERVAL -> true;
-            case ClusterConfigs.THROTTLED_RATE -> table == ClusterConfigs.BROKER;
-            default -> isWithoutEffect(table.key(name));
+                    GroupSettings.HEARTBEAT_INTERVAL -> FeatureLevel.KAFKA_PROTOCOL;
+            case ClusterConfigs.THROTTLED_RATE -> table == ClusterConfigs.BROKER ? FeatureLevel.KAFKA_PROTOCOL : 0;
+            default -> isWithoutEffect(table.key(name)) ? FeatureLevel.KAFKA_PROTOCOL : 0;
         };
     }
 
     private static ConfigKey ignored(String name, String defaultValue, ConfigType type, String reason) {
-        return new ConfigKey(name, defaultValue, type, "No effect: " + reason + ".");
+        return new ConfigKey(name, defaultValue, type, NO_EFFECT + reason + ".");
     }
 
     private static ConfigType intFrom(int min) {

@@ -40,7 +40,10 @@ public final class NodeConfigs {
             new ConfigType.Whole(60_000, 3_650L * 86_400_000, false),
             "A consumer group and its offsets are deleted after it has been empty for this long.");
     public static final ConfigKey GROUP_MEMBERS_MAX = new ConfigKey(
-            "group.members.max", "10000", new ConfigType.Whole(1, 10_000, false), "Maximum members per consumer group.");
+            "group.members.max",
+            "10000",
+            new ConfigType.Whole(1, 10_000, false),
+            "Maximum members per consumer group.");
     public static final ConfigKey GROUP_STATE_BYTES_MAX = new ConfigKey(
             "group.state.bytes.max",
             "33554432",

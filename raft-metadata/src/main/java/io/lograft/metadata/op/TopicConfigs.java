@@ -1,6 +1,7 @@
 package io.lograft.metadata.op;
 
 import io.lograft.metadata.image.PartitionImage;
+import io.lograft.proto.batch.BatchSizes;
 import java.util.List;
 import java.util.Map;
 
@@ -70,7 +71,7 @@ public final class TopicConfigs {
                             new ConfigKey(
                                     SEGMENT_BYTES,
                                     "1073741824",
-                                    new ConfigType.Whole(1 << 20, 1 << 30, false),
+                                    new ConfigType.Whole(1 << 20, Integer.MAX_VALUE, false),
                                     "Roll a segment before it exceeds this many bytes."),
                             new ConfigKey(
                                     SEGMENT_MS,
@@ -80,8 +81,8 @@ public final class TopicConfigs {
                             new ConfigKey(
                                     MAX_MESSAGE_BYTES,
                                     "1048588",
-                                    new ConfigType.Whole(100, 8 << 20, false),
-                                    "Maximum stored size of a record batch, in bytes."),
+                                    new ConfigType.Whole(0, BatchSizes.BYTES_MAX, false),
+                                    "Maximum stored size of a record batch, in bytes. Above 8 MiB, every broker needs a heap of 16 times as much."),
                             new ConfigKey(
                                     TIMESTAMP_TYPE,
                                     "CreateTime",

@@ -15,7 +15,8 @@ public final class TopicDescription {
         Topic.Builder description = Topic.newBuilder()
                 .setId(RecordIds.bytes(topic.id()))
                 .setName(topic.name())
-                .putAllConfigs(topic.configs());
+                .putAllConfigs(topic.overrides())
+                .putAllInheritedConfigs(topic.inherited());
         for (int index = 0; index < topic.partitions().size(); index++) {
             description.addPartitions(partition(index, topic.partitions().get(index)));
         }

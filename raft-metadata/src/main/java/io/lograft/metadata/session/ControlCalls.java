@@ -30,6 +30,7 @@ import io.lograft.metadata.op.Features;
 import io.lograft.metadata.op.Operation;
 import io.lograft.metadata.op.Outcome;
 import io.lograft.metadata.op.PublishListeners;
+import io.lograft.metadata.op.PublishOptions;
 import io.lograft.metadata.op.RecreatedTopics;
 import io.lograft.metadata.op.ReportReplicas;
 import io.lograft.metadata.op.UnregisterBroker;
@@ -139,6 +140,11 @@ final class ControlCalls {
                     run(
                             (image, asked, nowMs) -> PublishListeners.decide(image, broker, asked),
                             request.getPublishListeners(),
+                            ControlCalls::outcome);
+                case PUBLISH_OPTIONS ->
+                    run(
+                            (image, asked, nowMs) -> PublishOptions.decide(image, broker, asked),
+                            request.getPublishOptions(),
                             ControlCalls::outcome);
                 case BARRIER ->
                     active.barrier(handler((answer, result) -> answer.setBarrier(

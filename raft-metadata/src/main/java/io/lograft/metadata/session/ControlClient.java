@@ -53,6 +53,7 @@ final class ControlClient {
                     ALLOCATE_PRODUCER_IDS,
                     BARRIER,
                     PUBLISH_LISTENERS,
+                    PUBLISH_OPTIONS,
                     CREATE_INTERNAL_TOPIC,
                     ALTER_CONFIG,
                     DESCRIBE_FEATURES,

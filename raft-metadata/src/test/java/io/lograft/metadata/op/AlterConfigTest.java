@@ -95,7 +95,7 @@ class AlterConfigTest {
         assertEquals(ErrorCode.ERROR_CODE_INVALID_CONFIG, reply.getError().getCode());
         String message = reply.getError().getMessage();
         assertTrue(message.contains("'retention.sm', did you mean retention.ms?"), message);
-        assertTrue(message.contains("segment.bytes: the value '5' is out of range, allowed is 1048576..1073741824"));
+        assertTrue(message.contains("segment.bytes: the value '5' is out of range, allowed is 1048576..2147483647"));
         assertTrue(message.contains("cleanup.policy: the value 'compress' is not one of delete, compact"), message);
         assertTrue(message.contains("flush: the value 'no' is not one of ack, async"), message);
         assertSame(before, cluster.image());

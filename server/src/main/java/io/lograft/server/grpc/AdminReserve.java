@@ -1,21 +1,22 @@
 package io.lograft.server.grpc;
 
-import io.netty.util.AttributeKey;
+import io.lograft.proto.Rpc;
+import io.lograft.security.tls.TlsMode;
 import io.netty.buffer.ByteBuf;
-import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
-import java.util.concurrent.Future;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.util.AttributeKey;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import io.lograft.proto.Rpc;
-import java.util.concurrent.Semaphore;
-import java.util.Set;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
-import io.lograft.security.tls.TlsMode;
+
 /**
  * A few connections beyond a client port's limits, so that an operator can diagnose a full node and raise the limit. They serve only
  * gRPC's administrative calls and are closed after a short time. Thread-safe.
@@ -31,7 +32,11 @@ final class AdminReserve {
     private static final String ALPN_HTTP2 = "\2h2";
 
     private static final Set<String> QUERIES = Set.of(
-            Rpc.DESCRIBE_CLUSTER.name(), Rpc.DESCRIBE_TOPICS.name(), Rpc.WATCH_METADATA.name(), Rpc.LIST_TRANSACTIONS.name(), Rpc.DESCRIBE_PRODUCERS.name());
+            Rpc.DESCRIBE_CLUSTER.name(),
+            Rpc.DESCRIBE_TOPICS.name(),
+            Rpc.WATCH_METADATA.name(),
+            Rpc.LIST_TRANSACTIONS.name(),
+            Rpc.DESCRIBE_PRODUCERS.name());
     private static final AttributeKey<String> REASON = AttributeKey.valueOf(AdminReserve.class, "reason");
 
     private final Semaphore free = new Semaphore(0);
@@ -71,15 +76,17 @@ final class AdminReserve {
     private static final class Greeting extends ByteToMessageDecoder {
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
-            Future<?> timeout = context.executor().schedule(
-                    () -> {
-                        if (!context.isRemoved()) {
-                            close(context.channel());
-                        }
-                    },
-                    GREETING_TIMEOUT_MS,
-                    TimeUnit.MILLISECONDS);
-            Future<?> end = context.executor().schedule(() -> close(context.channel()), LIFETIME_MS, TimeUnit.MILLISECONDS);
+            Future<?> timeout = context.executor()
+                    .schedule(
+                            () -> {
+                                if (!context.isRemoved()) {
+                                    close(context.channel());
+                                }
+                            },
+                            GREETING_TIMEOUT_MS,
+                            TimeUnit.MILLISECONDS);
+            Future<?> end =
+                    context.executor().schedule(() -> close(context.channel()), LIFETIME_MS, TimeUnit.MILLISECONDS);
             context.channel().closeFuture().addListener(closed -> {
                 timeout.cancel(false);
                 end.cancel(false);
@@ -92,7 +99,10 @@ final class AdminReserve {
                 return;
             }
             boolean tls = TlsMode.startsHandshake(in.getByte(in.readerIndex()));
-            if (tls && in.readableBytes() < TLS_HEADER_BYTES + in.getUnsignedShort(in.readerIndex() + TLS_HEADER_BYTES - Short.BYTES)) {
+            if (tls
+                    && in.readableBytes()
+                            < TLS_HEADER_BYTES
+                                    + in.getUnsignedShort(in.readerIndex() + TLS_HEADER_BYTES - Short.BYTES)) {
                 return;
             }
             String bytes = in.toString(StandardCharsets.ISO_8859_1);

@@ -1,8 +1,6 @@
 package io.lograft.server.grpc;
 
 import io.lograft.base.Clock;
-import java.util.EnumMap;
-import java.util.function.IntSupplier;
 import io.lograft.base.real.SystemClock;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler.Sharable;
@@ -11,8 +9,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntSupplier;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -39,7 +39,6 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
     private int open;
     private final Map<ConnectionLimit, Long> nextWarningMs = new EnumMap<>(ConnectionLimit.class);
     private final Map<ConnectionLimit, Long> refusals = new EnumMap<>(ConnectionLimit.class);
-
 
     ConnectionGate(String port, PortLimits limits, AdminReserve reserve) {
         this.port = port;
@@ -94,14 +93,20 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
         synchronized (lock) {
             int ofAddress = byAddress.getOrDefault(address, 0);
             if (open >= connectionsMax) {
-                return refuse(ConnectionLimit.TOTAL, open + " connections, and connections.max=" + connectionsMax + " allows no more");
+                return refuse(
+                        ConnectionLimit.TOTAL,
+                        open + " connections, and connections.max=" + connectionsMax + " allows no more");
             }
             if (open >= descriptorsMax) {
-                return refuse(ConnectionLimit.FILE_DESCRIPTORS, open + " connections, and the limit of open files (ulimit -n) allows no more");
+                return refuse(
+                        ConnectionLimit.FILE_DESCRIPTORS,
+                        open + " connections, and the limit of open files (ulimit -n) allows no more");
             }
             if (ofAddress >= connectionsPerIpMax) {
-                return refuse(ConnectionLimit.PER_ADDRESS, ofAddress + " connections from " + address.getHostAddress()
-                        + ", and connections.per.ip.max=" + connectionsPerIpMax + " allows no more");
+                return refuse(
+                        ConnectionLimit.PER_ADDRESS,
+                        ofAddress + " connections from " + address.getHostAddress() + ", and connections.per.ip.max="
+                                + connectionsPerIpMax + " allows no more");
             }
             open++;
             byAddress.put(address, ofAddress + 1);
@@ -115,7 +120,9 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
         long nowMs = clock.monotonicMs();
         if (nowMs >= nextWarningMs.getOrDefault(limit, Long.MIN_VALUE)) {
             nextWarningMs.put(limit, nowMs + WARNING_INTERVAL_MS);
-            LOG.warn("Refused a connection: {}. Look for clients that leak connections, or raise the limit. This is logged once a minute.", reason);
+            LOG.warn(
+                    "Refused a connection: {}. Look for clients that leak connections, or raise the limit. This is logged once a minute.",
+                    reason);
         }
         return reason;
     }

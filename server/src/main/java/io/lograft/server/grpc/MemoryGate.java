@@ -83,7 +83,8 @@ final class MemoryGate extends ChannelInboundHandlerAdapter implements ServerInt
         if (charged && bytes == 0) {
             refusedConnections.increment();
             rejected("a connection from " + socket.remote() + ": " + memory.connectionsFull());
-            if (!reserve.admit(accepted, "the node has no memory for further connections (connection.state.bytes.max)")) {
+            if (!reserve.admit(
+                    accepted, "the node has no memory for further connections (connection.state.bytes.max)")) {
                 // Only a registered channel completes its close future, which ConnectionGate counts on.
                 context.channel().eventLoop().register(accepted).addListener(ChannelFutureListener.CLOSE);
                 return;

@@ -1,21 +1,21 @@
 package io.lograft.server.limit;
 
-import java.util.function.BooleanSupplier;
-import io.lograft.server.grpc.ConnectionLimit;
-import io.lograft.dataplane.DataPlane;
-import io.lograft.base.EventLoop;
-import io.lograft.server.options.GroupOptions;
-import io.lograft.server.grpc.GrpcServer;
-import io.lograft.server.options.LimitOptions;
-import io.lograft.server.options.LiveOptions;
-import io.lograft.server.metrics.Metric;
-import io.lograft.server.metrics.NodeMetrics;
-import io.lograft.server.options.Option;
-import java.util.stream.Stream;
-import io.lograft.server.options.TransactionOptions;
 import static io.lograft.server.limit.ReachedLimits.grows;
 
+import io.lograft.base.EventLoop;
+import io.lograft.dataplane.DataPlane;
+import io.lograft.server.grpc.ConnectionLimit;
+import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.limit.ReachedLimits.Limit;
+import io.lograft.server.metrics.Metric;
+import io.lograft.server.metrics.NodeMetrics;
+import io.lograft.server.options.GroupOptions;
+import io.lograft.server.options.LimitOptions;
+import io.lograft.server.options.LiveOptions;
+import io.lograft.server.options.Option;
+import io.lograft.server.options.TransactionOptions;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** The limits at which a node refuses clients, and how each is observed. */
 public final class ClientLimits {
@@ -30,9 +30,12 @@ public final class ClientLimits {
     private ClientLimits() {}
 
     /** Starts to sample on the loop, and binds the metric. */
-    public static ReachedLimits watch(GrpcServer port, DataPlane data, NodeMetrics metrics, LiveOptions options, EventLoop loop) {
+    public static ReachedLimits watch(
+            GrpcServer port, DataPlane data, NodeMetrics metrics, LiveOptions options, EventLoop loop) {
         ReachedLimits limits = new ReachedLimits(
-                Stream.concat(ofPort(port, options), ofCoordinators(data, metrics, options)).toList(), loop.clock());
+                Stream.concat(ofPort(port, options), ofCoordinators(data, metrics, options))
+                        .toList(),
+                loop.clock());
         metrics.bindAll(Metric.LIMIT_REACHED, limits::read);
         loop.execute(() -> keepSampling(limits, loop));
         return limits;
@@ -46,13 +49,26 @@ public final class ClientLimits {
     private static Stream<Limit> ofPort(GrpcServer port, LiveOptions options) {
         String connections = "new connections";
         return Stream.of(
-                option(LimitOptions.CONNECTIONS_MAX, options, grows(() -> port.refusals(ConnectionLimit.TOTAL)), connections),
-                option(LimitOptions.CONNECTIONS_PER_IP_MAX, options, grows(() -> port.refusals(ConnectionLimit.PER_ADDRESS)), connections),
-                option(LimitOptions.CONNECTION_STATE_BYTES_MAX, options, grows(() -> port.refusals(ConnectionLimit.MEMORY)), connections),
+                option(
+                        LimitOptions.CONNECTIONS_MAX,
+                        options,
+                        grows(() -> port.refusals(ConnectionLimit.TOTAL)),
+                        connections),
+                option(
+                        LimitOptions.CONNECTIONS_PER_IP_MAX,
+                        options,
+                        grows(() -> port.refusals(ConnectionLimit.PER_ADDRESS)),
+                        connections),
+                option(
+                        LimitOptions.CONNECTION_STATE_BYTES_MAX,
+                        options,
+                        grows(() -> port.refusals(ConnectionLimit.MEMORY)),
+                        connections),
                 new Limit(
                         "open.files",
                         grows(() -> port.refusals(ConnectionLimit.FILE_DESCRIPTORS)),
-                        () -> "refuses new connections at its limit of open files, with " + port.connections() + " connections",
+                        () -> "refuses new connections at its limit of open files, with " + port.connections()
+                                + " connections",
                         "raise the limit (ulimit -n, LimitNOFILE) and restart the node"),
                 new Limit(
                         "request.memory",
@@ -64,14 +80,20 @@ public final class ClientLimits {
     private static Stream<Limit> ofCoordinators(DataPlane data, NodeMetrics metrics, LiveOptions options) {
         BooleanSupplier groupStateFull =
                 () -> data.groups().stateBytes() > GROUP_STATE_FULL * options.get(GroupOptions.STATE_BYTES_MAX);
-        BooleanSupplier membersRefused = grows(() -> metrics.kafka().refusedMembers() + metrics.requests().refusedMembers());
+        BooleanSupplier membersRefused = grows(
+                () -> metrics.kafka().refusedMembers() + metrics.requests().refusedMembers());
         return Stream.of(
                 option(GroupOptions.STATE_BYTES_MAX, options, groupStateFull, "new groups"),
-                option(GroupOptions.MEMBERS_MAX, options, () -> membersRefused.getAsBoolean() && !groupStateFull.getAsBoolean(), "new group members"),
+                option(
+                        GroupOptions.MEMBERS_MAX,
+                        options,
+                        () -> membersRefused.getAsBoolean() && !groupStateFull.getAsBoolean(),
+                        "new group members"),
                 option(
                         TransactionOptions.STATE_BYTES_MAX,
                         options,
-                        () -> data.transactions().stateBytes() > TRANSACTION_STATE_FULL * options.get(TransactionOptions.STATE_BYTES_MAX),
+                        () -> data.transactions().stateBytes()
+                                > TRANSACTION_STATE_FULL * options.get(TransactionOptions.STATE_BYTES_MAX),
                         "new transactional IDs"));
     }
 
@@ -80,6 +102,9 @@ public final class ClientLimits {
                 option.name(),
                 reached,
                 () -> "refuses " + refused + " at " + option.name() + "=" + options.get(option),
-                option.dynamic() ? "lograft config set --cluster " + option.name() + "=VALUE   (" + option.type().range() + ")" : "raise " + option.name() + ", or " + MORE_HEAP);
+                option.dynamic()
+                        ? "lograft config set --cluster " + option.name() + "=VALUE   ("
+                                + option.type().range() + ")"
+                        : "raise " + option.name() + ", or " + MORE_HEAP);
     }
 }

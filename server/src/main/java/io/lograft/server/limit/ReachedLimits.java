@@ -1,16 +1,17 @@
 package io.lograft.server.limit;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import io.lograft.base.Clock;
 import io.lograft.proto.v1.DescribeLimitsResponse;
-import java.util.HashMap;
-import java.util.List;
-import java.util.function.LongSupplier;
-import java.util.Map;
 import io.lograft.proto.v1.ReachedLimit;
 import io.lograft.server.metrics.Readings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+
 /** Remembers for a minute which limits were reached, so that a scrape or a health check does not miss a short refusal. Thread-safe. */
 public final class ReachedLimits {
     static final long REMEMBERED_MS = 60_000;
@@ -44,7 +45,9 @@ public final class ReachedLimits {
                 untilMs.put(limit.name(), nowMs + REMEMBERED_MS);
             }
         }
-        return limits.stream().filter(limit -> nowMs < untilMs.getOrDefault(limit.name(), Long.MIN_VALUE)).toList();
+        return limits.stream()
+                .filter(limit -> nowMs < untilMs.getOrDefault(limit.name(), Long.MIN_VALUE))
+                .toList();
     }
 
     void read(Readings into) {

@@ -380,7 +380,12 @@ public enum Metric {
             COUNTER,
             "lograft_memory_rejections_total",
             "Connections and calls rejected or closed to stay within a memory pool."),
-    LIMIT_REACHED(MetricSection.MEMORY, GAUGE, "lograft_limit_reached", "1 if the node has refused clients at this limit in the last minute.", "limit"),
+    LIMIT_REACHED(
+            MetricSection.MEMORY,
+            GAUGE,
+            "lograft_limit_reached",
+            "1 if the node has refused clients at this limit in the last minute.",
+            "limit"),
 
     GATEWAY_OPEN(
             MetricSection.GATEWAY,

@@ -39,7 +39,7 @@ final class KafkaNames {
                     + "|default|delete|min|max|unclean|leader|broker|reserved|background|queued|compression|quota|remote"
                     + "|kafka|confluent|metric|request|offset|offsets\\.(topic|commit|load)|metadata\\.(log|max)"
                     + "|replica\\.(fetch|socket|selector|high)|group\\.(initial|min|max|consumer|coordinator|share|streams))\\..+"
-                    + "|offsets\\.retention\\.(minutes|check.+)|(message|fetch)\\.max\\.bytes|connections\\.max\\.idle\\.ms"
+                    + "|offsets\\.retention\\.check.+|fetch\\.max\\.bytes|connections\\.max\\.idle\\.ms"
                     + "|.+\\.purgatory\\..+");
 
     private final Map<String, OptionSource> written;
@@ -79,6 +79,7 @@ final class KafkaNames {
     private boolean translate(String key, OptionSource source) {
         switch (key) {
             case "log.dir", "log.dirs" -> directories(key, source);
+            case "offsets.retention.minutes" -> set("offsets.retention.ms", source.text() + "m", source);
             case "controller.quorum.voters", "controller.quorum.bootstrap.servers" -> quorum(key, source);
             default -> {
                 return simple(key, source);
@@ -251,8 +252,7 @@ final class KafkaNames {
             sentences.add(
                     0,
                     "These Kafka settings have no effect: " + String.join(", ", withoutEffect)
-                            + ". Use `lograft topic config set` for retention and other topic settings, and"
-                            + " `lograft config set --cluster` for cluster settings (docs/coming-from-kafka.md).");
+                            + ". `lograft config set --cluster` changes cluster settings (docs/coming-from-kafka.md).");
         }
         return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
     }

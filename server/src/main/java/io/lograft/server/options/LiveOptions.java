@@ -20,8 +20,7 @@ import org.apache.logging.log4j.Logger;
 public final class LiveOptions {
     private static final Logger LOG = LogManager.getLogger(LiveOptions.class);
 
-    private static final List<Option<Long>> POOLS =
-            List.of(GroupOptions.STATE_BYTES_MAX, LimitOptions.IN_FLIGHT_BYTES_MAX);
+    static final List<Option<Long>> POOLS = List.of(GroupOptions.STATE_BYTES_MAX, LimitOptions.IN_FLIGHT_BYTES_MAX);
 
     private final NodeOptions started;
     private final Runnable onChange;
@@ -64,7 +63,7 @@ public final class LiveOptions {
         return pools;
     }
 
-    /** The controller does not know this node's heap, so a value that does not fit is reduced here. */
+    /** The controller refuses a value that does not fit, but it may have been set for a larger heap than this start has. */
     private void fitPools(Map<String, Object> values) {
         startedPools().forEach(values::putIfAbsent);
         long spare = started.memory().spareHeapBytes();
@@ -112,6 +111,9 @@ public final class LiveOptions {
     public List<ConfigEntry> startedWith() {
         List<ConfigEntry> entries = new ArrayList<>();
         for (Option<?> option : NodeOptions.TABLE.options()) {
+            if (ClusterOptions.SECTION.options().contains(option)) {
+                continue; // The metadata has the value in force.
+            }
             Optional<OptionSource> source = started.source(option);
             String byDefault = started.memory()
                     .defaultBytes(option)
@@ -128,6 +130,11 @@ public final class LiveOptions {
                     .build());
         }
         return entries;
+    }
+
+    /** As {@link #startedWith}, with typed values without units. */
+    public List<ConfigEntry> plainlyStartedWith() {
+        return PlainOptions.of(started, startedWith());
     }
 
     private static ConfigSource place(OptionSource source) {

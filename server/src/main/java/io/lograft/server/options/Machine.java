@@ -1,6 +1,7 @@
 package io.lograft.server.options;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import io.lograft.proto.batch.BatchSizes;
 import java.lang.management.ManagementFactory;
 import org.jspecify.annotations.NullMarked;
 
@@ -45,6 +46,11 @@ public record Machine(long heapBytes, long directBytes, long sizingBytes, int pr
     /** For a node that shares its JVM with an application. */
     public Machine small() {
         return new Machine(heapBytes, directBytes, Math.min(sizingBytes, SMALL_BYTES), processors);
+    }
+
+    /** The largest {@code max.message.bytes} that the memory allows. */
+    public int batchBytesMax() {
+        return BatchSizes.forMemory(Math.min(heapBytes, directBytes));
     }
 
     int dataLoops() {

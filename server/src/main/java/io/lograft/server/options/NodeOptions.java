@@ -23,6 +23,7 @@ public final class NodeOptions {
             ReplicationOptions.SECTION,
             LimitOptions.SECTION,
             TopicOptions.SECTION,
+            ClusterOptions.SECTION,
             GroupOptions.SECTION,
             TransactionOptions.SECTION,
             MetricsOptions.SECTION,
@@ -71,6 +72,7 @@ public final class NodeOptions {
         options.checkTimes(problems);
         if (options.isBroker()) {
             problems.addAll(options.memory.problems());
+            ClusterOptions.check(options, problems);
         }
         if (!problems.isEmpty()) {
             throw new OptionsException(problems);

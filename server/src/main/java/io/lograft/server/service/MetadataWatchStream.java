@@ -174,7 +174,7 @@ final class MetadataWatchStream implements LinkHandler<WatchMetadataRequest>, Me
 
     private Topic visible(Topic topic) {
         return broker.allows(caller, RequestKind.DESCRIBE_CONFIG, new Resource.Topic(topic.getName()))
-                ? topic
+                ? ClusterMessages.withEffectiveConfigs(topic)
                 : ClusterMessages.withoutPrivateConfigs(topic);
     }
 

@@ -1,16 +1,23 @@
 package io.lograft.server.limit;
 
-import java.util.concurrent.atomic.AtomicLong;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.lograft.base.Clock;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+
 class ReachedLimitsTest {
     @Test
     void aRefusalIsReportedForAMinute() {
         AtomicLong nowMs = new AtomicLong();
         AtomicLong refusals = new AtomicLong();
         Clock clock = new Clock() {
+            @Override
+            public long monotonicMs() {
+                return nowMs.get();
+            }
+
             @Override
             public long monotonicNs() {
                 return nowMs.get() * 1_000_000;
@@ -22,7 +29,9 @@ class ReachedLimitsTest {
             }
         };
         ReachedLimits limits = new ReachedLimits(
-                List.of(new ReachedLimits.Limit("connections.max", ReachedLimits.grows(refusals::get), () -> "refuses", "raise it")), clock);
+                List.of(new ReachedLimits.Limit(
+                        "connections.max", ReachedLimits.grows(refusals::get), () -> "refuses", "raise it")),
+                clock);
         assertEquals(0, limits.describe().getReachedCount());
 
         refusals.incrementAndGet();

@@ -34,7 +34,9 @@ final class KafkaNamesTest {
         String notice = OptionValues.read(NodeOptions.TABLE, file, Map.of(), overrides)
                 .notice()
                 .orElseThrow();
-        assertTrue(notice.matches(".*num.io.threads, socket.send.buffer.bytes, .*log.retention.hours.*"), notice);
+        assertTrue(notice.matches(".*num.io.threads, socket.send.buffer.bytes, .*"), notice);
+        assertFalse(notice.contains("log.retention.hours"), notice);
+        assertEquals("168", ClusterOptions.published(options).getSettingsOrThrow("log.retention.hours"));
         assertFalse(notice.contains("log.dirs"), notice);
     }
 

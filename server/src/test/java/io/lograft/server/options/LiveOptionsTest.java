@@ -72,7 +72,7 @@ class LiveOptionsTest {
         LiveOptions live = started();
         set(live, broker(3), "connections.max", "400");
         set(live, cluster(), "num.partitions", "4");
-        assertEquals(10_000, live.get(LimitOptions.CONNECTIONS_MAX));
+        assertEquals(Integer.MAX_VALUE, live.get(LimitOptions.CONNECTIONS_MAX));
         assertEquals(0, changes);
     }
 
@@ -88,7 +88,10 @@ class LiveOptionsTest {
     void everyOptionIsShownWithItsSource() throws Exception {
         Map<String, ConfigEntry> entries = started("connections.max=300").startedWith().stream()
                 .collect(Collectors.toMap(ConfigEntry::getName, entry -> entry));
-        assertEquals(NodeOptions.TABLE.options().size(), entries.size());
+        assertEquals(
+                NodeOptions.TABLE.options().size()
+                        - ClusterOptions.SECTION.options().size(),
+                entries.size());
         assertEquals(
                 ConfigSource.CONFIG_SOURCE_FILE, entries.get("connections.max").getSource());
         assertTrue(entries.get("connections.max").getSourceDetail().endsWith("node.properties, line 2"));

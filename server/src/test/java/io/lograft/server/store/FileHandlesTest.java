@@ -1,7 +1,9 @@
 package io.lograft.server.store;
 
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.api.Test;
+
 class FileHandlesTest {
     @Test
     void connectionsLeaveDescriptorsForTheLogs() {

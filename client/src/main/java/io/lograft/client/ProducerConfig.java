@@ -4,6 +4,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.client.core.Backoff;
 import io.lograft.client.core.ProducerSettings;
+import io.lograft.proto.batch.BatchSizes;
 import io.lograft.proto.batch.Compression;
 import io.lograft.proto.v1.Acks;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ import java.util.Map;
  * acknowledged may take; then {@code send} waits</td></tr>
  * <tr><td>{@code max.block.ms}</td><td>60,000 ms</td><td>0 to 2^31-1</td><td>how long {@code send} waits for room or for
  * the topic to be known</td></tr>
- * <tr><td>{@code max.request.size}</td><td>1,048,576 bytes</td><td>1,024 to 8,388,608</td><td>largest record, with its
+ * <tr><td>{@code max.request.size}</td><td>1,048,576 bytes</td><td>1,024 to 67,108,864</td><td>largest record, with its
  * batch header; the topic's {@code max.message.bytes} applies as well</td></tr>
  * <tr><td>{@code delivery.timeout.ms}</td><td>120,000 ms</td><td>1 to 2^31-1</td><td>from {@code send} to the record's
  * failure; retries go on until then</td></tr>
@@ -211,7 +212,7 @@ public final class ProducerConfig {
                 .number(LINGER_MS, 5, 0, 60_000)
                 .number(BUFFER_MEMORY, 32 << 20, 64 << 10, 1L << 40)
                 .number(MAX_BLOCK_MS, 60_000, 0, Integer.MAX_VALUE)
-                .number(MAX_REQUEST_SIZE, 1 << 20, 1 << 10, 8 << 20)
+                .number(MAX_REQUEST_SIZE, 1 << 20, 1 << 10, BatchSizes.BYTES_MAX)
                 .number(DELIVERY_TIMEOUT_MS, 120_000, 1, Integer.MAX_VALUE)
                 .number(REQUEST_TIMEOUT_MS, 30_000, 1, 3_600_000)
                 .number(MAX_IN_FLIGHT, 5, 1, 5)

@@ -21,6 +21,7 @@ import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.link.FollowerLink;
 import io.lograft.dataplane.replica.Counters;
 import io.lograft.dataplane.replica.ReplicaContext;
+import io.lograft.proto.internal.v1.ReplicateResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -80,6 +81,21 @@ class FollowerLinkTest {
         assertEquals(0, net.open);
         learn(true);
         assertEquals(1, net.open);
+    }
+
+    @Test
+    @SuppressWarnings("unchecked") // The link opens only replication streams.
+    void aLargeBatchOnASlowNetworkIsNotTakenForSilence() {
+        standBy();
+        learn(true);
+        loop.execute(() -> ((LinkHandler<ReplicateResponse>) net.handler)
+                .onMessage(ReplicateResponse.newBuilder()
+                        .setNextMessageBytes(60_000_000)
+                        .build()));
+        scheduler.runFor(60_000);
+        assertEquals(1, net.open);
+        scheduler.runFor(3_000);
+        assertEquals(2, net.open);
     }
 
     private void standBy() {

@@ -125,7 +125,9 @@ final class KafkaConnection implements KafkaSession {
 
     @Override
     public int frameBytesMax() {
-        return loginOptional || sasl.isLoggedIn() ? Frame.BYTES_MAX : LOGIN_FRAME_BYTES_MAX;
+        return loginOptional || sasl.isLoggedIn()
+                ? Frame.bytesMax(frontEnd.broker().memory().batchBytesMax())
+                : LOGIN_FRAME_BYTES_MAX;
     }
 
     @Override

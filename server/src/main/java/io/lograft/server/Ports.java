@@ -2,6 +2,7 @@ package io.lograft.server;
 
 import io.grpc.ServiceDescriptor;
 import io.lograft.broker.memory.NodeMemory;
+import io.lograft.client.grpc.GrpcLimits;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.client.grpc.NettyLoops;
 import io.lograft.proto.internal.v1.ControllerServiceGrpc;
@@ -50,7 +51,7 @@ final class Ports {
         return new GrpcServer(
                 new PortName("client port", "client.port"),
                 bind(options.clientPort()),
-                limits(options.get(LimitOptions.MESSAGE_BYTES_MAX), options.get(LimitOptions.CALLS_PER_CONNECTION_MAX)),
+                limits(LimitOptions.messageBytesMax(options), options.get(LimitOptions.CALLS_PER_CONNECTION_MAX)),
                 loops,
                 methods);
     }
@@ -80,8 +81,8 @@ final class Ports {
     /** A gateway opens a stream for each of its callers' streams, all on one connection; it bounds its callers itself. */
     private static final int NODE_CALLS = 100_000;
 
-    /** Replication's and metadata's own messages are at most 1 MiB, control calls at most one metadata entry of 8 MiB. */
-    private static final long NODE_MESSAGE_BYTES = 16 << 20;
+    /** A message of replication holds 1 MiB and one further batch; a control call at most one metadata entry of 8 MiB. */
+    private static final long NODE_MESSAGE_BYTES = GrpcLimits.MESSAGE_BYTES_MAX;
 
     InetSocketAddress bind(int port) {
         return new InetSocketAddress(options.bindAddress(), port);

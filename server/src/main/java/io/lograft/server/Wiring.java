@@ -72,7 +72,8 @@ final class Wiring {
                 options.get(LimitOptions.UNFINISHED_BYTES_MAX),
                 options.get(LimitOptions.RESPONSE_BYTES_MAX),
                 options.get(LimitOptions.IN_FLIGHT_BYTES_MAX),
-                options.get(LimitOptions.CONNECTION_STATE_BYTES_MAX));
+                options.get(LimitOptions.CONNECTION_STATE_BYTES_MAX),
+                options.machine().batchBytesMax());
         Ports ports = new Ports(options, memory);
         NodeNetworks net = NodeNetworks.on(
                 threads,

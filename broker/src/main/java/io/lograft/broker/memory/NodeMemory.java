@@ -1,5 +1,6 @@
 package io.lograft.broker.memory;
 
+import io.lograft.proto.batch.BatchSizes;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The pools of one node's request paths. Produce and fetch requests cannot use the two cluster pools. Thread-safe. */
@@ -14,7 +15,15 @@ public final class NodeMemory {
     private final InFlightBudget connections;
     private final AtomicInteger fetchers = new AtomicInteger();
 
+    private final int batchBytesMax;
+
     public NodeMemory(long requestBytes, long responseBytes, long produceBytes, long connectionBytes) {
+        this(requestBytes, responseBytes, produceBytes, connectionBytes, BatchSizes.BYTES_PORTABLE);
+    }
+
+    public NodeMemory(
+            long requestBytes, long responseBytes, long produceBytes, long connectionBytes, int batchBytesMax) {
+        this.batchBytesMax = batchBytesMax;
         this.clientRequests = ReceiveMemory.of(requestBytes);
         this.forwardedRequests = ReceiveMemory.of(requestBytes);
         this.clusterRequests = ReceiveMemory.of(requestBytes / 2);
@@ -23,6 +32,11 @@ public final class NodeMemory {
         this.clusterResponses = new MemoryPool(responseBytes);
         this.produce = new MemoryPool(produceBytes);
         this.connections = new InFlightBudget(connectionBytes);
+    }
+
+    /** The largest batch for which the node has memory. */
+    public int batchBytesMax() {
+        return batchBytesMax;
     }
 
     /** Requests on the client port. */

@@ -1,11 +1,13 @@
 package io.lograft.broker.metadata;
 
+import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.request.Listener;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.PartitionImage;
+import io.lograft.metadata.image.TopicImage;
 import java.util.function.Supplier;
 
 /** Leader hints from the node's newest image. */
@@ -14,6 +16,11 @@ public final class ImageHints {
 
     public ImageHints(Supplier<ClusterImage> image) {
         this.image = image;
+    }
+
+    /** Null if the newest image has no such topic. */
+    public TopicImage topic(TopicId id) {
+        return image.get().topic(id);
     }
 
     /** The newer of what the data plane said and what the image says. */

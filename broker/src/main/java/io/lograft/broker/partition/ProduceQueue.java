@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * and waits here while the node has none. Owned by the connection's loop.
  */
 public final class ProduceQueue {
-    /** What the pending reply of a batch takes, however small the batch is. */
-    private static final int BATCH_BYTES_MIN = 256;
+    /** A request whose validation may need more than this reserves its memory in several steps. */
+    private static final int VALIDATION_BYTES_MAX = 8 << 20;
 
     /**
      * One batch of a request.
@@ -43,11 +43,9 @@ public final class ProduceQueue {
      * @param bytes array-backed; belongs to the data plane once it is submitted
      * @param reply called once, on any loop
      */
-    public record Batch(@Nullable TopicIdPartition id, int leaderEpoch, ByteBuffer bytes, ProduceReply reply) {
-        int charge() {
-            return Math.max(BATCH_BYTES_MIN, bytes.remaining());
-        }
-    }
+    public record Batch(@Nullable TopicIdPartition id, int leaderEpoch, ByteBuffer bytes, ProduceReply reply) {}
+
+    private record Charged(Batch batch, BatchCharge charge) {}
 
     /**
      * The transaction of a request.
@@ -61,9 +59,20 @@ public final class ProduceQueue {
             @Nullable Verifications verifications,
             Acks acks,
             long timeoutMs,
-            List<Batch> batches,
-            long bytes,
-            MemoryPool.Reservation memory) {}
+            List<Charged> batches,
+            MemoryPool.Reservation memory) {
+        long bytes() {
+            long bytes = 0;
+            for (Charged batch : batches) {
+                bytes += batch.charge().bytes();
+            }
+            return bytes;
+        }
+
+        Pending nextStep(MemoryPool pool) {
+            return new Pending(request, verifications, acks, timeoutMs, new ArrayList<>(), pool.newReservation());
+        }
+    }
 
     private final RequestChain chain;
     private final DataPlane dataPlane;
@@ -103,29 +112,38 @@ public final class ProduceQueue {
                 received,
                 loop);
         request.transferred(received);
-        List<Batch> admitted = new ArrayList<>(batches.size());
-        long bytes = 0;
+        boolean idle = waiting.isEmpty();
+        MemoryPool pool = chain.memory().produce();
+        Pending step = new Pending(
+                request,
+                transaction == null ? null : new Verifications(peers, transaction, loop),
+                acks,
+                timeoutMs,
+                new ArrayList<>(batches.size()),
+                pool.newReservation());
+        long stepBytes = 0;
         for (Batch batch : batches) {
             Refusal refusal = batch.id() == null
                     ? new Refusal(ErrorCode.INVALID_REQUEST, PartitionResults.MALFORMED)
                     : request.refusal(batch.id());
             if (refusal == null) {
-                admitted.add(batch);
-                bytes += batch.charge();
+                int validationBytes = BatchCharge.validationBytes(
+                        batch.bytes(),
+                        hints.topic(Objects.requireNonNull(batch.id()).topicId()));
+                if (stepBytes > 0 && stepBytes + validationBytes > VALIDATION_BYTES_MAX) {
+                    waiting.add(step);
+                    step = step.nextStep(pool);
+                    stepBytes = 0;
+                }
+                stepBytes += validationBytes;
+                step.batches().add(new Charged(batch, new BatchCharge(step.memory(), batch.bytes(), validationBytes)));
             } else {
                 request.answered(refusal.code());
                 batch.reply().onError(refusal.code(), refusal.message(), LeaderHint.UNKNOWN);
             }
         }
-        waiting.add(new Pending(
-                request,
-                transaction == null ? null : new Verifications(peers, transaction, loop),
-                acks,
-                timeoutMs,
-                admitted,
-                bytes,
-                chain.memory().produce().newReservation()));
-        if (waiting.size() == 1) {
+        waiting.add(step);
+        if (idle) {
             appendWhileMemoryLasts();
         }
     }
@@ -162,7 +180,8 @@ public final class ProduceQueue {
     }
 
     private void append(Pending pending) {
-        for (Batch batch : pending.batches()) {
+        for (Charged charged : pending.batches()) {
+            Batch batch = charged.batch();
             TopicIdPartition id = Objects.requireNonNull(batch.id());
             dataPlane.produce(
                     id,
@@ -171,13 +190,7 @@ public final class ProduceQueue {
                     pending.timeoutMs(),
                     batch.bytes(),
                     new Outcome(
-                            pending.request(),
-                            pending.verifications(),
-                            id,
-                            hints,
-                            pending.memory(),
-                            batch.charge(),
-                            batch.reply()));
+                            pending.request(), pending.verifications(), id, hints, charged.charge(), batch.reply()));
         }
     }
 
@@ -187,8 +200,7 @@ public final class ProduceQueue {
             @Nullable Verifications verifications,
             TopicIdPartition id,
             ImageHints hints,
-            MemoryPool.Reservation memory,
-            int bytes,
+            BatchCharge charge,
             ProduceReply reply)
             implements TransactionalProduce {
         @Override
@@ -203,15 +215,20 @@ public final class ProduceQueue {
         }
 
         @Override
+        public void onValidated(int storedBytes) {
+            charge.onValidated(storedBytes);
+        }
+
+        @Override
         public void onAppended(long baseOffset) {
-            memory.release(bytes);
+            charge.release();
             request.answered(ErrorCode.NONE);
             reply.onAppended(baseOffset);
         }
 
         @Override
         public void onInvalidRecords(InvalidRecords invalid, LeaderHint told) {
-            memory.release(bytes);
+            charge.release();
             request.answered(ErrorCode.INVALID_BATCH);
             reply.onInvalidRecords(
                     invalid, hints.best(id, told, request.caller().listener()));
@@ -219,7 +236,7 @@ public final class ProduceQueue {
 
         @Override
         public void onError(ErrorCode error, String message, LeaderHint told) {
-            memory.release(bytes);
+            charge.release();
             request.answered(error);
             reply.onError(error, message, hints.best(id, told, request.caller().listener()));
         }

@@ -78,7 +78,7 @@ final class KafkaConsoleProducer implements KafkaDoors.Door {
                     new LineReader(TextInput.decoded(System.in, terminal::say), Produce.largestLine(recordBytes));
             send(
                     connection,
-                    config.with(ProducerConfig.MAX_REQUEST_SIZE, recordBytes),
+                    Produce.forRecordsOf(recordBytes, config),
                     topic,
                     recordBytes,
                     new MessageLines(lines, reader));

@@ -3,8 +3,10 @@ package io.lograft.cli.perf;
 import io.lograft.cli.common.QuantityConverters;
 import io.lograft.cli.load.Amount;
 import io.lograft.cli.load.SendLoop;
+import io.lograft.cli.produce.Produce;
 import io.lograft.cli.produce.ProduceOptions;
 import io.lograft.client.ProducerConfig;
+import io.lograft.proto.batch.BatchSizes;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -12,7 +14,7 @@ import picocli.CommandLine.Spec;
 
 /** What {@code perf produce} and {@code perf e2e} send, and how. */
 final class PerfOptions {
-    private static final int RECORD_BYTES_MAX = 8 << 20;
+    private static final int RECORD_BYTES_MAX = BatchSizes.BYTES_MAX;
     private static final int WARM_UP_PART = 10;
     private static final double UNLIMITED = -1;
 
@@ -99,11 +101,12 @@ final class PerfOptions {
     }
 
     ProducerConfig producer() {
-        return ProducerConfig.defaults()
-                .with(ProducerConfig.ACKS, acks)
-                .with(ProducerConfig.COMPRESSION_TYPE, compression)
-                .with(ProducerConfig.LINGER_MS, lingerMs)
-                .with(ProducerConfig.MAX_REQUEST_SIZE, RECORD_BYTES_MAX);
+        return Produce.forRecordsOf(
+                recordSize < BatchSizes.BYTES_PORTABLE ? BatchSizes.BYTES_PORTABLE : RECORD_BYTES_MAX,
+                ProducerConfig.defaults()
+                        .with(ProducerConfig.ACKS, acks)
+                        .with(ProducerConfig.COMPRESSION_TYPE, compression)
+                        .with(ProducerConfig.LINGER_MS, lingerMs));
     }
 
     private ParameterException usage(String message) {

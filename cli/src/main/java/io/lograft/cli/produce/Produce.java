@@ -23,6 +23,7 @@ import io.lograft.client.Producer;
 import io.lograft.client.ProducerConfig;
 import io.lograft.client.ProducerRecord;
 import io.lograft.proto.batch.BatchBuilder;
+import io.lograft.proto.batch.BatchSizes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -54,7 +55,9 @@ import picocli.CommandLine.Parameters;
         })
 public final class Produce implements Callable<Integer> {
     private static final String MAX_MESSAGE_BYTES = "max.message.bytes";
-    private static final int REQUEST_BYTES_MAX = 8 << 20;
+    private static final int REQUEST_BYTES_MAX = BatchSizes.BYTES_MAX;
+
+    private static final int REQUEST_BYTES_MIN = 1 << 10;
     private static final int DELIVERY_TIMEOUT_MS = 120_000;
     /** The oldest record's delivery timeout comes first and says why nothing moves. */
     private static final int MAX_BLOCK_MS = DELIVERY_TIMEOUT_MS + 30_000;
@@ -107,10 +110,9 @@ public final class Produce implements Callable<Integer> {
     }
 
     private ProducerConfig config(int recordBytes) {
-        return options.applyTo(ProducerConfig.defaults()
+        return options.applyTo(forRecordsOf(recordBytes, ProducerConfig.defaults())
                 .with(ProducerConfig.DELIVERY_TIMEOUT_MS, DELIVERY_TIMEOUT_MS)
-                .with(ProducerConfig.MAX_BLOCK_MS, MAX_BLOCK_MS)
-                .with(ProducerConfig.MAX_REQUEST_SIZE, recordBytes));
+                .with(ProducerConfig.MAX_BLOCK_MS, MAX_BLOCK_MS));
     }
 
     private RowSource rows(InputStream in, int recordBytes) {
@@ -157,8 +159,16 @@ public final class Produce implements Callable<Integer> {
                 .map(ConfigSetting::value)
                 .mapToLong(Long::parseLong)
                 .findFirst()
-                .orElse(REQUEST_BYTES_MAX);
-        return (int) Math.min(limit, REQUEST_BYTES_MAX);
+                .orElse(BatchSizes.BYTES_PORTABLE);
+        return (int) Math.max(REQUEST_BYTES_MIN, Math.min(limit, REQUEST_BYTES_MAX));
+    }
+
+    /** The configuration with room for records of this size. */
+    public static ProducerConfig forRecordsOf(int bytes, ProducerConfig config) {
+        ProducerConfig sized = config.with(ProducerConfig.MAX_REQUEST_SIZE, bytes);
+        return bytes <= BatchSizes.BYTES_PORTABLE
+                ? sized
+                : sized.with(ProducerConfig.BUFFER_MEMORY, 2L * BatchSizes.BYTES_MAX);
     }
 
     /** None for a user who may write but not read settings; the broker then refuses a record that is too large. */

@@ -1,5 +1,6 @@
 package io.lograft.client.grpc;
 
+import io.lograft.proto.batch.BatchSizes;
 import io.netty.channel.WriteBufferWaterMark;
 
 /**
@@ -8,7 +9,7 @@ import io.netty.channel.WriteBufferWaterMark;
  */
 public final class GrpcLimits {
     /** Largest message taken, in bytes. A larger one ends its conversation. */
-    public static final int MESSAGE_BYTES_MAX = 16 << 20;
+    public static final int MESSAGE_BYTES_MAX = BatchSizes.BYTES_MAX + 8 * BatchSizes.ENVELOPE_BYTES;
 
     /** Largest header list taken, in bytes. */
     public static final int METADATA_BYTES_MAX = 8 << 10;

@@ -96,7 +96,7 @@ public final class Workspace implements AutoCloseable {
         return cluster;
     }
 
-    static int freeBasePort(int firstPort) {
+    public static int freeBasePort(int firstPort) {
         return IntStream.iterate(firstPort, port -> port < firstPort + 20 * PORTS, port -> port + PORTS)
                 .filter(port -> IntStream.range(port, port + PORTS).allMatch(Workspace::isFree))
                 .findFirst()

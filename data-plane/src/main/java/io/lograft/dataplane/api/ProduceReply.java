@@ -20,6 +20,9 @@ public interface ProduceReply {
      */
     void onError(ErrorCode error, String message, LeaderHint leader);
 
+    /** Before the outcome: the batch has been checked and converted, and holds this many bytes from now on. */
+    default void onValidated(int storedBytes) {}
+
     /** The batch is refused because of some of its records. */
     default void onInvalidRecords(InvalidRecords invalid, LeaderHint leader) {
         onError(ErrorCode.INVALID_BATCH, invalid.message(), leader);

@@ -39,6 +39,9 @@ public final class FollowerLink {
     private static final long PAUSE_MIN_MS = 20;
     private static final long PAUSE_MAX_MS = 1_000;
 
+    /** An announced message may arrive this slowly before the leader counts as silent. */
+    private static final long SLOWEST_BYTES_PER_MS = 1_000;
+
     private final ReplicaContext context;
     private final Net net;
     private final int leaderId;
@@ -285,7 +288,7 @@ public final class FollowerLink {
     }
 
     private void onMessage(ReplicateResponse message) {
-        lastHeardMs = context.nowMs();
+        lastHeardMs = context.nowMs() + message.getNextMessageBytes() / SLOWEST_BYTES_PER_MS;
         backoff.reset();
         for (OfferAnswer answer : message.getAnswersList()) {
             Channel channel = channel(answer.getChannel());

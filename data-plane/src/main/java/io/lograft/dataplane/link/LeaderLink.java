@@ -29,6 +29,7 @@ import org.apache.logging.log4j.Logger;
  */
 public final class LeaderLink implements LinkHandler<ReplicateRequest> {
     private static final Logger LOG = LogManager.getLogger(LeaderLink.class);
+    private static final int ANNOUNCED_BYTES = 2 << 20;
     private static final int UNKNOWN_BROKER = -1;
     private static final int UNBOUND = -1;
 
@@ -118,6 +119,11 @@ public final class LeaderLink implements LinkHandler<ReplicateRequest> {
                 return;
             }
             sentSinceBeat = true;
+            if (message.getSerializedSize() > ANNOUNCED_BYTES) {
+                link.send(ReplicateResponse.newBuilder()
+                        .setNextMessageBytes(message.getSerializedSize())
+                        .build());
+            }
             link.send(message);
             if (!link.isReady()) {
                 ready = false;

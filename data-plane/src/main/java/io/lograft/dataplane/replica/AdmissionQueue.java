@@ -42,10 +42,10 @@ final class AdmissionQueue {
         return queue == null || queue.isEmpty();
     }
 
-    /** False if the loop's budget is used up. */
+    /** False if the loop's budget is used up. A batch that is larger than the whole budget waits alone. */
     boolean offer(PendingProduce produce) {
         int bytes = produce.batch().remaining();
-        if (budget.usedBytes + bytes > budget.limitBytes) {
+        if (budget.usedBytes > 0 && budget.usedBytes + bytes > budget.limitBytes) {
             return false;
         }
         budget.usedBytes += bytes;

@@ -92,6 +92,7 @@ final class LeaderAppends {
             refuseUnlessWritten(new PendingProduce(acks, context.nowMs() + timeoutMs, batch, reply), check, invalid);
             return;
         }
+        reply.onValidated(stored.remaining());
         submit(new PendingProduce(acks, context.nowMs() + timeoutMs, stored, reply));
     }
 

@@ -4,7 +4,6 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.dataplane.api.InvalidRecords;
 import io.lograft.dataplane.log.LogConfig;
-import io.lograft.dataplane.log.compaction.BoundedRecords;
 import io.lograft.proto.batch.BatchCheck;
 import io.lograft.proto.batch.Compression;
 import io.lograft.proto.batch.Recompression;
@@ -30,8 +29,8 @@ final class RecordValidator {
     /** What consumers and the gateway read by default. A larger batch would stop them. */
     private static final int DECOMPRESSED_BYTES_MAX = RecordDecompressor.DEFAULT_LIMIT_BYTES;
 
-    /** Bounds the memory of a conversion, which holds all records at once. */
-    private static final int CONVERTED_BYTES_MAX = 8 << 20;
+    /** Up to this size a conversion holds all records at once, which is faster. */
+    private static final int CONVERTED_BYTES_MAX = 1 << 20;
 
     private final RecordBatch view = new RecordBatch();
     private final RecordScanner scanner = new RecordScanner();
@@ -39,6 +38,7 @@ final class RecordValidator {
     private String firstProblem = "";
     private boolean badTimestamp;
     private long largestTimestampMs;
+    private long decompressedBytes;
     private boolean warned;
 
     /** Checks a batch whose header and CRC are valid. May change its header in place. */
@@ -48,18 +48,21 @@ final class RecordValidator {
         invalidIndexes.clear();
         badTimestamp = false;
         try {
-            scanner.scan(view, decompressedBytesMax(config), (offset, timestampMs, hasKey) -> {
+            // librdkafka compresses a whole batch as one Snappy block.
+            RecordScanner used = config.maxMessageBytes() > RecordScanner.BLOCK_BYTES_MAX
+                    ? new RecordScanner(config.maxMessageBytes())
+                    : scanner;
+            used.scan(view, DECOMPRESSED_BYTES_MAX, (offset, timestampMs, hasKey) -> {
                 checkRecord(offset, timestampMs, hasKey, config, nowMs);
                 return invalidIndexes.size() <= InvalidRecords.INDEXES_MAX;
             });
+            decompressedBytes = used.scannedBytes();
         } catch (LograftException refused) {
             invalidIndexes.clear();
             if (refused.code() != ErrorCode.UNSUPPORTED_COMPRESSION
                     || config.compact()
                     || config.timestamps().isBounded()) {
-                boolean lowerLimit = config.compact() && refused.code() == ErrorCode.BATCH_TOO_LARGE;
-                return new BatchCheck(
-                        refused.code(), (lowerLimit ? "the topic is compacted, and " : "") + refused.getMessage());
+                return new BatchCheck(refused.code(), refused.getMessage());
             }
             // A broker that cannot load the codec still stores batches to which no topic rule applies.
             largestTimestampMs = view.maxTimestamp();
@@ -86,7 +89,7 @@ final class RecordValidator {
     }
 
     /**
-     * A checked batch in the topic's {@code compression.type}: itself, or a copy.
+     * The batch that was last checked, in the topic's {@code compression.type}: itself, or a copy.
      *
      * @throws LograftException if it cannot be converted, or becomes too large
      */
@@ -96,22 +99,17 @@ final class RecordValidator {
         if (target == view.compression()) {
             return batch;
         }
-        ByteBuffer converted = Recompression.convert(view, target, CONVERTED_BYTES_MAX);
-        if (converted.remaining() > config.maxMessageBytes()) {
+        ByteBuffer converted = decompressedBytes <= CONVERTED_BYTES_MAX
+                ? Recompression.convert(view, target, CONVERTED_BYTES_MAX)
+                : Recompression.convertInBlocks(view, target, config.maxMessageBytes());
+        if (converted == null || converted.remaining() > config.maxMessageBytes()) {
             throw new LograftException(
                     ErrorCode.BATCH_TOO_LARGE,
-                    "in the topic's compression.type the batch has " + converted.remaining()
-                            + " bytes, more than max.message.bytes=" + config.maxMessageBytes()
+                    "in the topic's compression.type the batch, whose records take " + decompressedBytes
+                            + " bytes uncompressed, is larger than max.message.bytes=" + config.maxMessageBytes()
                             + "; send smaller batches, or raise the setting");
         }
         return converted;
-    }
-
-    private long decompressedBytesMax(LogConfig config) {
-        long limit = config.compact() ? BoundedRecords.BYTES_MAX : DECOMPRESSED_BYTES_MAX;
-        return config.compression().orElse(view.compression()) == view.compression()
-                ? limit
-                : Math.min(limit, CONVERTED_BYTES_MAX);
     }
 
     private void checkRecord(long offset, long timestampMs, boolean hasKey, LogConfig config, long nowMs) {

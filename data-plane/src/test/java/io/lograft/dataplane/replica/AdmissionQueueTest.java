@@ -39,6 +39,12 @@ class AdmissionQueueTest {
     }
 
     @Test
+    void aBatchBeyondTheBudgetWaitsAlone() {
+        assertTrue(queue.offer(produce(101, 1_000)));
+        assertFalse(another.offer(produce(1, 1_000)));
+    }
+
+    @Test
     void givesBackOnlyWhatExpired() {
         PendingProduce late = produce(10, 100);
         PendingProduce same = produce(10, 200);

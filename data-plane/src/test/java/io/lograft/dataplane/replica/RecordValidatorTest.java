@@ -15,6 +15,7 @@ import io.lograft.proto.batch.Compression;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordCompressor;
 import io.lograft.proto.batch.RecordCursor;
+import io.lograft.proto.batch.RecordDecompressor;
 import io.lograft.proto.batch.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -37,11 +38,14 @@ class RecordValidatorTest {
 
     @Test
     void aSmallBatchThatGrowsBeyondTheLimitIsRefused() {
-        ByteBuffer bomb = batch(KEY, BoundedRecords.BYTES_MAX);
+        ByteBuffer bomb = batch(KEY, RecordDecompressor.DEFAULT_LIMIT_BYTES);
         assertTrue(bomb.remaining() < 100_000, "compressed to " + bomb.remaining() + " bytes");
         BatchCheck check = validator.check(bomb, COMPACTED, NOW_MS);
         assertEquals(ErrorCode.BATCH_TOO_LARGE, check.error());
-        assertTrue(check.message().contains("compacted"), check.message());
+        assertEquals(
+                BatchCheck.GOOD,
+                validator.check(batch(KEY, 2 * BoundedRecords.BYTES_MAX), COMPACTED, NOW_MS),
+                "as on a plain topic");
         assertEquals(
                 BatchCheck.GOOD,
                 validator.check(batch(KEY, 1_000), COMPACTED, NOW_MS),

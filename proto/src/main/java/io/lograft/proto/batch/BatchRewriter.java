@@ -56,10 +56,23 @@ public final class BatchRewriter implements AutoCloseable {
         Compression codec = rewritten.limit() < size ? batch.compression() : Compression.NONE;
         rewritten
                 .putInt(BatchLayout.LENGTH, rewritten.limit() - BatchLayout.LENGTH_OVERHEAD)
-                .putShort(BatchLayout.ATTRIBUTES, (short)
-                        (attributes | codec.number() | (marked ? BatchLayout.DELETE_HORIZON_FLAG : 0)))
-                .putLong(BatchLayout.BASE_TIMESTAMP, baseTimestamp)
-                .putLong(BatchLayout.MAX_TIMESTAMP, batch.isLogAppendTime() ? batch.maxTimestamp() : maxTimestamp)
+                .putShort(BatchLayout.ATTRIBUTES, (short) (attributes | codec.number()));
+        return seal(rewritten, batch, count, maxTimestamp, deleteHorizonMs);
+    }
+
+    /** Completes the header of a batch that holds {@code count} of the original's records. */
+    static ByteBuffer seal(
+            ByteBuffer rewritten, RecordBatch batch, int count, long maxTimestamp, long deleteHorizonMs) {
+        if (deleteHorizonMs != SAME_HORIZON) {
+            rewritten
+                    .putShort(BatchLayout.ATTRIBUTES, (short)
+                            (rewritten.getShort(BatchLayout.ATTRIBUTES) | BatchLayout.DELETE_HORIZON_FLAG))
+                    .putLong(BatchLayout.BASE_TIMESTAMP, deleteHorizonMs);
+        }
+        rewritten
+                .putLong(
+                        BatchLayout.MAX_TIMESTAMP,
+                        batch.isLogAppendTime() ? batch.maxTimestamp() : Math.max(NO_TIMESTAMP, maxTimestamp))
                 .putInt(BatchLayout.RECORD_COUNT, count);
         RecordBatch.of(rewritten).setProducer(batch.producerId(), batch.producerEpoch(), batch.baseSequence());
         return rewritten;

@@ -1,6 +1,7 @@
 package io.lograft.proto.batch;
 
 import java.io.IOException;
+import java.io.OutputStream;
 
 /**
  * One way to compress the records of a batch, as Kafka frames it. Not thread-safe; what it keeps for the next batch
@@ -26,6 +27,9 @@ interface Codec extends AutoCloseable {
 
     /** Starts to decompress these bytes block by block. */
     Blocks blocks(byte[] source, int from, int length) throws IOException;
+
+    /** A stream that compresses into the target; closing it ends the frame. */
+    OutputStream compressing(OutputStream target) throws IOException;
 
     /** Frees what was kept. */
     @Override

@@ -2,9 +2,11 @@ package io.lograft.proto.batch;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.zip.CRC32;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 
 /** RFC 1952, by the JDK. */
 final class GzipCodec implements Codec {
@@ -43,6 +45,11 @@ final class GzipCodec implements Codec {
         crc.update(source, from, length);
         end = writeLittleEndian(target, end, (int) crc.getValue());
         return writeLittleEndian(target, end, length) - at;
+    }
+
+    @Override
+    public OutputStream compressing(OutputStream target) throws IOException {
+        return new GZIPOutputStream(target, READ_BYTES);
     }
 
     @Override

@@ -1,12 +1,14 @@
 package io.lograft.proto.batch;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import net.jpountz.lz4.LZ4Compressor;
 import net.jpountz.lz4.LZ4Exception;
 import net.jpountz.lz4.LZ4Factory;
+import net.jpountz.lz4.LZ4FrameOutputStream;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 import net.jpountz.xxhash.StreamingXXHash32;
 import net.jpountz.xxhash.XXHash32;
@@ -67,6 +69,11 @@ final class Lz4Codec implements Codec {
         }
         INT.set(target, out, 0);
         return out + Integer.BYTES - at;
+    }
+
+    @Override
+    public OutputStream compressing(OutputStream target) throws IOException {
+        return new LZ4FrameOutputStream(target, LZ4FrameOutputStream.BLOCKSIZE.SIZE_64KB);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.lograft.base.LograftException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Converts a batch to another codec. Keeps no memory between calls. */
 @NullMarked
@@ -34,6 +35,19 @@ public final class Recompression {
                         ((batch.attributes() & ~BatchLayout.COMPRESSION_MASK) | target.number()));
         // This also computes the CRC.
         RecordBatch.of(converted).setProducer(batch.producerId(), batch.producerEpoch(), batch.baseSequence());
+        return converted;
+    }
+
+    /** As {@link #convert}, holding one decompressed block at a time. Null if the result would take more than {@code bytesMax}. */
+    public static @Nullable ByteBuffer convertInBlocks(RecordBatch batch, Compression target, int bytesMax) {
+        ByteBuffer converted = RecordOutput.batch(batch, target, bytesMax, output -> {
+            try (RecordInput records = new RecordInput(batch)) {
+                records.transferTo(output);
+            }
+        });
+        if (converted != null) {
+            RecordBatch.of(converted).setProducer(batch.producerId(), batch.producerEpoch(), batch.baseSequence());
+        }
         return converted;
     }
 

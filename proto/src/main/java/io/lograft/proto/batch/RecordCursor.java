@@ -14,7 +14,7 @@ import java.util.List;
  * length is checked against the end of the records before it is believed, so that damaged bytes end in a {@link
  * LograftException} ({@link ErrorCode#CORRUPT_BATCH}) and take no memory. Not thread-safe.
  */
-public final class RecordCursor {
+public final class RecordCursor implements KeyedRecords {
     private static final int NULL_LENGTH = -1;
 
     private final RecordDecompressor decompressor;
@@ -82,6 +82,7 @@ public final class RecordCursor {
     }
 
     /** Moves to the next record; false after the last one. */
+    @Override
     public boolean next() {
         if (remaining == 0) {
             if (position != batchEnd) {
@@ -101,6 +102,7 @@ public final class RecordCursor {
         return true;
     }
 
+    @Override
     public long offset() {
         return offset;
     }
@@ -111,6 +113,7 @@ public final class RecordCursor {
     }
 
     /** Bytes of the key, -1 if it is null. */
+    @Override
     public int keyLength() {
         return keyLength;
     }
@@ -121,6 +124,7 @@ public final class RecordCursor {
     }
 
     /** Bytes of the value, -1 if it is null. */
+    @Override
     public int valueLength() {
         return valueLength;
     }
@@ -178,6 +182,7 @@ public final class RecordCursor {
     }
 
     /** Adds the key's bytes to a digest; the record must have a key. */
+    @Override
     public void digestKey(MessageDigest digest) {
         if (buffer.hasArray()) {
             digest.update(buffer.array(), buffer.arrayOffset() + keyPosition, keyLength);

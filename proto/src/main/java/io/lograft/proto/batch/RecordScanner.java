@@ -14,13 +14,13 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class RecordScanner {
     /** Only an unframed Snappy batch, which is a single block, comes near this. LZ4 blocks have at most 4 MiB. */
-    private static final int BLOCK_BYTES_MAX = 16 << 20;
+    public static final int BLOCK_BYTES_MAX = 16 << 20;
 
     private static final byte[] NO_BYTES = {};
     private static final Blocks NO_BLOCKS = into -> false;
 
     private final Map<Compression, Codec> codecs = new EnumMap<>(Compression.class);
-    private final BoundedBytes block = new BoundedBytes(BLOCK_BYTES_MAX);
+    private final BoundedBytes block;
     private Blocks blocks = NO_BLOCKS;
     private byte[] bytes = NO_BYTES;
     private int at;
@@ -35,6 +35,20 @@ public final class RecordScanner {
     public interface Visitor {
         /** Returns whether the scan should continue. */
         boolean visit(long offset, long timestampMs, boolean hasKey);
+    }
+
+    public RecordScanner() {
+        this(BLOCK_BYTES_MAX);
+    }
+
+    /** With another limit than {@link #BLOCK_BYTES_MAX}. */
+    public RecordScanner(int blockBytesMax) {
+        this.block = new BoundedBytes(blockBytesMax);
+    }
+
+    /** The decompressed size of the records that the last scan visited. */
+    public long scannedBytes() {
+        return position();
     }
 
     /**
@@ -55,7 +69,7 @@ public final class RecordScanner {
                             + "; correct the producer's encoding of record format v2",
                     malformed);
         } catch (BoundedBytes.FullException full) {
-            throw tooLarge("one block of the batch", BLOCK_BYTES_MAX);
+            throw tooLarge("one block of the batch", block.limit());
         } finally {
             blocks = NO_BLOCKS;
             bytes = NO_BYTES;

@@ -1,12 +1,14 @@
 package io.lograft.proto.batch;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.xerial.snappy.Snappy;
 import org.xerial.snappy.SnappyError;
+import org.xerial.snappy.SnappyOutputStream;
 
 /**
  * Snappy blocks in the frame of snappy-java ("xerial"), which Kafka's Java clients write: a header of 16 bytes, then
@@ -46,6 +48,11 @@ final class SnappyCodec implements Codec {
             out += Integer.BYTES + written;
         }
         return out - at;
+    }
+
+    @Override
+    public OutputStream compressing(OutputStream target) throws IOException {
+        return new SnappyOutputStream(target, BLOCK_BYTES);
     }
 
     @Override

@@ -5,8 +5,10 @@ import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdCompressCtx;
 import com.github.luben.zstd.ZstdException;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 
 /**
  * Zstandard frames. {@link #decompress} works in one go, straight into the result: a stream would need a window of its own,
@@ -38,6 +40,11 @@ final class ZstdCodec implements Codec {
         } catch (ZstdException failed) {
             throw new IOException(failed.getMessage(), failed);
         }
+    }
+
+    @Override
+    public OutputStream compressing(OutputStream target) throws IOException {
+        return new ZstdOutputStreamNoFinalizer(target, level);
     }
 
     @Override

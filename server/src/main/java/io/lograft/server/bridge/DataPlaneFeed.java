@@ -34,6 +34,9 @@ import java.util.stream.Stream;
  * intake loop.
  */
 public final class DataPlaneFeed implements MetadataWatcher {
+    /** Positions in a segment are ints, and it can outgrow its limit while the next one is prepared. */
+    private static final int SEGMENT_BYTES_MAX = Integer.MAX_VALUE - (256 << 20);
+
     private final BrokerId self;
     private final String incarnation;
     private final Consumer<MetadataUpdate> dataPlane;
@@ -115,7 +118,7 @@ public final class DataPlaneFeed implements MetadataWatcher {
     private static LogConfig config(TopicImage topic) {
         TopicSettings settings = TopicSettings.of(topic.configs());
         return new LogConfig(
-                settings.segmentBytes(),
+                Math.min(settings.segmentBytes(), SEGMENT_BYTES_MAX),
                 settings.segmentMs(),
                 settings.retentionMs(),
                 settings.retentionBytes(),

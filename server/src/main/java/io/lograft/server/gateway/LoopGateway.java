@@ -18,6 +18,7 @@ import io.lograft.client.core.ProducerSettings;
 import io.lograft.client.core.SequencedBatches;
 import io.lograft.client.core.TransactionCalls;
 import io.lograft.client.core.WaitListener;
+import io.lograft.proto.batch.BatchSizes;
 import io.lograft.proto.batch.Compression;
 import io.lograft.proto.v1.Acks;
 import io.lograft.proto.v1.SubscribeGroup;
@@ -31,7 +32,7 @@ final class LoopGateway {
     private static final int BATCH_BYTES = 256 << 10;
 
     /** Largest {@code max.message.bytes} of a topic. */
-    private static final int RECORD_BYTES_MAX = 8 << 20;
+    private static final int RECORD_BYTES_MAX = BatchSizes.BYTES_MAX;
 
     /** Charged by the gateway before the producer sees a record. */
     private static final long UNLIMITED_BYTES = 1L << 40;

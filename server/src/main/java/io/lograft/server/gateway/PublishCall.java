@@ -40,7 +40,11 @@ final class PublishCall implements TopicDirectory.Found {
     void start() {
         gateway.work().begin();
         gateway.listener().onBytes(RequestKind.PUBLISH, request.getSerializedSize());
-        boolean fits = gateway.published().take(chargedBytes);
+        // A request that is larger than the whole budget could never fit, so it passes while the budget is not used up.
+        boolean fits = gateway.published().take(chargedBytes)
+                || (chargedBytes > gateway.published().bytesMax()
+                        && gateway.publishedBytes() - chargedBytes
+                                < gateway.published().bytesMax());
         if (gateway.work().isStopping()) {
             statuses.failRest(new LograftException(
                     ErrorCode.SHUTTING_DOWN, "the node is stopping; send the request to another node"));

@@ -173,10 +173,11 @@ final class FrameReceiver {
                     ErrorCode.UNAUTHENTICATED,
                     "a request announces " + length + " bytes before the login; log in with SASL first");
         }
-        if (length < Frame.BYTES_MIN || length > Frame.BYTES_MAX) {
+        if (length < Frame.BYTES_MIN || length > frameBytesMax) {
             throw new LograftException(
                     ErrorCode.REQUEST_TOO_LARGE,
-                    "a request announces " + length + " bytes; allowed: " + Frame.BYTES_MIN + ".." + Frame.BYTES_MAX
+                    "a request announces " + length + " bytes; allowed: " + Frame.BYTES_MIN + ".."
+                            + Math.max(frameBytesMax, Frame.BYTES_MAX)
                             + "; send smaller requests, and use Kafka's protocol or gRPC on this port, with TLS only if tls.certificate is set");
         }
         Partial next = new Partial(length, memory.messages().newReservation());

@@ -4,6 +4,7 @@ import static io.lograft.server.options.Option.fixed;
 import static io.lograft.server.options.Option.liveInteger;
 
 import io.lograft.metadata.op.NodeConfigs;
+import io.lograft.proto.batch.BatchSizes;
 import java.util.List;
 
 /** What one node lets its peers take. */
@@ -20,11 +21,11 @@ public final class LimitOptions {
             OptionTypes.integer(1, 10_000),
             "1000",
             "Maximum open calls and streams per connection.");
-    public static final Option<Long> MESSAGE_BYTES_MAX = fixed(
+    public static final Option<Long> MESSAGE_BYTES_MAX = Option.derived(
             "message.bytes.max",
-            OptionTypes.bytes(2 << 20, 64 << 20),
-            "9MiB",
-            "Maximum size of an incoming message. The default fits an 8 MiB produce request. Clients "
+            OptionTypes.bytes(2 << 20, BatchSizes.BYTES_MAX + BatchSizes.ENVELOPE_BYTES),
+            "1 MiB more than the largest batch that the heap allows, 9 to 65 MiB",
+            "Maximum size of an incoming gRPC message. Clients "
                     + "combine batches for several partitions into messages of up to 1 MiB.");
     public static final Option<Long> IN_FLIGHT_BYTES_MAX = Option.livePool(NodeConfigs.IN_FLIGHT_BYTES_MAX);
     public static final Option<Long> UNFINISHED_BYTES_MAX = Option.pool(
@@ -82,4 +83,9 @@ public final class LimitOptions {
                     GATEWAY_BYTES_MAX));
 
     private LimitOptions() {}
+
+    public static long messageBytesMax(NodeOptions options) {
+        return options.find(MESSAGE_BYTES_MAX)
+                .orElse((long) options.machine().batchBytesMax() + BatchSizes.ENVELOPE_BYTES);
+    }
 }

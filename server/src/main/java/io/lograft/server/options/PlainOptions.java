@@ -59,14 +59,24 @@ final class PlainOptions {
     private static Map<String, Object> derived(NodeOptions options) {
         String protocol = SecurityOptions.requiresTls(options) ? "SSL://" : "PLAINTEXT://";
         Map<String, Object> derived = new HashMap<>(Map.of(
-                "quorum.voters", options.voters(),
-                "data.dir", options.dataDir(),
-                "metadata.dir", options.metadataDir(),
-                "data.dirs", options.dataDirs().stream().map(Path::toString).collect(Collectors.joining(",")),
-                "advertised.host", options.clientAddress().host(),
-                "advertised.port", options.clientAddress().port(),
-                "data.loops", options.dataLoops(),
-                "acl.enable", SecurityOptions.enforcesAcls(options)));
+                "quorum.voters",
+                options.voters(),
+                "data.dir",
+                options.dataDir(),
+                "metadata.dir",
+                options.metadataDir(),
+                "data.dirs",
+                options.dataDirs().stream().map(Path::toString).collect(Collectors.joining(",")),
+                "advertised.host",
+                options.clientAddress().host(),
+                "advertised.port",
+                options.clientAddress().port(),
+                "data.loops",
+                options.dataLoops(),
+                "message.bytes.max",
+                LimitOptions.messageBytesMax(options),
+                "acl.enable",
+                SecurityOptions.enforcesAcls(options)));
         Map.of(
                         "listeners",
                         new Address(options.bindAddress(), options.clientPort()),

@@ -21,7 +21,7 @@ final class BatchStream implements Closeable {
     private static final String SUFFIX = ".log";
     private static final int HEADER_LENGTH_AT = 12;
     private static final int BATCH_PREFIX_BYTES = 12;
-    private static final int BATCH_BYTES_MAX = 64 << 20;
+    private static final int BATCH_BYTES_MAX = 65 << 20;
 
     private final ReplicaFormat format;
     private final ArrayDeque<Path> segments;

@@ -2,8 +2,8 @@ package io.lograft.dataplane.log.compaction;
 
 import io.lograft.proto.batch.BatchRewriter;
 import io.lograft.proto.batch.EmptyBatch;
+import io.lograft.proto.batch.KeyedRecords;
 import io.lograft.proto.batch.RecordBatch;
-import io.lograft.proto.batch.RecordCursor;
 import io.lograft.proto.batch.TransactionMarker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,7 +15,7 @@ import java.util.Set;
 /**
  * Decides what is left of each batch of a log, in order: records that are the last of their key, tombstones until they
  * were kept long enough, headers by which producers are remembered; an {@link EmptyBatch} for each run of offsets of
- * which nothing is left. A batch whose records take too much memory ({@link BoundedRecords}) stays as it is, and all
+ * which nothing is left. A batch that cannot be read or rewritten ({@link BoundedRecords}) stays as it is, and all
  * tombstones after it stay too: it may hold older records of their keys. Used for one pass; not thread-safe.
  */
 public final class BatchCompactor implements AutoCloseable {
@@ -23,7 +23,6 @@ public final class BatchCompactor implements AutoCloseable {
     private final CompactionRules rules;
     private final Target target;
     private final BoundedRecords bounded = new BoundedRecords();
-    private final BatchRewriter rewriter = new BatchRewriter(BoundedRecords.BYTES_MAX);
     private final BitSet kept = new BitSet();
 
     /** The producers whose current transaction has kept records. */
@@ -33,7 +32,7 @@ public final class BatchCompactor implements AutoCloseable {
     private long gapEnd;
     private int gapEpoch;
     private boolean gapEndsTransactions;
-    private RecordCursor cursor;
+    private KeyedRecords cursor;
     private int records;
     private boolean tombstones;
     private boolean passedUnread;
@@ -76,19 +75,25 @@ public final class BatchCompactor implements AutoCloseable {
             return;
         }
         long horizon = horizon(batch);
+        boolean unchanged = kept.cardinality() == records && horizon == BatchRewriter.SAME_HORIZON;
+        ByteBuffer rewritten = unchanged ? null : bounded.rewrite(batch, kept, horizon);
+        if (!unchanged && rewritten == null) {
+            addUnread(batch);
+            return;
+        }
         if (horizon != BatchRewriter.SAME_HORIZON) {
             deleteHorizonMs = Math.min(deleteHorizonMs, horizon);
         } else if (tombstones && batch.hasDeleteHorizon() && !passedUnread) {
             deleteHorizonMs = Math.min(deleteHorizonMs, batch.baseTimestamp());
         }
-        if (kept.cardinality() == records && horizon == BatchRewriter.SAME_HORIZON) {
+        if (unchanged) {
             keep(batch);
             return;
         }
         changed = true;
         removedRecords += records - kept.cardinality();
         endGap();
-        target.accept(rewriter.rewrite(batch, kept, horizon));
+        target.accept(rewritten);
     }
 
     /** See {@link EmptyBatch#endsTransactions} for why no other transaction may be open. */
@@ -212,6 +217,6 @@ public final class BatchCompactor implements AutoCloseable {
 
     @Override
     public void close() {
-        rewriter.close();
+        bounded.close();
     }
 }

@@ -5,8 +5,8 @@ import io.lograft.dataplane.log.disk.CorruptFileException;
 import io.lograft.dataplane.log.segment.Segment;
 import io.lograft.dataplane.log.segment.SegmentHeader;
 import io.lograft.dataplane.log.segment.SegmentWalker;
+import io.lograft.proto.batch.KeyedRecords;
 import io.lograft.proto.batch.RecordBatch;
-import io.lograft.proto.batch.RecordCursor;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +20,10 @@ import java.util.List;
  */
 final class CompactionPass implements AutoCloseable {
     private static final int STEP_BYTES = 1 << 20;
+
+    /** Positions in a segment are ints, and a rewritten batch can grow. */
+    private static final int MERGED_BYTES_MAX = 1 << 30;
+
     private static final int SMALL_RECORD_BYTES = 48;
 
     private final CompactionPlan plan;
@@ -137,7 +141,7 @@ final class CompactionPass implements AutoCloseable {
             return;
         }
         RecordBatch batch = walker.batch();
-        RecordCursor cursor =
+        KeyedRecords cursor =
                 batch.hasDeleteHorizon() && batch.baseTimestamp() < scannedHorizonMs ? bounded.of(batch) : null;
         while (cursor != null && cursor.next()) {
             if (cursor.valueLength() < 0) {
@@ -183,7 +187,7 @@ final class CompactionPass implements AutoCloseable {
                 || plan.aborted().contains(batch)) {
             return true;
         }
-        RecordCursor cursor = bounded.of(batch);
+        KeyedRecords cursor = bounded.of(batch);
         while (cursor != null && cursor.next()) {
             boolean counts = cursor.offset() >= plan.cleanedTo() && cursor.keyLength() >= 0;
             if (counts && !keys.put(cursor)) {
@@ -227,7 +231,7 @@ final class CompactionPass implements AutoCloseable {
         for (Segment earlier : open) {
             bytes += earlier.sizeBytes();
         }
-        return bytes <= plan.config().segmentBytes()
+        return bytes <= Math.min(MERGED_BYTES_MAX, plan.config().segmentBytes())
                 && next.endOffset() - open.get(0).baseOffset() < Integer.MAX_VALUE;
     }
 
@@ -291,6 +295,7 @@ final class CompactionPass implements AutoCloseable {
     /** Ends the pass where it stands; what is staged is dropped. */
     @Override
     public void close() throws IOException {
+        bounded.close();
         closeSource();
         if (compactor != null) {
             compactor.close();

@@ -1,6 +1,6 @@
 package io.lograft.dataplane.log.compaction;
 
-import io.lograft.proto.batch.RecordCursor;
+import io.lograft.proto.batch.KeyedRecords;
 import java.nio.ByteBuffer;
 import java.security.DigestException;
 import java.security.MessageDigest;
@@ -44,7 +44,7 @@ public final class KeyOffsets {
     }
 
     /** Notes the record's key at its offset; false, and nothing changed, if it is a new key and the table is full. */
-    public boolean put(RecordCursor record) {
+    public boolean put(KeyedRecords record) {
         int at = find(record);
         if (isFree(at)) {
             if (size == sizeMax) {
@@ -59,7 +59,7 @@ public final class KeyOffsets {
     }
 
     /** The newest offset that was noted for the record's key; -1 if none was. */
-    public long newest(RecordCursor record) {
+    public long newest(KeyedRecords record) {
         return slots[find(record) + 2] - 1;
     }
 
@@ -69,7 +69,7 @@ public final class KeyOffsets {
     }
 
     /** Where the key is, or where it would be. */
-    private int find(RecordCursor record) {
+    private int find(KeyedRecords record) {
         record.digestKey(digest);
         try {
             digest.digest(digested, 0, DIGEST_BYTES);

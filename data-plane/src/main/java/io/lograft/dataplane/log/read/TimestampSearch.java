@@ -9,6 +9,7 @@ import io.lograft.dataplane.log.segment.Segment;
 import io.lograft.dataplane.log.segment.SegmentHeader;
 import io.lograft.dataplane.log.segment.SegmentIndex;
 import io.lograft.dataplane.log.segment.SegmentWalker;
+import io.lograft.proto.batch.BatchSizes;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordDecompressor;
 import io.lograft.proto.batch.RecordScanner;
@@ -24,7 +25,7 @@ public final class TimestampSearch {
     private final long timestampMs;
     private final long startOffset;
     private final long boundOffset;
-    private final RecordScanner scanner = new RecordScanner();
+    private final RecordScanner scanner = new RecordScanner(BatchSizes.BYTES_MAX);
 
     /** A record that was found. */
     public record Found(long offset, long timestampMs) {}

@@ -3,6 +3,7 @@ package io.lograft.dataplane.log.segment;
 import io.lograft.base.DiskFile;
 import io.lograft.proto.batch.BatchCheck;
 import io.lograft.proto.batch.BatchLayout;
+import io.lograft.proto.batch.BatchSizes;
 import io.lograft.proto.batch.BatchValidator;
 import io.lograft.proto.batch.RecordBatch;
 import java.io.IOException;
@@ -14,7 +15,7 @@ import java.nio.ByteBuffer;
  */
 public final class SegmentWalker {
     /** Four times what {@code max.message.bytes} may be: a longer batch is a damaged length, and gets no memory. */
-    public static final int BATCH_BYTES_MAX = 32 << 20;
+    public static final int BATCH_BYTES_MAX = BatchSizes.BYTES_MAX + BatchSizes.ENVELOPE_BYTES;
 
     private static final int READ_BYTES = 1 << 20;
 

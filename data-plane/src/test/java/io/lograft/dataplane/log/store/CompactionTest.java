@@ -13,6 +13,7 @@ import io.lograft.proto.batch.EmptyBatch;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordCompressor;
 import io.lograft.proto.batch.RecordCursor;
+import io.lograft.proto.batch.RecordDecompressor;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -96,7 +97,7 @@ final class CompactionTest {
     private static List<String> records(LogFixture.OpenLog log) {
         List<String> found = new ArrayList<>();
         for (RecordBatch batch : batches(log)) {
-            RecordCursor cursor = new RecordCursor().reset(batch);
+            RecordCursor cursor = new RecordCursor(RecordDecompressor.MAX_LIMIT_BYTES).reset(batch);
             while (cursor.next()) {
                 String key = new String(cursor.key(), StandardCharsets.UTF_8);
                 if (!key.startsWith("filler")) {
@@ -159,7 +160,7 @@ final class CompactionTest {
         LogFixture.OpenLog log = open(config(0.0, 0, Long.MAX_VALUE, 0));
         log.appended(1, one("a", "1"));
         log.appended(1, one("b", "2"));
-        log.appended(1, large("a", "3"));
+        log.appended(1, large("a", "3", RecordDecompressor.DEFAULT_LIMIT_BYTES));
         log.appended(1, one("a", null));
         log.appended(1, one("b", "4"));
         for (int pass = 0; pass < 3; pass++) {
@@ -169,13 +170,26 @@ final class CompactionTest {
         assertEquals(List.of("a=3@2", "a=null@4", "b=4@5"), records(log));
     }
 
-    /** A batch from before the topic was compacted: a leader of a compacted one refuses it. */
-    private static ByteBuffer large(String key, String value) {
+    @Test
+    void aBatchThatIsTooLargeForMemoryIsCompactedBlockByBlock() {
+        LogFixture.OpenLog log = open(config(0.0, 0, Long.MAX_VALUE, 0));
+        log.appended(1, one("a", "1"));
+        log.appended(1, one("b", "2"));
+        log.appended(1, large("a", "3", 2 * BoundedRecords.BYTES_MAX));
+        log.appended(1, one("filler", null));
+        for (int pass = 0; pass < 3; pass++) {
+            seal(log);
+            rounds(2);
+        }
+        assertEquals(List.of("b=2@1", "a=3@2"), records(log));
+    }
+
+    /** A batch that is too large to be decompressed at once. */
+    private static ByteBuffer large(String key, String value, int fillerBytes) {
         BatchBuilder builder = new BatchBuilder(64, Integer.MAX_VALUE);
         builder.tryAppend(
                 1_000, key.getBytes(StandardCharsets.UTF_8), value.getBytes(StandardCharsets.UTF_8), List.of());
-        builder.tryAppend(
-                1_000, "filler".getBytes(StandardCharsets.UTF_8), new byte[BoundedRecords.BYTES_MAX], List.of());
+        builder.tryAppend(1_000, "filler".getBytes(StandardCharsets.UTF_8), new byte[fillerBytes], List.of());
         try (RecordCompressor compressor = RecordCompressor.of(Compression.GZIP)) {
             builder.compress(compressor);
         }

@@ -6,8 +6,9 @@ package io.lograft.base;
  * @param address remote address and port, for people
  * @param principal the authenticated name; {@link #ANONYMOUS} without a login
  * @param clientId how a gRPC client names itself; not authenticated, and may be empty
+ * @param subject a second name: the subject of the certificate whose common name is the principal; otherwise empty
  */
-public record Peer(String address, String principal, String clientId) {
+public record Peer(String address, String principal, String clientId, String subject) {
     public static final String ANONYMOUS = "anonymous";
 
     /** On the node port, a node that calls for itself. No login has this name. */
@@ -15,6 +16,10 @@ public record Peer(String address, String principal, String clientId) {
 
     public Peer(String address, String principal) {
         this(address, principal, "");
+    }
+
+    public Peer(String address, String principal, String clientId) {
+        this(address, principal, clientId, "");
     }
 
     /** The address without its port, as {@code InetAddress.getHostAddress} writes it. */

@@ -5,6 +5,7 @@ import io.lograft.base.Peer;
 import io.lograft.base.text.Values;
 import io.lograft.broker.request.Authorizer;
 import io.lograft.broker.request.Caller;
+import io.lograft.broker.request.ClientCertificates;
 import io.lograft.broker.request.Listener;
 import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.RequestKind;
@@ -13,24 +14,51 @@ import io.lograft.metadata.image.AclTable;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.proto.v1.AclOperation;
 import io.lograft.proto.v1.AclResourceType;
+import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Decides by the ACLs of the node's newest metadata. What no ACL allows is denied. Thread-safe. */
+/** Decides by the ACLs of the node's newest metadata. What no ACL allows is denied, unless resources without ACLs are open. Thread-safe. */
 public final class AclAuthorizer implements Authorizer {
     private final Supplier<ClusterImage> images;
     private final Set<String> superUsers;
+    private final boolean allowsWithoutAcls;
+    private final ClientCertificates certificates;
     private final DecisionCache decisions = new DecisionCache();
 
     /** {@code superUsers} are principals, such as {@code User:admin}. */
-    public AclAuthorizer(Supplier<ClusterImage> images, Set<String> superUsers) {
+    public AclAuthorizer(
+            Supplier<ClusterImage> images,
+            Set<String> superUsers,
+            boolean allowsWithoutAcls,
+            ClientCertificates certificates) {
         this.images = images;
         this.superUsers = Set.copyOf(superUsers);
+        this.allowsWithoutAcls = allowsWithoutAcls;
+        this.certificates = certificates;
     }
 
     /** How ACLs name a caller. */
     public static String principal(Peer peer) {
         return peer.principal().equals(Peer.ANONYMOUS) ? AclTable.ANONYMOUS : AclTable.USER_PREFIX + peer.principal();
+    }
+
+    /** With the subject of the caller's certificate, if that is a second name. */
+    public static List<String> principals(Peer peer) {
+        return peer.subject().isEmpty()
+                ? List.of(principal(peer))
+                : List.of(principal(peer), AclTable.USER_PREFIX + peer.subject());
+    }
+
+    @Override
+    public boolean allowsWithoutAcls() {
+        return allowsWithoutAcls;
+    }
+
+    @Override
+    public ClientCertificates certificates() {
+        return certificates;
     }
 
     @Override
@@ -50,34 +78,49 @@ public final class AclAuthorizer implements Authorizer {
         }
         return switch (kind) {
             case CREATE_TOPIC -> allows(caller, AclOperation.ACL_OPERATION_CREATE, new Resource.Cluster());
+            case DELETE_TOPIC -> allows(caller, AclOperation.ACL_OPERATION_DELETE, new Resource.Cluster());
+            case ABORT_TRANSACTION ->
+                resource instanceof Resource.Cluster
+                        && allows(caller, AclOperation.ACL_OPERATION_CLUSTER_ACTION, resource);
             // A coordinator reads end offsets for its lag metrics.
             case LIST_OFFSETS ->
                 caller.listener().equals(Listener.NODE)
                         && caller.peer().principal().equals(Peer.NODE);
-            case INIT_PRODUCER ->
-                images.get()
-                        .security()
-                        .acls()
-                        .allowsAny(
-                                principal(caller.peer()),
-                                caller.peer().host(),
-                                AclResourceType.ACL_RESOURCE_TYPE_TOPIC,
-                                AclOperation.ACL_OPERATION_WRITE);
+            case INIT_PRODUCER -> mayWriteSomeTopic(caller.peer());
             default -> false;
         };
     }
 
+    private boolean mayWriteSomeTopic(Peer peer) {
+        ClusterImage image = images.get();
+        AclResourceType topic = AclResourceType.ACL_RESOURCE_TYPE_TOPIC;
+        return image.security().acls().allowsAny(principals(peer), peer.host(), topic, AclOperation.ACL_OPERATION_WRITE)
+                || isOpen(image, topic, "");
+    }
+
+    /** A node without metadata has no ACLs yet, which must not open everything. */
+    private boolean isOpen(ClusterImage image, AclResourceType type, String name) {
+        return allowsWithoutAcls
+                && image.version() > 0
+                && !image.security().acls().covers(type, name);
+    }
+
     @Override
     public boolean allows(Caller caller, AclOperation operation, Resource resource) {
-        String principal = principal(caller.peer());
-        if (superUsers.contains(principal)) {
+        List<String> principals = principals(caller.peer());
+        if (!Collections.disjoint(superUsers, principals)) {
             return true;
         }
         ClusterImage image = images.get();
         NamedResource named = NamedResource.of(resource, image);
         return named != null
-                && decisions.allows(
-                        image.security().acls(), principal, caller.peer().host(), named, operation);
+                && (decisions.allows(
+                                image.security().acls(),
+                                principals,
+                                caller.peer().host(),
+                                named,
+                                operation)
+                        || isOpen(image, named.type(), named.name()));
     }
 
     /** Clients give up after NOT_ALLOWED, so what this node cannot decide yet is refused with a retriable code. */

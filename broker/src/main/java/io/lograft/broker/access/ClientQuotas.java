@@ -1,6 +1,8 @@
 package io.lograft.broker.access;
 
+import com.google.protobuf.Message;
 import io.lograft.base.Clock;
+import io.lograft.base.Peer;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Listener;
 import io.lograft.broker.request.Pacer;
@@ -26,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 public final class ClientQuotas implements Quotas {
     /** What a caller may use at once after being idle, as time at its rate. */
     private static final long BURST_NS = 250_000_000;
+
+    /** The same for partitions that are created or deleted. It is Kafka's window. */
+    private static final long MUTATION_BURST_MS = 11_000;
 
     /** A caller that escapes its pauses by opening new connections is refused from this debt on. */
     private static final long REFUSAL_DEBT_NS = 30_000_000_000L;
@@ -67,12 +72,26 @@ public final class ClientQuotas implements Quotas {
         Bucket data = kind == RequestKind.FETCH || kind == RequestKind.SUBSCRIBE
                 ? bucket(quotas, caller, QuotaKey.CONSUMER_BYTE_RATE)
                 : bytes > 0 ? bucket(quotas, caller, QuotaKey.PRODUCER_BYTE_RATE) : null;
-        if (isFarOver(requests) || isFarOver(data)) {
+        Bucket mutations = kind == RequestKind.CREATE_TOPIC
+                        || kind == RequestKind.ADD_PARTITIONS
+                        || kind == RequestKind.DELETE_TOPIC
+                ? bucket(quotas, caller, QuotaKey.CONTROLLER_MUTATION_RATE)
+                : null;
+        if (isFarOver(requests) || isFarOver(data) || isFarOver(mutations)) {
             pause(caller, REFUSAL_PAUSE_MS);
             return false;
         }
         pause(caller, Math.max(take(requests, 1), take(data, bytes)));
         return true;
+    }
+
+    @Override
+    public void onCall(Caller caller, Message request) {
+        long partitions = PartitionMutations.of(request, images.get());
+        if (partitions > 0) {
+            Bucket bucket = bucket(applicable(caller), caller, QuotaKey.CONTROLLER_MUTATION_RATE);
+            pause(caller, take(bucket, partitions) - MUTATION_BURST_MS);
+        }
     }
 
     @Override
@@ -93,7 +112,7 @@ public final class ClientQuotas implements Quotas {
             return List.of();
         }
         List<QuotaRecord> found = new ArrayList<>(2);
-        for (String user : Arrays.asList(caller.peer().principal(), "", null)) {
+        for (String user : users(caller.peer())) {
             for (String clientId : Arrays.asList(caller.clientId(), "", null)) {
                 QuotaEntity.Builder entity = QuotaEntity.newBuilder();
                 if (user != null) {
@@ -111,6 +130,19 @@ public final class ClientQuotas implements Quotas {
         return found;
     }
 
+    /** The caller's names, the default user, and null for quotas without a user. Kafka spells the anonymous user in capitals. */
+    private static List<@Nullable String> users(Peer peer) {
+        String other = peer.principal().equals(Peer.ANONYMOUS) ? "ANONYMOUS" : peer.subject();
+        return other.isEmpty()
+                ? Arrays.asList(peer.principal(), "", null)
+                : Arrays.asList(other, peer.principal(), "", null);
+    }
+
+    /** Whose bucket it is: the user that the quota names, or the caller itself under a default. */
+    private static String owner(QuotaEntity entity, Peer peer) {
+        return !entity.getUser().isEmpty() ? entity.getUser() : peer.principal();
+    }
+
     private @Nullable Bucket bucket(List<QuotaRecord> quotas, Caller caller, QuotaKey key) {
         for (QuotaRecord quota : quotas) {
             double perSecond = key == QuotaKey.REQUEST_RATE
@@ -121,7 +153,7 @@ public final class ClientQuotas implements Quotas {
                         .substring(0, Math.min(caller.clientId().length(), CLIENT_ID_LENGTH_MAX));
                 Bucket own = new Bucket(
                         key,
-                        quota.getEntity().hasUser() ? caller.peer().principal() : null,
+                        quota.getEntity().hasUser() ? owner(quota.getEntity(), caller.peer()) : null,
                         quota.getEntity().hasClientId() ? clientId : null,
                         perSecond);
                 // Callers for which there is no room share one bucket for each limit.

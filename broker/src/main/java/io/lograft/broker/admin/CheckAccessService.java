@@ -2,9 +2,12 @@ package io.lograft.broker.admin;
 
 import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
 import io.lograft.base.Peer;
 import io.lograft.base.text.Values;
 import io.lograft.broker.access.AclAuthorizer;
+import io.lograft.broker.access.NamedResource;
+import io.lograft.broker.login.Logins;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Authorizer;
 import io.lograft.broker.request.Handler;
@@ -19,21 +22,62 @@ import io.lograft.proto.v1.AclOperation;
 import io.lograft.proto.v1.AclResourceType;
 import io.lograft.proto.v1.CheckAccessRequest;
 import io.lograft.proto.v1.CheckAccessResponse;
+import io.lograft.security.tls.CertificateNames;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Says how this node decides an operation now, and why. Thread-safe. */
 record CheckAccessService(MetadataView view, Authorizer authorizer)
         implements Handler<CheckAccessRequest, CheckAccessResponse> {
+    private static final String BY_CERTIFICATE = "certificate";
+
     @Override
     public void handle(CheckAccessRequest message, Request request, CallReply<CheckAccessResponse> reply) {
-        Peer peer = request.caller().peer();
-        Acl asked = AclFilters.normalized(Acl.newBuilder()
-                .setPrincipal(message.getPrincipal().isEmpty() ? AclAuthorizer.principal(peer) : message.getPrincipal())
-                .setHost(message.getHost().isEmpty() ? peer.host() : message.getHost())
-                .build());
-        CheckAccessResponse.Builder response = CheckAccessResponse.newBuilder()
-                .setPrincipal(asked.getPrincipal())
-                .setHost(asked.getHost());
+        CheckAccessResponse.Builder response = CheckAccessResponse.newBuilder();
+        try {
+            Peer asked = asked(message, request.caller().peer());
+            List<String> principals = AclAuthorizer.principals(asked);
+            response.setPrincipal(principals.get(0))
+                    .setSubject(asked.subject())
+                    .setHost(
+                            message.getHost().isEmpty()
+                                    ? request.caller().peer().host()
+                                    : AclFilters.address(message.getHost()).orElse(message.getHost()));
+            decide(message, principals, response);
+        } catch (LograftException refused) {
+            response.setError(Messages.error(refused.code(), String.valueOf(refused.getMessage())));
+        }
+        reply.reply(response.build());
+    }
+
+    /** Only its names count. */
+    private Peer asked(CheckAccessRequest message, Peer caller) {
+        String principal = message.getPrincipal();
+        boolean byCertificate = !message.getCertificateChain().isEmpty();
+        if (byCertificate && principal.equals(BY_CERTIFICATE)) {
+            return Logins.ofCertificate(authorizer
+                            .certificates()
+                            .verify(message.getCertificateChain().toByteArray()))
+                    .at("", "");
+        }
+        if (byCertificate || !(principal.isEmpty() || principal.startsWith(AclTable.USER_PREFIX))) {
+            throw new LograftException(
+                    ErrorCode.INVALID_REQUEST,
+                    "the principal is " + Values.shown(principal) + "; write "
+                            + (byCertificate ? BY_CERTIFICATE : "User:NAME"));
+        }
+        if (principal.isEmpty()) {
+            return caller;
+        }
+        if (principal.equalsIgnoreCase(AclTable.ANONYMOUS)) {
+            return new Peer("", Peer.ANONYMOUS);
+        }
+        CertificateNames.Names names =
+                authorizer.certificates().names().ofName(principal.substring(AclTable.USER_PREFIX.length()));
+        return new Peer("", names.user(), "", names.subject());
+    }
+
+    private void decide(CheckAccessRequest message, List<String> principals, CheckAccessResponse.Builder response) {
         ClusterImage image = view.image();
         String problem = problem(message);
         if (problem != null) {
@@ -42,43 +86,45 @@ record CheckAccessService(MetadataView view, Authorizer authorizer)
             response.setError(Messages.error(ErrorCode.NOT_READY, "the node has no metadata yet; retry"));
         } else if (!authorizer.enforcesAcls()) {
             response.setAllowed(true).setReason(AccessReason.ACCESS_REASON_ACLS_DISABLED);
-        } else if (authorizer.isSuperUser(asked.getPrincipal())) {
+        } else if (principals.stream().anyMatch(authorizer::isSuperUser)) {
             response.setAllowed(true).setReason(AccessReason.ACCESS_REASON_SUPER_USER);
         } else {
-            Acl deciding = decide(image.security().acls(), asked, message);
-            response.setAllowed(AclTable.allows(deciding))
-                    .setReason(deciding == null ? AccessReason.ACCESS_REASON_NO_ACL : AccessReason.ACCESS_REASON_ACL);
-            if (deciding != null) {
-                response.setAcl(deciding);
-            }
+            response.mergeFrom(decideByAcls(image.security().acls(), message, principals, response.getHost()));
         }
-        reply.reply(response.build());
     }
 
-    private static @Nullable Acl decide(AclTable acls, Acl asked, CheckAccessRequest message) {
-        Acl ofCluster = acls.decide(
-                asked.getPrincipal(),
-                asked.getHost(),
-                AclResourceType.ACL_RESOURCE_TYPE_CLUSTER,
-                AclTable.CLUSTER_NAME,
-                message.getOperation());
-        boolean createsAnyTopic = AclTable.allows(ofCluster)
-                && message.getOperation() == AclOperation.ACL_OPERATION_CREATE
-                && message.getResourceType() == AclResourceType.ACL_RESOURCE_TYPE_TOPIC;
-        return createsAnyTopic || message.getResourceType() == AclResourceType.ACL_RESOURCE_TYPE_CLUSTER
+    /** Create and Delete on the cluster cover all topics. */
+    private CheckAccessResponse decideByAcls(
+            AclTable acls, CheckAccessRequest message, List<String> principals, String host) {
+        AclOperation operation = message.getOperation();
+        AclResourceType type = message.getResourceType();
+        NamedResource cluster = new NamedResource(AclResourceType.ACL_RESOURCE_TYPE_CLUSTER, AclTable.CLUSTER_NAME);
+        CheckAccessResponse ofCluster = decideByAcls(acls, cluster, operation, principals, host);
+        boolean anyTopic = ofCluster.getAllowed()
+                && type == AclResourceType.ACL_RESOURCE_TYPE_TOPIC
+                && (operation == AclOperation.ACL_OPERATION_CREATE || operation == AclOperation.ACL_OPERATION_DELETE);
+        return anyTopic || type == cluster.type()
                 ? ofCluster
-                : acls.decide(
-                        asked.getPrincipal(),
-                        asked.getHost(),
-                        message.getResourceType(),
-                        message.getResourceName(),
-                        message.getOperation());
+                : decideByAcls(acls, new NamedResource(type, message.getResourceName()), operation, principals, host);
+    }
+
+    private CheckAccessResponse decideByAcls(
+            AclTable acls, NamedResource resource, AclOperation operation, List<String> principals, String host) {
+        CheckAccessResponse.Builder decision = CheckAccessResponse.newBuilder();
+        Acl deciding = acls.decide(principals, host, resource.type(), resource.name(), operation);
+        if (deciding != null) {
+            return decision.setAllowed(AclTable.allows(deciding))
+                    .setReason(AccessReason.ACCESS_REASON_ACL)
+                    .setAcl(deciding)
+                    .build();
+        }
+        boolean open = authorizer.allowsWithoutAcls() && !acls.covers(resource.type(), resource.name());
+        return decision.setAllowed(open)
+                .setReason(open ? AccessReason.ACCESS_REASON_OPEN_RESOURCE : AccessReason.ACCESS_REASON_NO_ACL)
+                .build();
     }
 
     private static @Nullable String problem(CheckAccessRequest message) {
-        if (!message.getPrincipal().isEmpty() && !message.getPrincipal().startsWith(AclTable.USER_PREFIX)) {
-            return "the principal is " + Values.shown(message.getPrincipal()) + "; write User:NAME";
-        }
         if (!message.getHost().isEmpty()
                 && !message.getHost().equals(AclTable.WILDCARD)
                 && AclFilters.address(message.getHost()).isEmpty()) {

@@ -17,6 +17,7 @@ import io.lograft.broker.request.Request;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.metadata.image.AclFilters;
+import io.lograft.metadata.image.AclTable;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.SecurityImage;
@@ -27,10 +28,12 @@ import io.lograft.proto.internal.v1.UserChange;
 import io.lograft.proto.metadata.v1.QuotaRecord;
 import io.lograft.proto.metadata.v1.UserRecord;
 import io.lograft.proto.v1.Acl;
+import io.lograft.proto.v1.AlterQuotaRequest;
 import io.lograft.proto.v1.AlterQuotaResponse;
 import io.lograft.proto.v1.AlterUserRequest;
 import io.lograft.proto.v1.AlterUserResponse;
 import io.lograft.proto.v1.CheckAccessResponse;
+import io.lograft.proto.v1.CreateAclsRequest;
 import io.lograft.proto.v1.CreateAclsResponse;
 import io.lograft.proto.v1.CredentialInfo;
 import io.lograft.proto.v1.DeleteAclsResponse;
@@ -43,8 +46,10 @@ import io.lograft.proto.v1.Quota;
 import io.lograft.proto.v1.User;
 import io.lograft.security.Secrets;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The table of calls about users, ACLs and quotas. */
 public final class SecurityCalls {
@@ -85,14 +90,7 @@ public final class SecurityCalls {
                         RequestKind.CREATE_ACLS,
                         request -> Resource.cluster(),
                         CreateAclsResponse::getError,
-                        forward(
-                                ControlRequest.Builder::setCreateAcls,
-                                answer -> answer.getCreateAcls().toBuilder()
-                                        .setEnforced(authorizer.enforcesAcls())
-                                        .build(),
-                                error -> CreateAclsResponse.newBuilder()
-                                        .setError(error)
-                                        .build())),
+                        this::createAcls),
                 new Call<>(
                         Rpc.DELETE_ACLS,
                         RequestKind.DELETE_ACLS,
@@ -124,18 +122,51 @@ public final class SecurityCalls {
                         RequestKind.ALTER_QUOTA,
                         request -> Resource.cluster(),
                         AlterQuotaResponse::getError,
-                        forward(
-                                ControlRequest.Builder::setAlterQuota,
-                                answer -> AlterQuotaResponse.getDefaultInstance(),
-                                error -> AlterQuotaResponse.newBuilder()
-                                        .setError(error)
-                                        .build())),
+                        this::alterQuota),
                 new Call<>(
                         Rpc.LIST_QUOTAS,
                         RequestKind.LIST_QUOTAS,
                         request -> Resource.cluster(),
                         ListQuotasResponse::getError,
                         read((security, request) -> quotas(security))));
+    }
+
+    private void createAcls(CreateAclsRequest message, Request request, CallReply<CreateAclsResponse> reply) {
+        Function<Error, CreateAclsResponse> refusal =
+                error -> CreateAclsResponse.newBuilder().setError(error).build();
+        Handler<CreateAclsRequest, CreateAclsResponse> forward = forward(
+                ControlRequest.Builder::setCreateAcls,
+                answer -> answer.getCreateAcls().toBuilder()
+                        .setEnforced(authorizer.enforcesAcls())
+                        .build(),
+                refusal);
+        Stream<String> users = message.getAclsList().stream()
+                .map(Acl::getPrincipal)
+                .filter(principal -> principal.startsWith(AclTable.USER_PREFIX))
+                .map(principal -> principal.substring(AclTable.USER_PREFIX.length()));
+        impossibleUser(users)
+                .ifPresentOrElse(
+                        error -> reply.reply(refusal.apply(error)), () -> forward.handle(message, request, reply));
+    }
+
+    private void alterQuota(AlterQuotaRequest message, Request request, CallReply<AlterQuotaResponse> reply) {
+        Function<Error, AlterQuotaResponse> refusal =
+                error -> AlterQuotaResponse.newBuilder().setError(error).build();
+        Handler<AlterQuotaRequest, AlterQuotaResponse> forward = forward(
+                ControlRequest.Builder::setAlterQuota, answer -> AlterQuotaResponse.getDefaultInstance(), refusal);
+        impossibleUser(Stream.of(message.getEntity().getUser()).filter(user -> message.getSetCount() > 0))
+                .ifPresentOrElse(
+                        error -> reply.reply(refusal.apply(error)), () -> forward.handle(message, request, reply));
+    }
+
+    /** Only a node knows how it names certificates. The controller refuses names that are too long. */
+    private Optional<Error> impossibleUser(Stream<String> users) {
+        return users.distinct()
+                .filter(user -> user.length() <= AclTable.USER_LENGTH_MAX)
+                .filter(user -> !view.image().security().users().containsKey(user))
+                .flatMap(user -> authorizer.certificates().mismatch(user).stream())
+                .findFirst()
+                .map(why -> Messages.error(ErrorCode.INVALID_REQUEST, "the user " + why));
     }
 
     private void alterUser(AlterUserRequest message, Request request, CallReply<AlterUserResponse> reply) {

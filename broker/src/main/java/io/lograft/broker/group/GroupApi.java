@@ -30,6 +30,7 @@ import io.lograft.dataplane.api.group.MemberResult;
 import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.dataplane.api.group.Subscriber;
+import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.FindCoordinatorResponse;
 import java.util.List;
@@ -42,13 +43,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Requests for the groups that this node coordinates. Thread-safe. */
 public final class GroupApi {
+    /** Separates a subscriber's two names in the stored principal. No login has it in its name. */
+    private static final String BEFORE_SUBJECT = "\0";
+
     private final RequestChain chain;
+    private final MetadataView view;
     private final GroupCoordinator coordinator;
     private final GroupMessages messages;
     private final CoordinatorHints hints;
 
     public GroupApi(RequestChain chain, GroupCoordinator coordinator, MetadataView view) {
         this.chain = chain;
+        this.view = view;
         this.coordinator = coordinator;
         this.messages = new GroupMessages(view::image);
         this.hints = new CoordinatorHints(view::image);
@@ -107,16 +113,25 @@ public final class GroupApi {
 
     /** Whose rights limit this caller's patterns. */
     public Subscriber subscriber(Caller caller) {
-        return chain.authorizer().enforcesAcls()
-                ? new Subscriber(caller.peer().principal(), caller.peer().host())
-                : Subscriber.UNRESTRICTED;
+        if (!chain.authorizer().enforcesAcls()) {
+            return Subscriber.UNRESTRICTED;
+        }
+        Peer peer = caller.peer();
+        boolean both = !peer.subject().isEmpty() && view.image().level().number() >= FeatureLevel.CERTIFICATE_SUBJECTS;
+        return new Subscriber(
+                both ? peer.principal() + BEFORE_SUBJECT + peer.subject() : peer.principal(), peer.host());
+    }
+
+    private static Peer peer(Subscriber subscriber) {
+        String[] names = subscriber.principal().split(BEFORE_SUBJECT, 2);
+        return new Peer(subscriber.host() + ":0", names[0], "", names.length == 2 ? names[1] : "");
     }
 
     /** Matches the patterns of all members again. */
     public void onAccessChange() {
         coordinator.restrictPatterns((subscriber, topic) -> chain.authorizer()
                 .allows(
-                        new Caller(new Peer(subscriber.host() + ":0", subscriber.principal()), Listener.DEFAULT, ""),
+                        new Caller(peer(subscriber), Listener.DEFAULT, ""),
                         RequestKind.JOIN_GROUP,
                         new Resource.Topic(topic)));
     }

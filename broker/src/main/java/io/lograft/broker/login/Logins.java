@@ -13,6 +13,7 @@ import io.lograft.proto.v1.ScramMechanism;
 import io.lograft.security.Secrets;
 import io.lograft.security.scram.ScramExchange;
 import io.lograft.security.scram.ScramHash;
+import io.lograft.security.tls.CertificateNames;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -75,31 +76,45 @@ public final class Logins {
 
     /** Whether the connection may do without SASL or a header. */
     public boolean admitsWithoutCredentials(Transport from) {
-        return from.certificateUser() != null || anonymousAllowed || !from.encrypted();
+        return from.certificate() != null || anonymousAllowed || !from.encrypted();
     }
 
     /** For a caller that sends no credentials: its certificate's user, or anonymous. Throws instead of failing a future. */
     public Login implicit(Transport from) {
-        String user = from.certificateUser();
-        if (user == null && admitsWithoutCredentials(from)) {
+        CertificateNames.Names names = from.certificate();
+        if (names == null && admitsWithoutCredentials(from)) {
             return Login.ANONYMOUS;
         }
-        if (user == null || !isName(user)) {
-            LograftException refusal = refused(
-                    user == null
-                            ? "this cluster requires a login, and the client sent no credentials; give a user and password, a token or a client certificate"
-                            : "the certificate's name " + Values.shown(user)
-                                    + " cannot be a user's; issue one with another common name");
-            audit.onLogin(from.peer(""), user == null ? "none" : "certificate", refusal.getMessage());
+        try {
+            if (names == null) {
+                throw refused(
+                        "this cluster requires a login, and the client sent no credentials; give a user and password, a token or a client certificate");
+            }
+            Login login = ofCertificate(names);
+            audit.onLogin(login.at(from.address(), ""), "certificate", null);
+            return login;
+        } catch (LograftException refusal) {
+            audit.onLogin(from.peer(""), names == null ? "none" : "certificate", refusal.getMessage());
             throw refusal;
         }
-        audit.onLogin(from.peer(user), "certificate", null);
-        return Login.of(user);
+    }
+
+    /** The login of a verified certificate; a {@link LograftException} if its name cannot be a user's. */
+    public static Login ofCertificate(CertificateNames.Names names) {
+        if (names.user().isEmpty()) {
+            throw refused("the certificate's subject gives no name; check it, and ssl.principal.mapping.rules");
+        }
+        if (!isName(names.user())) {
+            throw refused("the certificate's name " + Values.shown(names.user())
+                    + " cannot be a user's; issue one with another common name");
+        }
+        return new Login(names.user(), Long.MAX_VALUE, null, names.subject());
     }
 
     private static boolean isName(String user) {
         return !user.isEmpty()
-                && user.length() <= NAME_LENGTH_MAX
+                && user.length() <= AclTable.USER_LENGTH_MAX
+                && user.indexOf('\0') < 0
                 && !user.equals(AclTable.WILDCARD)
                 && !user.equalsIgnoreCase(Peer.ANONYMOUS);
     }

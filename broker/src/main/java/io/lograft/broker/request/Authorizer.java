@@ -22,6 +22,16 @@ public interface Authorizer {
         return false;
     }
 
+    /** Whether everyone may use a resource to which no ACL applies. */
+    default boolean allowsWithoutAcls() {
+        return false;
+    }
+
+    /** How this node verifies and names client certificates. */
+    default ClientCertificates certificates() {
+        return ClientCertificates.NONE;
+    }
+
     /** What to tell a caller that is not allowed. */
     default Refusal refusal(Caller caller, RequestKind kind, Resource resource) {
         return new Refusal(

@@ -77,6 +77,7 @@ public record RequestChain(
             audited.fail(refusal.code(), refusal.message());
             return;
         }
+        quotas.onCall(caller, message);
         call.handler().handle(message, request, audited);
     }
 }

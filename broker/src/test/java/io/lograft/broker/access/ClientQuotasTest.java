@@ -1,6 +1,7 @@
 package io.lograft.broker.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.Peer;
@@ -15,6 +16,7 @@ import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.metadata.v1.QuotaLimit;
 import io.lograft.proto.metadata.v1.QuotaRecord;
 import io.lograft.proto.metadata.v1.SecurityRecord;
+import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.QuotaEntity;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -106,5 +108,36 @@ class ClientQuotasTest {
         quotas.onFetched(caller("alice", ""), 1_000);
 
         assertEquals(750, pauseMs);
+    }
+
+    @Test
+    void aQuotaMayNameACertificatesSubjectOrKafkasAnonymousUser() {
+        limit(QuotaEntity.newBuilder().setUser("intern"), QuotaKey.PRODUCER_BYTE_RATE, 500);
+        limit(QuotaEntity.newBuilder().setUser("CN=intern,O=Example"), QuotaKey.PRODUCER_BYTE_RATE, 1_000);
+        limit(QuotaEntity.newBuilder().setUser("ANONYMOUS"), QuotaKey.PRODUCER_BYTE_RATE, 2_000);
+        Peer intern = new Peer("/10.0.0.1:1", "intern", "", "CN=intern,O=Example");
+
+        assertTrue(quotas.admit(
+                new Caller(intern, Listener.DEFAULT, "", delayMs -> pauseMs = delayMs), RequestKind.PRODUCE, 1_000));
+
+        assertEquals(750, pauseMs);
+        assertEquals(1_750, pauseAfter("intern", "", 1_000));
+        assertEquals(250, pauseAfter(Peer.ANONYMOUS, "", 1_000));
+    }
+
+    @Test
+    void creatingPartitionsBeyondTheBurstPausesAndThenRefuses() {
+        limit(QuotaEntity.newBuilder().setUser("alice"), QuotaKey.CONTROLLER_MUTATION_RATE, 1);
+        CreateTopicRequest ten =
+                CreateTopicRequest.newBuilder().setName("t").setPartitions(10).build();
+
+        quotas.onCall(caller("alice", ""), ten);
+        assertEquals(0, pauseMs);
+        quotas.onCall(caller("alice", ""), ten);
+        assertEquals(8_750, pauseMs);
+        quotas.onCall(caller("alice", ""), ten.toBuilder().setPartitions(20).build());
+
+        assertFalse(quotas.admit(caller("alice", ""), RequestKind.CREATE_TOPIC, 0));
+        assertEquals(0, pauseAfter("alice", "", 1_000));
     }
 }

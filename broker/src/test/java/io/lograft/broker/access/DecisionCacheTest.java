@@ -10,6 +10,7 @@ import io.lograft.proto.v1.AclOperation;
 import io.lograft.proto.v1.AclPatternType;
 import io.lograft.proto.v1.AclPermission;
 import io.lograft.proto.v1.AclResourceType;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class DecisionCacheTest {
@@ -33,20 +34,21 @@ final class DecisionCacheTest {
 
     @Test
     void aDecisionHoldsOnlyForItsQuestionAndTable() {
-        assertTrue(cache.allows(table, "User:alice", "10.0.0.1", topic("orders"), WRITE));
-        assertFalse(cache.allows(table, "User:bob", "10.0.0.1", topic("orders"), WRITE));
-        assertFalse(cache.allows(table, "User:alice", "10.0.0.2", topic("orders"), WRITE));
-        assertFalse(cache.allows(table, "User:alice", "10.0.0.1", topic("payments"), WRITE));
-        assertFalse(cache.allows(table, "User:alice", "10.0.0.1", topic("orders"), AclOperation.ACL_OPERATION_READ));
-        assertFalse(cache.allows(table.minus(GRANT), "User:alice", "10.0.0.1", topic("orders"), WRITE));
+        assertTrue(cache.allows(table, List.of("User:alice"), "10.0.0.1", topic("orders"), WRITE));
+        assertFalse(cache.allows(table, List.of("User:bob"), "10.0.0.1", topic("orders"), WRITE));
+        assertFalse(cache.allows(table, List.of("User:alice"), "10.0.0.2", topic("orders"), WRITE));
+        assertFalse(cache.allows(table, List.of("User:alice"), "10.0.0.1", topic("payments"), WRITE));
+        assertFalse(cache.allows(
+                table, List.of("User:alice"), "10.0.0.1", topic("orders"), AclOperation.ACL_OPERATION_READ));
+        assertFalse(cache.allows(table.minus(GRANT), List.of("User:alice"), "10.0.0.1", topic("orders"), WRITE));
     }
 
     @Test
     void clientsCannotGrowIt() {
-        cache.allows(table, "User:bob", "10.0.0.1", topic("x".repeat(1_000)), WRITE);
+        cache.allows(table, List.of("User:bob"), "10.0.0.1", topic("x".repeat(1_000)), WRITE);
         assertEquals(0, cache.size());
         for (int i = 0; i <= DecisionCache.ENTRIES_MAX; i++) {
-            cache.allows(table, "User:bob", "10.0.0.1", topic("t" + i), WRITE);
+            cache.allows(table, List.of("User:bob"), "10.0.0.1", topic("t" + i), WRITE);
         }
         assertEquals(1, cache.size());
     }

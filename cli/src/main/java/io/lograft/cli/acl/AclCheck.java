@@ -103,6 +103,7 @@ public final class AclCheck implements Callable<Integer> {
             case ACCESS_REASON_ACL -> "by the ACL: " + AclText.sentence(decision.getAcl());
             case ACCESS_REASON_SUPER_USER -> "the user is in super.users";
             case ACCESS_REASON_ACLS_DISABLED -> "ACLs are not enforced";
+            case ACCESS_REASON_OPEN_RESOURCE -> "the resource has no ACL, and allow.everyone.if.no.acl.found is set";
             case ACCESS_REASON_NO_ACL -> "no ACL allows it; `lograft acl grant` adds one";
             case ACCESS_REASON_UNSPECIFIED, UNRECOGNIZED -> "the node gave a reason that this version does not know";
         };

@@ -55,6 +55,7 @@ final class Operations implements ITypeConverter<AclOperation>, Iterable<String>
             default ->
                 List.of(
                         "create",
+                        "delete",
                         "alter",
                         "describe",
                         "describe-configs",

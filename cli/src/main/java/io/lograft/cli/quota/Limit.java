@@ -9,7 +9,9 @@ enum Limit {
     FETCH("consumer_byte_rate", "fetchRate"),
     REQUESTS("request_rate", "requestRate"),
     /** Set by Kafka's tools. */
-    PERCENTAGE("request_percentage", "requestPercentage");
+    PERCENTAGE("request_percentage", "requestPercentage"),
+    /** Set by Kafka's tools. */
+    MUTATIONS("controller_mutation_rate", "controllerMutationRate");
 
     private final String key;
     private final String field;
@@ -37,6 +39,7 @@ enum Limit {
         return switch (this) {
             case PRODUCE, FETCH -> ByteCount.text((long) value) + "/s";
             case REQUESTS -> number(value) + "/s";
+            case MUTATIONS -> number(value) + " partitions/s";
             case PERCENTAGE -> number(value) + "%";
         };
     }

@@ -13,6 +13,8 @@ import io.lograft.proto.v1.QuotaEntity;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,7 +61,10 @@ public final class QuotaList implements Callable<Integer> {
                     clientId(quota),
                     text(quota, Limit.PRODUCE),
                     text(quota, Limit.FETCH),
-                    (text(quota, Limit.REQUESTS) + " " + text(quota, Limit.PERCENTAGE)).strip()));
+                    Stream.of(Limit.REQUESTS, Limit.PERCENTAGE, Limit.MUTATIONS)
+                            .map(limit -> text(quota, limit))
+                            .filter(text -> !text.isEmpty())
+                            .collect(Collectors.joining(" "))));
             table.print(System.out);
         }
         return ExitCode.DONE;

@@ -9,10 +9,13 @@ public interface Login {
     /** The caller, as {@code User:NAME}. */
     String principal();
 
-    /** Whether it logged in with a password rather than a token. */
+    /** The subject of its certificate, if ACLs may name that as well; otherwise empty. */
+    String subject();
+
+    /** Whether it logged in with a password rather than a token or a certificate. */
     boolean hasPassword();
 
-    /** The settings with which to call another service as this caller. */
+    /** The settings with which to call another service as this caller, which a certificate does not allow. */
     ClientSecurity security();
 
     /** Those of the rights that the caller lacks. The answer may be half a second old. */

@@ -1,5 +1,8 @@
 package io.lograft.cli.service;
 
+import io.lograft.base.LograftException;
+import io.lograft.cli.service.SecurityCalls.Caller;
+import io.lograft.proto.v1.CheckAccessResponse;
 import io.lograft.security.ClientSecurity;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,11 +16,16 @@ import org.jspecify.annotations.Nullable;
 public final class Logins implements AutoCloseable {
     private static final Pattern AUTHORIZATION = Pattern.compile("(?i)(Basic|Bearer) +([\\w.~+/=-]+)");
 
+    private static final String BASIC = "Basic ";
+
+    private final Map<String, String> client;
     private final ClientSecurity trust;
     private final SecurityCalls calls;
+    private @Nullable SecurityCalls ownCalls;
 
-    /** Takes the service's Kafka client properties, of which it uses only the servers and the trusted certificates. */
+    /** Takes the service's Kafka client properties. Its own login is used only to check certificates. */
     public Logins(Map<String, String> client) {
+        this.client = Map.copyOf(client);
         // With the service's own certificate, a header that a node ignored would give the caller the service's rights.
         Map<String, String> anonymous = new HashMap<>(client);
         anonymous.keySet().removeIf(name -> !name.matches("ssl\\.(truststore|ca|endpoint)\\..*"));
@@ -31,43 +39,81 @@ public final class Logins implements AutoCloseable {
         return !client.getOrDefault("security.protocol", "PLAINTEXT").strip().equalsIgnoreCase("PLAINTEXT");
     }
 
-    /** Takes a request's {@code Authorization} header, and throws {@link AccessFailure} unless the cluster accepts it. */
-    public Login check(@Nullable String header) {
+    /**
+     * Throws {@link AccessFailure} unless the cluster accepts the caller. A header overrides a certificate.
+     *
+     * @param header the request's {@code Authorization}
+     * @param certificateChain what the caller has presented in the handshake, unverified and encoded; empty if nothing
+     */
+    public Login check(@Nullable String header, byte[] certificateChain) {
+        if (header == null && certificateChain.length > 0) {
+            return Checked.of(ownCalls(), Caller.withCertificate(certificateChain), trust);
+        }
         Matcher parts = AUTHORIZATION.matcher(header == null ? "" : header.strip());
         if (!parts.matches()) {
             throw new AccessFailure(
                     AccessFailure.Kind.UNAUTHENTICATED,
-                    "this service requires a login; send a user and password (Basic) or a token (Bearer)."
-                            + " A client certificate cannot be passed on to the cluster");
+                    "this service requires a login; send a user and password (Basic) or a token (Bearer),"
+                            + " or present a client certificate");
         }
-        boolean password = parts.group(1).equalsIgnoreCase("Basic");
-        String authorization = (password ? "Basic " : "Bearer ") + parts.group(2);
-        String principal = calls.principal(authorization);
-        return new Login() {
-            @Override
-            public String principal() {
-                return principal;
-            }
+        String scheme = parts.group(1).equalsIgnoreCase("Basic") ? BASIC : "Bearer ";
+        return Checked.of(calls, Caller.withHeader(scheme + parts.group(2)), trust);
+    }
 
-            @Override
-            public boolean hasPassword() {
-                return password;
+    /** A certificate cannot be passed on, so the service asks about it with its own login. */
+    private synchronized SecurityCalls ownCalls() {
+        try {
+            if (ownCalls == null) {
+                ownCalls = new SecurityCalls(
+                        client.getOrDefault("bootstrap.servers", ""), ClientSecurity.fromProperties(client));
             }
-
-            @Override
-            public ClientSecurity security() {
-                return trust.withCredentials(() -> authorization);
-            }
-
-            @Override
-            public List<Right> lacking(Collection<Right> rights) {
-                return calls.lacking(authorization, "", rights);
-            }
-        };
+            return ownCalls;
+        } catch (LograftException unusable) {
+            throw new AccessFailure(
+                    AccessFailure.Kind.UNAUTHENTICATED,
+                    "this service cannot check certificates with its own login (" + unusable.getMessage()
+                            + "); send a password or a token");
+        }
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         calls.close();
+        if (ownCalls != null) {
+            ownCalls.close();
+        }
+    }
+
+    private record Checked(SecurityCalls calls, Caller caller, ClientSecurity trust, String principal, String subject)
+            implements Login {
+        static Login of(SecurityCalls calls, Caller caller, ClientSecurity trust) {
+            CheckAccessResponse names = calls.identify(caller);
+            return new Checked(calls, caller, trust, names.getPrincipal(), names.getSubject());
+        }
+
+        @Override
+        public boolean hasPassword() {
+            return caller.authorization().startsWith(BASIC);
+        }
+
+        @Override
+        public ClientSecurity security() {
+            if (caller.authorization().isEmpty()) {
+                throw new AccessFailure(
+                        AccessFailure.Kind.DENIED,
+                        "not allowed: a client certificate cannot be passed on to another service; call that service directly, or send a password or a token");
+            }
+            return trust.withCredentials(caller::authorization);
+        }
+
+        @Override
+        public List<Right> lacking(Collection<Right> rights) {
+            return calls.lacking(caller, rights);
+        }
+
+        @Override
+        public String toString() {
+            return principal;
+        }
     }
 }

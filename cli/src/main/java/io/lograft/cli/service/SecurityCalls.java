@@ -1,5 +1,6 @@
 package io.lograft.cli.service;
 
+import com.google.protobuf.ByteString;
 import io.lograft.base.Address;
 import io.lograft.base.CallHandler;
 import io.lograft.base.CallType;
@@ -15,6 +16,7 @@ import io.lograft.client.grpc.GrpcNet;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.client.grpc.NettyLoops;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.CheckAccessRequest;
 import io.lograft.proto.v1.CheckAccessResponse;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.ListUsersRequest;
@@ -53,6 +55,17 @@ public final class SecurityCalls implements AutoCloseable {
     /** {@code authorization} is empty for the login of the connection. */
     private record Question(String authorization, Object request) {}
 
+    /** Whom a check is about: the sender of the header, or else the principal or the certificate that the service names. */
+    record Caller(String authorization, String principal, ByteString certificateChain) {
+        static Caller withHeader(String authorization) {
+            return new Caller(authorization, "", ByteString.EMPTY);
+        }
+
+        static Caller withCertificate(byte[] chain) {
+            return new Caller("", "certificate", ByteString.copyFrom(chain));
+        }
+    }
+
     public SecurityCalls(String bootstrapServers, ClientSecurity security) {
         nodes = ConnectionOptions.addresses(bootstrapServers);
         loops = new NettyLoops("access", 1, new SystemClock(), LOG::error);
@@ -61,7 +74,7 @@ public final class SecurityCalls implements AutoCloseable {
 
     /** Those of the rights that the principal lacks. Needs Describe on the cluster. */
     public List<Right> lacking(String principal, Collection<Right> rights) {
-        return lacking("", principal, rights);
+        return lacking(new Caller("", principal, ByteString.EMPTY), rights);
     }
 
     /** Whether the principal is a user with a password. Needs Describe on the cluster. */
@@ -72,17 +85,18 @@ public final class SecurityCalls implements AutoCloseable {
                 .anyMatch(user -> principal.equals("User:" + user.getName()));
     }
 
-    String principal(String authorization) {
-        return await(check(authorization, "", Right.ALTER_CLUSTER)).getPrincipal();
+    /** The response has the caller's names. */
+    CheckAccessResponse identify(Caller caller) {
+        return await(check(caller, Right.ALTER_CLUSTER));
     }
 
-    List<Right> lacking(String authorization, String principal, Collection<Right> rights) {
+    List<Right> lacking(Caller caller, Collection<Right> rights) {
         List<Right> all = List.copyOf(rights);
         List<Right> lacking = new ArrayList<>();
         for (int start = 0; start < all.size(); start += CONCURRENT_MAX) {
             List<CompletableFuture<CheckAccessResponse>> checks =
                     all.subList(start, Math.min(all.size(), start + CONCURRENT_MAX)).stream()
-                            .map(right -> check(authorization, principal, right))
+                            .map(right -> check(caller, right))
                             .toList();
             for (int i = 0; i < checks.size(); i++) {
                 if (!await(checks.get(i)).getAllowed()) {
@@ -93,8 +107,11 @@ public final class SecurityCalls implements AutoCloseable {
         return lacking;
     }
 
-    private CompletableFuture<CheckAccessResponse> check(String authorization, String principal, Right right) {
-        return ask(authorization, Rpc.CHECK_ACCESS, right.request(principal), CheckAccessResponse::getError);
+    private CompletableFuture<CheckAccessResponse> check(Caller caller, Right right) {
+        CheckAccessRequest request = right.request(caller.principal()).toBuilder()
+                .setCertificateChain(caller.certificateChain())
+                .build();
+        return ask(caller.authorization(), Rpc.CHECK_ACCESS, request, CheckAccessResponse::getError);
     }
 
     @SuppressWarnings("unchecked") // A request's type determines that of its response.

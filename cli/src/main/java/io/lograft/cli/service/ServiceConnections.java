@@ -55,7 +55,7 @@ public final class ServiceConnections {
     /** What to do about the status 401. */
     public String loginAdvice(URI url) {
         if (credentials == null) {
-            return "give --command-config FILE with a password or a token; a client certificate is not enough";
+            return "give --command-config FILE with a password, a token or a client certificate that the cluster trusts";
         }
         return isPrivate(url)
                 ? "check the user and password, or the token, in --command-config"

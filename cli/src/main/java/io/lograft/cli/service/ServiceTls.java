@@ -23,7 +23,9 @@ public final class ServiceTls {
     public static final String KEY = "tls.key";
     public static final String PASSWORD_FILE = "tls.password.file";
 
+    public static final String KEY_PASSWORD_FILE = "tls.key.password.file";
     private static final String CA = "tls.ca";
+    private static final String CA_PASSWORD_FILE = "tls.ca.password.file";
     private static final Logger LOG = LogManager.getLogger(ServiceTls.class);
 
     private ServiceTls() {}
@@ -43,9 +45,9 @@ public final class ServiceTls {
             return Optional.empty();
         }
         Tls tls = Tls.load(new TlsFiles(
-                settings.containsKey(CA) ? file(settings, CA) : clusterCa(settings),
-                file(settings, CERTIFICATE),
-                file(settings, KEY)));
+                settings.containsKey(CA) ? file(settings, CA, CA_PASSWORD_FILE) : clusterCa(settings),
+                file(settings, CERTIFICATE, PASSWORD_FILE),
+                file(settings, KEY, PASSWORD_FILE)));
         Thread reloader = new Thread(() -> reload(tls), "tls-reload");
         reloader.setDaemon(true);
         reloader.start();
@@ -65,22 +67,27 @@ public final class ServiceTls {
                         .withPassword(() -> settings.getOrDefault("ssl.truststore.password", ""));
     }
 
-    private static @Nullable KeyFile file(Map<String, String> settings, String name) {
+    private static @Nullable KeyFile file(Map<String, String> settings, String name, String passwordName) {
         String path = settings.get(name);
-        String passwordFile = settings.get(PASSWORD_FILE);
         return path == null
                 ? null
                 : KeyFile.of(Path.of(path.strip()))
-                        .withPassword(() -> passwordFile == null ? "" : password(passwordFile));
+                        .withPassword(() -> password(settings, passwordName))
+                        .withKeyPassword(() -> password(settings, KEY_PASSWORD_FILE));
     }
 
-    private static String password(String file) {
+    private static String password(Map<String, String> settings, String preferred) {
+        String name = settings.containsKey(preferred) ? preferred : PASSWORD_FILE;
+        String file = settings.get(name);
+        if (file == null) {
+            return "";
+        }
         try {
             return Files.readString(Path.of(file.strip())).lines().findFirst().orElse("");
         } catch (IOException unreadable) {
             throw new LograftException(
                     ErrorCode.INVALID_CONFIG,
-                    PASSWORD_FILE + " " + file + " cannot be read; check the path and its permissions",
+                    name + " " + file + " cannot be read; check the path and its permissions",
                     unreadable);
         }
     }

@@ -104,7 +104,15 @@ public final class GrpcNet implements Net, AutoCloseable {
 
     /** As {@link #onBehalfOf(String)}, with the caller's IP address for ACLs that name hosts; empty for this node's. */
     public Net onBehalfOf(String principal, String host) {
+        return onBehalfOf(principal, "", host);
+    }
+
+    /** As {@link #onBehalfOf(String, String)}, with the subject of the caller's certificate; empty if it has none. */
+    public Net onBehalfOf(String principal, String subject, String host) {
         Metadata named = new Metadata();
+        if (!subject.isEmpty()) {
+            named.put(Peers.SUBJECT, subject.getBytes(StandardCharsets.UTF_8));
+        }
         named.put(Peers.PRINCIPAL, principal.getBytes(StandardCharsets.UTF_8));
         if (!host.isEmpty()) {
             named.put(Peers.HOST, host);

@@ -17,6 +17,9 @@ public enum Peers {
     /** The attribute of a call whose caller has logged in. */
     public static final Attributes.Key<String> USER = Attributes.Key.create("lograft-user");
 
+    /** The attribute with {@link Peer#subject()}. */
+    public static final Attributes.Key<String> USER_SUBJECT = Attributes.Key.create("lograft-user-subject");
+
     public static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -30,17 +33,28 @@ public enum Peers {
     static final Metadata.Key<byte[]> PRINCIPAL =
             Metadata.Key.of("lograft-principal-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
+    /** The second name of that principal, if it has one. */
+    static final Metadata.Key<byte[]> SUBJECT = Metadata.Key.of("lograft-subject-bin", Metadata.BINARY_BYTE_MARSHALLER);
+
     Peer of(ServerCall<?, ?> call, Metadata headers) {
         String address = String.valueOf(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
         if (this == AS_CONNECTED) {
             String user = call.getAttributes().get(USER);
-            return new Peer(address, user == null ? Peer.ANONYMOUS : user, clientId(headers.get(USER_AGENT)));
+            String subject = call.getAttributes().get(USER_SUBJECT);
+            return new Peer(
+                    address,
+                    user == null ? Peer.ANONYMOUS : user,
+                    clientId(headers.get(USER_AGENT)),
+                    subject == null ? "" : subject);
         }
         byte[] told = headers.get(PRINCIPAL);
+        byte[] subject = headers.get(SUBJECT);
         String host = headers.get(HOST);
         return new Peer(
                 host == null ? address : "/[" + host + "]",
-                told == null ? Peer.ANONYMOUS : new String(told, StandardCharsets.UTF_8));
+                told == null ? Peer.ANONYMOUS : new String(told, StandardCharsets.UTF_8),
+                "",
+                subject == null ? "" : new String(subject, StandardCharsets.UTF_8));
     }
 
     /** Every gRPC library puts its own name after the application's. */

@@ -57,12 +57,15 @@ class StandardAuthorizerTest {
     private final Random random = new Random(SEED);
     private final Map<AuthorizationResult, Integer> outcomes = new HashMap<>();
 
+    private boolean openWithoutAcls;
+
     @Test
     void decisionsAndFiltersAreKafkas() throws IOException {
         for (int round = 0; round < 300; round++) {
             try (Metrics metrics = new Metrics();
                     StandardAuthorizer kafka = new StandardAuthorizer()) {
-                kafka.configure(Map.of());
+                openWithoutAcls = round % 3 == 0;
+                kafka.configure(Map.of("allow.everyone.if.no.acl.found", Boolean.toString(openWithoutAcls)));
                 kafka.withPluginMetrics(new PluginMetricsImpl(metrics, Map.of()));
                 kafka.completeInitialLoad();
                 AclTable table = fill(kafka);
@@ -131,12 +134,14 @@ class StandardAuthorizerTest {
         outcomes.merge(expected, 1, Integer::sum);
         assertEquals(
                 expected == AuthorizationResult.ALLOWED,
-                AclTable.allows(table.decide(principal, host, ownType, name, ownOperation)),
+                AclTable.allows(table.decide(principal, host, ownType, name, ownOperation))
+                        || (openWithoutAcls && !table.covers(ownType, name)),
                 what);
         // Kafka asks this only about Write.
         assertEquals(
                 kafka.authorizeByResourceType(context, AclOperation.WRITE, type) == AuthorizationResult.ALLOWED,
-                table.allowsAny(principal, host, ownType, io.lograft.proto.v1.AclOperation.ACL_OPERATION_WRITE),
+                table.allowsAny(List.of(principal), host, ownType, io.lograft.proto.v1.AclOperation.ACL_OPERATION_WRITE)
+                        || (openWithoutAcls && !table.covers(ownType, "")),
                 what);
     }
 

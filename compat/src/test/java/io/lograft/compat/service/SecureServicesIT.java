@@ -21,11 +21,17 @@ import io.lograft.proto.v1.Acl;
 import io.lograft.proto.v1.AclOperation;
 import io.lograft.proto.v1.AclResourceType;
 import io.lograft.security.ClientSecurity;
+import io.lograft.security.tls.CertificateAuthority;
+import io.lograft.security.tls.Certificates;
+import io.lograft.security.tls.CertifiedKey;
+import io.lograft.security.tls.TlsFiles;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -223,6 +229,47 @@ final class SecureServicesIT {
                 + Files.readString(new LocalService(cluster, Service.SQL).logFile());
         assertFalse(
                 stored.contains(PASSWORD) || stored.contains(cluster.security().adminPassword()), stored);
+    }
+
+    @Test
+    void certificatesLogInWithTheirNameOrSubject() throws Exception {
+        Path ca = cluster.security().caFile();
+        Duration day = Duration.ofDays(1);
+        ClientSecurity dora = certificate(
+                CertificateAuthority.load(ca, ca.resolveSibling("ca.key")).issueClient("dora", day));
+        CertifiedKey forged = CertificateAuthority.create(day).issueClient("dora", day);
+        sql(administrator).rows("CREATE STREAM notes (n INT) WITH (partitions = 1); INSERT INTO notes VALUES (1)");
+        assertDenied("User:dora lacks", () -> sql(dora).rows("SELECT n FROM notes"));
+        grant("CN=dora", "notes", AclOperation.ACL_OPERATION_READ);
+        grant("dora", "", AclOperation.ACL_OPERATION_ALTER);
+
+        eventually()
+                .ignoreExceptions()
+                .until(() -> column(sql(dora), "SELECT n FROM notes", "n").equals(List.of("1")));
+        for (String worker : workers) {
+            // One worker is not the leader, and forwards the request.
+            ConnectClient connect = new ConnectClient(worker, dora);
+            connect.create(
+                    "doras", Map.of("connector.class", "FileStreamSource", "file", "none", "topic", "t"), "STOPPED");
+            connect.call("DELETE", ConnectClient.path("doras"));
+            assertEquals(401, status(certificate(forged), "GET", worker + "/connectors"));
+        }
+        assertEquals(401, status(certificate(forged), "GET", sqlUrl + "/metrics"));
+        String chain = Base64.getEncoder()
+                .encodeToString(Certificates.encodeChain(dora.tls().material().chain()));
+        for (ClientSecurity claiming : List.of(anonymous, certificate(forged), dora)) {
+            assertEquals(
+                    401,
+                    status(
+                            claiming.withCredentials(() -> "Certificate " + chain),
+                            "GET",
+                            workers.get(0) + "/connectors"));
+        }
+    }
+
+    private ClientSecurity certificate(CertifiedKey key) throws IOException {
+        Path file = key.write(Files.createTempFile(workspace.file("."), "client", ".pem"));
+        return ClientSecurity.tls(TlsFiles.of(cluster.security().caFile(), file, file));
     }
 
     private ClientSecurity user(String name) {

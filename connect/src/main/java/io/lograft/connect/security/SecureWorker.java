@@ -5,6 +5,7 @@ import io.lograft.cli.common.CommandConfig;
 import io.lograft.cli.service.Logins;
 import io.lograft.cli.service.ServiceConnections;
 import io.lograft.cli.service.ServiceTls;
+import io.lograft.security.tls.Tls;
 import java.security.Security;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +34,11 @@ public final class SecureWorker {
             boolean anyHost = properties
                     .getOrDefault("listeners.https.ssl.endpoint.identification.algorithm", "https")
                     .isBlank();
-            Security.addProvider(new TlsProvider(anyHost ? tls.withoutHostVerification() : tls));
+            Tls own = anyHost ? tls.withoutHostVerification() : tls;
+            // The cluster verifies the certificates of callers, unless the operator has asked the worker to.
+            boolean byCluster = Logins.areRequired(properties)
+                    && properties.putIfAbsent("listeners.https.ssl.client.auth", "requested") == null;
+            Security.addProvider(new TlsProvider(byCluster ? own.contextWithUnverifiedClients() : own.context(), own));
             properties.put("listeners.https.ssl.provider", TlsProvider.NAME);
             properties.put("listeners.https.ssl.protocol", "TLS");
             properties.put("listeners.https.ssl.cipher.suites", String.join(",", tls.cipherSuites()));

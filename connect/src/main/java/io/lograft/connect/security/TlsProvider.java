@@ -3,6 +3,10 @@ package io.lograft.connect.security;
 import io.lograft.security.tls.Tls;
 import java.security.Provider;
 import java.security.SecureRandom;
+import java.security.Security;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLContextSpi;
@@ -14,7 +18,7 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands a {@link Tls} to Kafka's REST server and to its client for other workers. They can be given only a key store, which they
+ * Hands a TLS context to Kafka's REST server and to its client for other workers. They can be given only a key store, which they
  * never reload and which cannot be PEM, or the name of a provider.
  */
 final class TlsProvider extends Provider {
@@ -22,14 +26,32 @@ final class TlsProvider extends Provider {
 
     private static final long serialVersionUID = 1L;
 
-    TlsProvider(Tls tls) {
+    private final transient Tls tls;
+
+    TlsProvider(SSLContext context, Tls tls) {
         super(NAME, "1", "the worker's certificate");
+        this.tls = tls;
         putService(new Provider.Service(this, "SSLContext", "TLS", FixedContext.class.getName(), null, null) {
             @Override
             public Object newInstance(@Nullable Object unused) {
-                return new FixedContext(tls.context());
+                return new FixedContext(context);
             }
         });
+    }
+
+    /** Whether a caller is a worker like this one: it has a trusted server certificate with the same subject. */
+    static boolean isWorker(List<X509Certificate> chain) {
+        if (chain.isEmpty() || !(Security.getProvider(NAME) instanceof TlsProvider installed)) {
+            return false;
+        }
+        try {
+            installed.tls.trustManager().checkServerTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
+        } catch (CertificateException untrusted) {
+            return false;
+        }
+        return chain.get(0)
+                .getSubjectX500Principal()
+                .equals(installed.tls.material().chain().get(0).getSubjectX500Principal());
     }
 
     private static final class FixedContext extends SSLContextSpi {

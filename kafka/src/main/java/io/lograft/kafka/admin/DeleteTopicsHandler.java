@@ -1,8 +1,10 @@
 package io.lograft.kafka.admin;
 
 import io.lograft.base.TopicId;
+import io.lograft.base.text.Values;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.Resource;
 import io.lograft.kafka.metadata.MetadataAccess;
 import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.AdminError;
@@ -13,6 +15,7 @@ import io.lograft.kafka.request.TopicRef;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.AclOperation;
 import io.lograft.proto.v1.DeleteTopicRequest;
 import io.lograft.proto.v1.DeleteTopicResponse;
 import java.util.ArrayList;
@@ -53,11 +56,21 @@ final class DeleteTopicsHandler implements KafkaHandler<DeleteTopicsRequestData>
                     .completed();
         } else if (byId) {
             outcome = deleteById(image, result, request);
+        } else if (image.topic(topic.name()) == null && mayOnlyDescribe(request, topic.name())) {
+            outcome = new AdminError(
+                            Errors.UNKNOWN_TOPIC_OR_PARTITION, "there is no topic " + Values.shown(topic.name()))
+                    .completed();
         } else {
             outcome = call(DeleteTopicRequest.newBuilder().setName(topic.name()).build(), result, request);
         }
         return outcome.thenApply(
                 error -> result.setErrorCode(error.code(request)).setErrorMessage(error.message()));
+    }
+
+    private static boolean mayOnlyDescribe(KafkaRequest request, String name) {
+        Resource topic = new Resource.Topic(name);
+        return request.broker().allows(request.caller(), RequestKind.DESCRIBE_TOPICS, topic)
+                && !request.broker().allows(request.caller(), RequestKind.DELETE_TOPIC, topic);
     }
 
     private static CompletableFuture<AdminError> deleteById(
@@ -66,7 +79,8 @@ final class DeleteTopicsHandler implements KafkaHandler<DeleteTopicsRequestData>
         if (topic == null) {
             return new AdminError(Errors.UNKNOWN_TOPIC_ID, "no topic has the ID " + result.topicId()).completed();
         }
-        if (Access.deniesTopic(request, RequestKind.DESCRIBE_TOPICS, topic.name())) {
+        if (!request.broker().allows(request.caller(), AclOperation.ACL_OPERATION_DELETE, new Resource.Cluster())
+                && Access.deniesTopic(request, RequestKind.DESCRIBE_TOPICS, topic.name())) {
             return new AdminError(Errors.TOPIC_AUTHORIZATION_FAILED, null).completed();
         }
         return call(

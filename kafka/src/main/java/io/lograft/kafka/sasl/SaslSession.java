@@ -114,7 +114,7 @@ public final class SaslSession implements ConnectionState {
         }
         cancelTimers();
         mechanism = null;
-        peer = new Peer(transport.address(), login.user());
+        peer = login.at(transport.address(), "");
         if (!closed) {
             watch = new LoginWatch(
                     Objects.requireNonNull(logins),

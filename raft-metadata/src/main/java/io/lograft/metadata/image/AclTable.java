@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -20,11 +21,14 @@ import org.pcollections.TreePSet;
 /** The cluster's ACLs, with the decisions of Kafka's {@code StandardAuthorizer}. A decision takes logarithmic time. Immutable. */
 @NullMarked
 public final class AclTable {
-    public static final AclTable EMPTY = new AclTable(TreePMap.empty(), 0);
+    public static final AclTable EMPTY = new AclTable(TreePMap.empty(), TreePMap.empty(), 0);
 
     public static final String WILDCARD = "*";
     public static final String CLUSTER_NAME = "kafka-cluster";
     public static final String USER_PREFIX = "User:";
+
+    /** The longest name after {@link #USER_PREFIX}. It has room for a certificate's subject. */
+    public static final int USER_LENGTH_MAX = 1_024;
 
     /** The principal of a caller without a login, as Kafka spells it. */
     public static final String ANONYMOUS = USER_PREFIX + "ANONYMOUS";
@@ -52,10 +56,18 @@ public final class AclTable {
     }
 
     private final PSortedMap<String, PSortedMap<Scope, PSortedSet<Acl>>> byPrincipal;
+
+    /** How many ACLs name each scope. */
+    private final PSortedMap<Scope, Integer> counts;
+
     private final int size;
 
-    private AclTable(PSortedMap<String, PSortedMap<Scope, PSortedSet<Acl>>> byPrincipal, int size) {
+    private AclTable(
+            PSortedMap<String, PSortedMap<Scope, PSortedSet<Acl>>> byPrincipal,
+            PSortedMap<Scope, Integer> counts,
+            int size) {
         this.byPrincipal = byPrincipal;
+        this.counts = counts;
         this.size = size;
     }
 
@@ -83,8 +95,10 @@ public final class AclTable {
     private AclTable with(Acl acl, PSortedSet<Acl> acls, int newSize) {
         PSortedMap<Scope, PSortedSet<Acl>> scopes = scopes(acl.getPrincipal());
         scopes = acls.isEmpty() ? scopes.minus(Scope.of(acl)) : scopes.plus(Scope.of(acl), acls);
+        int count = counts.getOrDefault(Scope.of(acl), 0) + newSize - size;
         return new AclTable(
                 scopes.isEmpty() ? byPrincipal.minus(acl.getPrincipal()) : byPrincipal.plus(acl.getPrincipal(), scopes),
+                count == 0 ? counts.minus(Scope.of(acl)) : counts.plus(Scope.of(acl), count),
                 newSize);
     }
 
@@ -108,13 +122,26 @@ public final class AclTable {
     /** The ACL that decides: one that denies, else one that allows. Null if none applies, which denies too. */
     public @Nullable Acl decide(
             String principal, String host, AclResourceType type, String name, AclOperation operation) {
-        return decide(principal, host, new Scope(type, false, name), operation);
+        return decide(List.of(principal), host, type, name, operation);
+    }
+
+    /** For a caller with several names: a denial of any of them wins. */
+    public @Nullable Acl decide(
+            List<String> principals, String host, AclResourceType type, String name, AclOperation operation) {
+        return decide(principals, host, new Scope(type, false, name), operation);
+    }
+
+    /** Whether any ACL, for whichever principal and operation, applies to the resource. With an empty name: to all of its type. */
+    public boolean covers(AclResourceType type, String name) {
+        List<Integer> found = new ArrayList<>(2);
+        collect(counts, new Scope(type, false, name), found);
+        return !found.isEmpty();
     }
 
     /** For a prefix, only the ACLs that cover all its names count. */
-    private @Nullable Acl decide(String principal, String host, Scope resource, AclOperation operation) {
+    private @Nullable Acl decide(List<String> principals, String host, Scope resource, AclOperation operation) {
         List<PSortedSet<Acl>> applicable = new ArrayList<>(4);
-        collect(scopes(principal), resource, applicable);
+        principals.forEach(principal -> collect(scopes(principal), resource, applicable));
         collect(scopes(EVERYONE), resource, applicable);
         Acl allowing = null;
         for (PSortedSet<Acl> acls : applicable) {
@@ -131,14 +158,15 @@ public final class AclTable {
         return allowing;
     }
 
-    private static void collect(PSortedMap<Scope, PSortedSet<Acl>> scopes, Scope resource, List<PSortedSet<Acl>> into) {
+    private static <V> void collect(PSortedMap<Scope, V> scopes, Scope resource, List<V> into) {
         if (scopes.isEmpty()) {
             return;
         }
         if (!resource.prefixed()) {
-            into.add(scopes.getOrDefault(resource, NO_ACLS));
+            Optional.ofNullable(scopes.get(resource)).ifPresent(into::add);
         }
-        into.add(scopes.getOrDefault(new Scope(resource.type(), false, WILDCARD), NO_ACLS));
+        Optional.ofNullable(scopes.get(new Scope(resource.type(), false, WILDCARD)))
+                .ifPresent(into::add);
         // Each step finds the next shorter prefix, or skips all stored ones that cannot be one.
         String name = resource.name();
         int length = name.length();
@@ -186,12 +214,12 @@ public final class AclTable {
     }
 
     /** Whether the operation is allowed on at least one possible resource of the type. */
-    public boolean allowsAny(String principal, String host, AclResourceType type, AclOperation operation) {
-        return Stream.of(principal, EVERYONE)
+    public boolean allowsAny(List<String> principals, String host, AclResourceType type, AclOperation operation) {
+        return Stream.concat(principals.stream(), Stream.of(EVERYONE))
                 .flatMap(name -> scopes(name).tailMap(new Scope(type, false, "")).keySet().stream())
                 .anyMatch(scope -> scope.type() == type
                         && allows(decide(
-                                principal,
+                                principals,
                                 host,
                                 scope.name().equals(WILDCARD) && !scope.prefixed() ? new Scope(type, true, "") : scope,
                                 operation)));

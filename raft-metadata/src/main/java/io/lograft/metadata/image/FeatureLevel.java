@@ -38,6 +38,12 @@ public record FeatureLevel(int number, String release) {
     /** From here on every broker applies the cluster's topic defaults, and reads and replicates batches above 8 MiB. */
     public static final int KAFKA_SETTINGS = 9;
 
+    /** From here on every broker applies ACLs to a certificate's subject, also to one that is stored with a group's pattern. */
+    public static final int CERTIFICATE_SUBJECTS = 9;
+
+    /** From here on every broker enforces the quota {@code controller_mutation_rate}. */
+    public static final int MUTATION_QUOTAS = 9;
+
     /** Whether every node of a cluster at this level can read the message; its definition says since when it exists. */
     public boolean allows(Message message) {
         return SinceLevel.of(message) <= number && (number >= TIMESTAMP_SETTINGS || !setsTimestampSetting(message));

@@ -9,7 +9,8 @@ public enum QuotaKey {
     PRODUCER_BYTE_RATE,
     CONSUMER_BYTE_RATE,
     REQUEST_RATE,
-    REQUEST_PERCENTAGE;
+    REQUEST_PERCENTAGE,
+    CONTROLLER_MUTATION_RATE;
 
     private final String key = name().toLowerCase(Locale.ROOT);
 

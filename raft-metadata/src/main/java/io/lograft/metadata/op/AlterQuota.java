@@ -2,8 +2,11 @@ package io.lograft.metadata.op;
 
 import com.google.protobuf.UnknownFieldSet;
 import io.lograft.base.Decision;
+import io.lograft.base.ErrorCode;
 import io.lograft.base.text.Values;
+import io.lograft.metadata.image.AclTable;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.QuotaKey;
 import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.metadata.v1.QuotaLimit;
@@ -34,6 +37,13 @@ public final class AlterQuota {
         if (problem != null) {
             return Decision.noChange(SecurityRecords.invalid(problem));
         }
+        String mutations = QuotaKey.CONTROLLER_MUTATION_RATE.key();
+        if (request.containsSet(mutations) && image.level().number() < FeatureLevel.MUTATION_QUOTAS) {
+            return Decision.noChange(Outcome.of(
+                    ErrorCode.UNSUPPORTED_VERSION,
+                    mutations + " needs feature level " + FeatureLevel.MUTATION_QUOTAS + ", and the cluster is at "
+                            + image.level().number() + "; once all nodes are upgraded, run: lograft feature upgrade"));
+        }
         Map<QuotaEntity, QuotaRecord> quotas = image.security().quotas();
         Map<String, Double> limits = new TreeMap<>();
         quotas.getOrDefault(request.getEntity(), QuotaRecord.getDefaultInstance())
@@ -58,9 +68,12 @@ public final class AlterQuota {
         if (!entity.hasUser() && !entity.hasClientId()) {
             return "the quota names neither a user nor a client id; name one or both";
         }
-        for (String name : List.of(entity.getUser(), entity.getClientId())) {
-            if (!name.isEmpty() && !SecurityRecords.isText(name, SecurityRecords.NAME_LENGTH_MAX)) {
-                return "the quota is for " + Values.shown(name) + "; use at most " + SecurityRecords.NAME_LENGTH_MAX
+        for (Map.Entry<String, Integer> limited : List.of(
+                Map.entry(entity.getUser(), AclTable.USER_LENGTH_MAX),
+                Map.entry(entity.getClientId(), SecurityRecords.NAME_LENGTH_MAX))) {
+            String name = limited.getKey();
+            if (!name.isEmpty() && !SecurityRecords.isText(name, limited.getValue())) {
+                return "the quota is for " + Values.shown(name) + "; use at most " + limited.getValue()
                         + " characters without control characters";
             }
         }

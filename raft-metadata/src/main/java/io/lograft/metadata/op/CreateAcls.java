@@ -91,12 +91,14 @@ public final class CreateAcls {
         String principal = acl.getPrincipal();
         if (!principal.startsWith(AclTable.USER_PREFIX)
                 || !SecurityRecords.isText(
-                        principal.substring(AclTable.USER_PREFIX.length()), SecurityRecords.NAME_LENGTH_MAX)) {
+                        principal.substring(AclTable.USER_PREFIX.length()), AclTable.USER_LENGTH_MAX)) {
             return "the principal is " + Values.shown(principal) + "; write User:NAME with 1 to "
-                    + SecurityRecords.NAME_LENGTH_MAX + " characters, or User:* for everyone";
+                    + AclTable.USER_LENGTH_MAX + " characters, or User:* for everyone";
         }
         if (!acl.getHost().equals(AclTable.WILDCARD)
-                && AclFilters.address(acl.getHost()).isEmpty()) {
+                && AclFilters.address(acl.getHost())
+                        .filter(address -> !address.matches("[0.:]+"))
+                        .isEmpty()) {
             return "the host is " + Values.shown(acl.getHost()) + "; write one IP address, or * for all";
         }
         if (acl.getResourceTypeValue() == 0 || acl.getResourceType() == AclResourceType.UNRECOGNIZED) {
@@ -121,7 +123,7 @@ public final class CreateAcls {
         }
         return acl.getPermission() == AclPermission.UNRECOGNIZED
                 ? "the permission is " + acl.getPermissionValue() + "; use allow or deny"
-                : null;
+                : UselessAcls.why(acl);
     }
 
     private static Decision<MetadataRecord, CreateAclsResponse> refuse(Outcome why) {

@@ -20,6 +20,7 @@ import io.lograft.proto.metadata.v1.ScramVerifier;
 import io.lograft.proto.v1.Acl;
 import io.lograft.proto.v1.AclOperation;
 import io.lograft.proto.v1.AclPatternType;
+import io.lograft.proto.v1.AclPermission;
 import io.lograft.proto.v1.AclResourceType;
 import io.lograft.proto.v1.AlterQuotaRequest;
 import io.lograft.proto.v1.AlterUserRequest;
@@ -102,6 +103,14 @@ class SecurityOperationsTest {
                 read("t").setPrincipal("alice"),
                 read("t").setHost("db.example.org"),
                 read("t").setHost("10.0.0.0/8"),
+                read("t").setHost("0.0.0.0"),
+                read("orders-*"),
+                read("*").setPatternType(AclPatternType.ACL_PATTERN_TYPE_PREFIXED),
+                read("t").setOperation(AclOperation.ACL_OPERATION_IDEMPOTENT_WRITE),
+                read("g")
+                        .setResourceType(AclResourceType.ACL_RESOURCE_TYPE_GROUP)
+                        .setOperation(AclOperation.ACL_OPERATION_WRITE)
+                        .setPermission(AclPermission.ACL_PERMISSION_DENY),
                 read("t").clearOperation(),
                 read("t").setPatternType(AclPatternType.ACL_PATTERN_TYPE_MATCH),
                 read("t").setResourceType(AclResourceType.ACL_RESOURCE_TYPE_CLUSTER))) {
@@ -116,6 +125,20 @@ class SecurityOperationsTest {
                     invalid::toString);
         }
         assertEquals(0, image.security().acls().size());
+    }
+
+    @Test
+    void anAclThatOnlyImpliesDescribeIsAccepted() {
+        Acl.Builder write = read("g")
+                .setResourceType(AclResourceType.ACL_RESOURCE_TYPE_GROUP)
+                .setOperation(AclOperation.ACL_OPERATION_WRITE);
+
+        assertEquals(
+                1,
+                run(
+                                CreateAcls::decide,
+                                CreateAclsRequest.newBuilder().addAcls(write).build())
+                        .getCreated());
     }
 
     @Test

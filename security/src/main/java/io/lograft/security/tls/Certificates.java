@@ -1,8 +1,11 @@
 package io.lograft.security.tls;
 
 import io.lograft.base.text.Values;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Collection;
@@ -14,6 +17,7 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the fields of certificates. Pure. */
@@ -22,18 +26,26 @@ public final class Certificates {
 
     /** The user that a client certificate stands for: its common name, or its whole subject if it has none. */
     public static String user(X509Certificate certificate) {
-        List<Rdn> parts = subject(certificate).getRdns();
+        return user(certificate.getSubjectX500Principal());
+    }
+
+    static String user(X500Principal subject) {
+        List<Rdn> parts = parts(subject).getRdns();
         for (int i = parts.size() - 1; i >= 0; i--) {
             if (parts.get(i).getType().equalsIgnoreCase("CN") && parts.get(i).getValue() instanceof String name) {
                 return name;
             }
         }
-        return certificate.getSubjectX500Principal().getName();
+        return subject.getName();
     }
 
     static LdapName subject(X509Certificate certificate) {
+        return parts(certificate.getSubjectX500Principal());
+    }
+
+    private static LdapName parts(X500Principal subject) {
         try {
-            return new LdapName(certificate.getSubjectX500Principal().getName());
+            return new LdapName(subject.getName());
         } catch (InvalidNameException impossible) {
             throw new IllegalStateException("the JDK wrote a subject that it cannot parse", impossible);
         }
@@ -69,6 +81,30 @@ public final class Certificates {
         } catch (SSLPeerUnverifiedException none) {
             return List.of();
         }
+    }
+
+    /** The chain in one piece, for {@link #decodeChain}. */
+    public static byte[] encodeChain(List<X509Certificate> chain) {
+        try {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            for (X509Certificate certificate : chain) {
+                bytes.writeBytes(certificate.getEncoded());
+            }
+            return bytes.toByteArray();
+        } catch (CertificateException impossible) {
+            throw new IllegalStateException("a parsed certificate cannot be encoded", impossible);
+        }
+    }
+
+    /** Reads certificates in DER, one after the other. */
+    public static X509Certificate[] decodeChain(byte[] bytes) throws CertificateException {
+        X509Certificate[] chain = CertificateFactory.getInstance("X.509")
+                .generateCertificates(new ByteArrayInputStream(bytes))
+                .toArray(X509Certificate[]::new);
+        if (chain.length == 0) {
+            throw new CertificateException("there is no certificate");
+        }
+        return chain;
     }
 
     public static Instant expiry(X509Certificate certificate) {

@@ -98,6 +98,14 @@ public final class Tls {
         return chain.isEmpty() ? () -> {} : clients.add(chain, onDistrusted);
     }
 
+    /**
+     * A new context that takes any client certificate whose key the client holds. It is for a server that has the cluster verify the
+     * certificate at each request.
+     */
+    public SSLContext contextWithUnverifiedClients() {
+        return RenewedContext.of(keys, true, new UnverifiedClients(trust));
+    }
+
     /** A new context with the same trust, which never presents the own certificate. */
     public SSLContext anonymousContext() {
         return RenewedContext.of(keys, false, trust);

@@ -5,7 +5,6 @@ import io.grpc.MethodDescriptor;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
-import io.lograft.base.Peer;
 import io.lograft.base.Version;
 import io.lograft.base.real.SystemRng;
 import io.lograft.base.text.Values;
@@ -188,10 +187,7 @@ final class ConsoleRoutes {
                     reply);
         } else {
             UserAccess access = new UserAccess(
-                    broker,
-                    local(broker),
-                    new Peer(request.transport().address(), user.login().user(), CLIENT_ID),
-                    loop);
+                    broker, local(broker), user.login().at(request.transport().address(), CLIENT_ID), loop);
             Query query = new Query(new QueryStringDecoder(request.uri()).parameters());
             return route.equals("GET records")
                     ? api.search(access, query, reply)

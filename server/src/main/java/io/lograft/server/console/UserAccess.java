@@ -42,7 +42,7 @@ final class UserAccess implements Access, Net {
         this.local = local;
         this.user = user;
         this.consoleLoop = consoleLoop;
-        this.nodes = backend.nodes().onBehalfOf(user.principal(), user.host());
+        this.nodes = backend.nodes().onBehalfOf(user.principal(), user.subject(), user.host());
     }
 
     @Override

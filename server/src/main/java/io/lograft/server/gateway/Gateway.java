@@ -21,7 +21,6 @@ import io.lograft.proto.v1.InitProducerResponse;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
@@ -30,7 +29,12 @@ import java.util.function.Supplier;
  */
 public final class Gateway {
     private final GatewaySettings settings;
-    private final BiFunction<String, String, Net> netOnBehalfOf;
+    /** Makes the network on which this node calls others for a caller. The subject and the host may be empty. */
+    public interface CallerNets {
+        Net onBehalfOf(String principal, String subject, String host);
+    }
+
+    private final CallerNets netOnBehalfOf;
     private final boolean tellsHosts;
     private final Rng rng;
 
@@ -45,11 +49,7 @@ public final class Gateway {
      * @param tellsHosts whether leaders need that address; if not, it is empty
      */
     public Gateway(
-            GatewaySettings settings,
-            BiFunction<String, String, Net> netOnBehalfOf,
-            boolean tellsHosts,
-            Rng rng,
-            RequestListener listener) {
+            GatewaySettings settings, CallerNets netOnBehalfOf, boolean tellsHosts, Rng rng, RequestListener listener) {
         this.tellsHosts = tellsHosts;
 
         this.settings = settings;
@@ -97,7 +97,7 @@ public final class Gateway {
     }
 
     private LoopGateways.Identity identity(Peer peer) {
-        return new LoopGateways.Identity(peer.principal(), tellsHosts ? peer.host() : "");
+        return new LoopGateways.Identity(peer.principal(), peer.subject(), tellsHosts ? peer.host() : "");
     }
 
     private LoopGateways on(EventLoop loop) {
@@ -105,7 +105,10 @@ public final class Gateway {
                 loop,
                 own -> new LoopGateways(
                         identity -> new LoopGateway(
-                                settings, netOnBehalfOf.apply(identity.principal(), identity.host()), own, rng),
+                                settings,
+                                netOnBehalfOf.onBehalfOf(identity.principal(), identity.subject(), identity.host()),
+                                own,
+                                rng),
                         own.clock()));
     }
 

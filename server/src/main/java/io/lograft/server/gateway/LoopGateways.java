@@ -19,7 +19,7 @@ final class LoopGateways {
     private static final long SWEEP_MS = 10_000;
 
     /** {@code host} is empty unless ACLs are enforced, which may name it. */
-    record Identity(String principal, String host) {}
+    record Identity(String principal, String subject, String host) {}
 
     private final Function<Identity, LoopGateway> create;
     private final Clock clock;

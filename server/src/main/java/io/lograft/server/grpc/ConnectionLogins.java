@@ -79,7 +79,7 @@ final class ConnectionLogins implements ServerInterceptor {
     }
 
     private <Q, P> void start(LoginCall<Q, P> call, Login login, Metadata headers, ServerCallHandler<Q, P> next) {
-        if (call.start(login.user(), headers, next)) {
+        if (call.start(login, headers, next)) {
             // Also a unary call, whose request may follow its headers at any time.
             call.whenOver(new LoginWatch(
                     logins,

@@ -8,6 +8,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import io.lograft.base.ErrorCode;
+import io.lograft.broker.login.Login;
 import io.lograft.client.grpc.GrpcStatus;
 import io.lograft.client.grpc.Peers;
 import java.util.function.Consumer;
@@ -34,11 +35,14 @@ final class LoginCall<Q, P> extends SimpleForwardingServerCall<Q, P> {
     }
 
     /** Returns whether the call is still open afterwards. */
-    boolean start(String user, Metadata headers, ServerCallHandler<Q, P> next) {
+    boolean start(Login login, Metadata headers, ServerCallHandler<Q, P> next) {
         if (over) {
             return false;
         }
-        attributes = attributes.toBuilder().set(Peers.USER, user).build();
+        attributes = attributes.toBuilder()
+                .set(Peers.USER, login.user())
+                .set(Peers.USER_SUBJECT, login.subject())
+                .build();
         ServerCall.Listener<Q> started = next.startCall(this, headers);
         handler = started;
         if (halfClosed) {

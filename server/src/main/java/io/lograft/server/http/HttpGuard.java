@@ -3,7 +3,6 @@ package io.lograft.server.http;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
-import io.lograft.base.Peer;
 import io.lograft.broker.login.Login;
 import io.lograft.broker.login.Transport;
 import io.lograft.broker.request.Refusal;
@@ -47,7 +46,7 @@ public final class HttpGuard {
                 .handle((login, failure) -> {
                     Refusal refusal = failure instanceof LograftException refused
                             ? new Refusal(refused.code(), String.valueOf(refused.getMessage()))
-                            : security.authorizePage(new Peer(transport.address(), login.user()), page.path());
+                            : security.authorizePage(login.at(transport.address(), ""), page.path());
                     return Optional.ofNullable(refusal)
                             .map(why -> HttpAnswer.text(status(why.code()), why.message() + "\n"));
                 });

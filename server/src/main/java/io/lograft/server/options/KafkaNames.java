@@ -46,11 +46,13 @@ final class KafkaNames {
     private final Map<String, OptionSource> options;
     private final List<String> withoutEffect = new ArrayList<>();
     private final ClientListeners listeners;
+    private final KafkaSecurityNames securityNames;
     private final Set<String> remarks = new LinkedHashSet<>();
 
     private KafkaNames(Map<String, OptionSource> options) {
         this.written = new LinkedHashMap<>(options);
         this.options = options;
+        this.securityNames = new KafkaSecurityNames(written);
         this.listeners = new ClientListeners(
                 listenersOf("listeners"),
                 listenersOf("advertised.listeners"),
@@ -92,6 +94,11 @@ final class KafkaNames {
         if (SAME.containsKey(key)) {
             set(SAME.get(key), source.text(), source);
             return true;
+        }
+        KafkaSecurityNames.Result translated =
+                securityNames.translate(key, (option, value) -> set(option, value, source));
+        if (translated != KafkaSecurityNames.Result.UNKNOWN) {
+            return translated == KafkaSecurityNames.Result.TRANSLATED || withoutEffect.add(key);
         }
         boolean security = SECURITY.matcher(key).matches();
         if (security && !source.text().isEmpty() && !source.text().equalsIgnoreCase("PLAINTEXT")) {
@@ -237,12 +244,16 @@ final class KafkaNames {
     }
 
     private boolean hasTls() {
-        return written.containsKey("tls.certificate");
+        return securityNames.hasTls();
+    }
+
+    KafkaSecurityNames security() {
+        return securityNames;
     }
 
     private static IllegalArgumentException unprotected() {
         return new IllegalArgumentException(
-                "Kafka's TLS, SASL and ACL settings are not read; use tls.certificate, tls.ca, acl.enable and the oauth options (docs/security.md)");
+                "Kafka's security setting is not supported, or the node has no certificate; use tls.certificate, tls.ca, acl.enable and the oauth options, or those of Kafka's settings that docs/security.md lists");
     }
 
     /** Lists the keys without effect. */

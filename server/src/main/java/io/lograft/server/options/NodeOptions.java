@@ -208,6 +208,10 @@ public final class NodeOptions {
         return values.source(option);
     }
 
+    KafkaNames kafkaNames() {
+        return values.kafkaNames();
+    }
+
     public BrokerId nodeId() {
         return new BrokerId(values.get(IdentityOptions.NODE_ID));
     }

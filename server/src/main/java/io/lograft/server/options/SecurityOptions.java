@@ -2,7 +2,9 @@ package io.lograft.server.options;
 
 import io.lograft.base.Peer;
 import io.lograft.base.text.Values;
+import io.lograft.kafka.security.PrincipalRules;
 import io.lograft.metadata.image.AclTable;
+import io.lograft.security.tls.CertificateNames;
 import io.lograft.security.tls.NodeSubject;
 import io.lograft.security.tls.TlsMode;
 import java.net.URI;
@@ -10,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -40,7 +43,29 @@ public final class SecurityOptions {
             "tls.password.file",
             OptionTypes.file(),
             "an empty password",
-            "A file with the password of the PKCS#12 files, or of an encrypted key.");
+            "A file with the password of the key store in tls.certificate, and of the other TLS files unless they have their own.");
+
+    public static final Option<Path> KEY_PASSWORD_FILE = Option.derived(
+            "tls.key.password.file",
+            OptionTypes.file(),
+            "tls.password.file",
+            "A file with the password of the private key.");
+
+    public static final Option<Path> CA_PASSWORD_FILE = Option.derived(
+            "tls.ca.password.file",
+            OptionTypes.file(),
+            "tls.password.file",
+            "A file with the password of the trust store in tls.ca.");
+
+    public static final Option<PrincipalRules> MAPPING_RULES = Option.derived(
+            "ssl.principal.mapping.rules",
+            OptionTypes.of(
+                    "list",
+                    "RULE:pattern/replacement/[L or U] or DEFAULT, separated by commas",
+                    "",
+                    text -> new PrincipalRules(KafkaSecurityNames.unescaped(text))),
+            "none, so a certificate has its common name and its subject",
+            "Kafka's rules that give a client certificate its only name. The first that matches the subject applies; without one, the login fails.");
     public static final Option<NodeSubject> NODE_SUBJECT = Option.fixed(
             "tls.node.subject",
             OptionTypes.of("text", "attributes of a subject, separated by commas", "", NodeSubject::parse),
@@ -60,6 +85,12 @@ public final class SecurityOptions {
                     text -> names(text.toLowerCase(Locale.ROOT), ",").collect(Collectors.toCollection(TreeSet::new))),
             "none",
             "Ports that take plaintext beside TLS with tls.mode=require: default is client.port, and http is http.port. Plaintext callers are anonymous unless they use SCRAM.");
+    public static final Option<Set<String>> PROXIED_LISTENERS = Option.derived(
+            "tls.proxied.listeners",
+            PLAINTEXT_LISTENERS.type(),
+            "none",
+            "Ports behind a proxy that ends TLS. They take plaintext and treat it as TLS: callers must log in, and may send passwords and tokens.");
+
     public static final Option<Boolean> ALLOW_ANONYMOUS = Option.fixed(
             "allow.anonymous",
             OptionTypes.bool(),
@@ -70,11 +101,17 @@ public final class SecurityOptions {
             OptionTypes.bool(),
             "true with tls.certificate and tls.mode=require",
             "Deny everything that no ACL allows.");
+    public static final Option<Boolean> ALLOW_WITHOUT_ACLS = Option.fixed(
+            "allow.everyone.if.no.acl.found",
+            OptionTypes.bool(),
+            "false",
+            "Let every user do everything with a resource to which no ACL applies. This includes the cluster itself.");
+
     public static final Option<Set<String>> SUPER_USERS = Option.derived(
             "super.users",
             OptionTypes.of(
                     "list",
-                    "user names separated by commas, or User:NAME separated by semicolons",
+                    "user names separated by commas, or User:NAME and User:SUBJECT separated by semicolons",
                     "",
                     SecurityOptions::principals),
             "none",
@@ -109,11 +146,16 @@ public final class SecurityOptions {
                     KEY,
                     CA,
                     PASSWORD_FILE,
+                    KEY_PASSWORD_FILE,
+                    CA_PASSWORD_FILE,
+                    MAPPING_RULES,
                     NODE_SUBJECT,
                     MODE,
                     PLAINTEXT_LISTENERS,
+                    PROXIED_LISTENERS,
                     ALLOW_ANONYMOUS,
                     ACL_ENABLE,
+                    ALLOW_WITHOUT_ACLS,
                     SUPER_USERS,
                     JWKS_URL,
                     JWKS_CA,
@@ -130,16 +172,28 @@ public final class SecurityOptions {
     }
 
     private static Set<String> principals(String text) {
-        return names(text, "[,;]")
+        return names(text, ";")
+                .flatMap(SecurityOptions::splitUnlessSubject)
                 .map(name -> {
                     String user = name.replaceFirst("(?i)^User:", "");
-                    if (user.isEmpty() || user.equals(AclTable.WILDCARD) || user.matches("(?i)(CN|OU|O)=.*")) {
-                        throw new IllegalArgumentException("names " + Values.shown(name)
-                                + "; write single users, and for a certificate only its common name, without CN=");
+                    if (user.isEmpty() || user.equals(AclTable.WILDCARD) || name.matches("(?i)Group:.*")) {
+                        throw new IllegalArgumentException("names " + Values.shown(name) + "; write single users");
                     }
                     return user.equalsIgnoreCase(Peer.ANONYMOUS) ? AclTable.ANONYMOUS : AclTable.USER_PREFIX + user;
                 })
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Stream<String> splitUnlessSubject(String entry) {
+        String unescaped = KafkaSecurityNames.unescaped(entry);
+        if (CertificateNames.asSubject(unescaped.replaceFirst("(?i)^User:", "")).isPresent()) {
+            return Stream.of(unescaped);
+        }
+        if (entry.matches("(?i)(.*[,:]\\s*)?(CN|OU|O)=.*")) {
+            throw new IllegalArgumentException(
+                    "has a malformed subject in " + Values.shown(entry) + "; separate users with semicolons");
+        }
+        return names(entry, ",");
     }
 
     private static URI url(String text) {
@@ -171,11 +225,35 @@ public final class SecurityOptions {
     /** Whether the listener of this name, {@link #CLIENT_PORT} or {@link #HTTP_PORT} takes plaintext. */
     public static boolean takesPlaintext(NodeOptions options, String listener) {
         return !requiresTls(options)
+                || isProxied(options, listener)
                 || options.find(PLAINTEXT_LISTENERS).orElse(Set.of()).contains(listener.toLowerCase(Locale.ROOT));
     }
 
+    /** Whether a proxy ends TLS in front of the listener, which is named as for {@link #takesPlaintext}. */
+    public static boolean isProxied(NodeOptions options, String listener) {
+        return options.find(PROXIED_LISTENERS).orElse(Set.of()).contains(listener.toLowerCase(Locale.ROOT));
+    }
+
+    public static CertificateNames certificateNames(NodeOptions options) {
+        return new CertificateNames(options.find(MAPPING_RULES).orElse(null));
+    }
+
+    /** The password that Kafka's setting gives in place of one of the password files. */
+    public static Optional<String> inlinePassword(NodeOptions options, Option<Path> passwordFile) {
+        return options.kafkaNames().security().password(passwordFile);
+    }
+
     static void check(NodeOptions options, List<String> problems) {
-        for (Option<?> option : List.of(KEY, CA, PASSWORD_FILE, MODE, JWKS_URL)) {
+        for (Option<?> option : List.of(
+                KEY,
+                CA,
+                PASSWORD_FILE,
+                KEY_PASSWORD_FILE,
+                CA_PASSWORD_FILE,
+                MAPPING_RULES,
+                PROXIED_LISTENERS,
+                MODE,
+                JWKS_URL)) {
             require(options, option, CERTIFICATE, problems);
         }
         require(options, CERTIFICATE, CA, problems);
@@ -185,6 +263,10 @@ public final class SecurityOptions {
         if (!options.find(SUPER_USERS).orElse(Set.of()).isEmpty()) {
             require(options, SUPER_USERS, CERTIFICATE, problems);
         }
+        options.find(SUPER_USERS).orElse(Set.of()).stream()
+                .map(principal -> principal.substring(AclTable.USER_PREFIX.length()))
+                .flatMap(user -> certificateNames(options).mismatch(user).stream())
+                .forEach(why -> problems.add("super.users: " + why));
         if (enforcesAcls(options) && !requiresTls(options)) {
             problems.add(
                     "acl.enable=true needs tls.certificate and tls.mode=require, or anyone could bypass the ACLs on node.port; set up TLS first (docs/security.md)");
@@ -194,10 +276,12 @@ public final class SecurityOptions {
                         options.namedListeners().stream()
                                 .map(listener -> listener.name().toLowerCase(Locale.ROOT)))
                 .toList();
-        options.find(PLAINTEXT_LISTENERS).orElse(Set.of()).stream()
-                .filter(name -> !known.contains(name))
-                .forEach(name -> problems.add("plaintext.listeners names " + Values.shown(name) + "; use "
-                        + String.join(", ", known) + " (default is the listener on client.port)"));
+        for (Option<Set<String>> option : List.of(PLAINTEXT_LISTENERS, PROXIED_LISTENERS)) {
+            options.find(option).orElse(Set.of()).stream()
+                    .filter(name -> !known.contains(name))
+                    .forEach(name -> problems.add(option.name() + " names " + Values.shown(name) + "; use "
+                            + String.join(", ", known) + " (default is the listener on client.port)"));
+        }
     }
 
     private static void require(NodeOptions options, Option<?> given, Option<?> needed, List<String> problems) {

@@ -60,6 +60,9 @@ final class AuditWriter {
                 budget.release(bytes);
                 JsonObject line = line(timeMs, event);
                 line.addProperty("user", peer.principal());
+                if (!peer.subject().isEmpty()) {
+                    line.addProperty("subject", peer.subject());
+                }
                 line.addProperty("host", peer.host());
                 details.accept(line);
                 AUDIT.always().log("{}", line);

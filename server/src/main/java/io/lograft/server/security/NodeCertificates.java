@@ -36,19 +36,29 @@ final class NodeCertificates {
 
     /** A {@link LograftException} names a file that cannot be used. */
     NodeCertificates(NodeOptions options) {
-        Supplier<String> password = () -> options.file(SecurityOptions.PASSWORD_FILE)
-                .map(NodeCertificates::password)
-                .orElse("");
-        Function<Option<Path>, Optional<KeyFile>> file =
-                option -> options.file(option).map(path -> KeyFile.of(path).withPassword(password));
+        Supplier<String> store =
+                () -> password(options, SecurityOptions.PASSWORD_FILE).orElse("");
+        Supplier<String> key =
+                () -> password(options, SecurityOptions.KEY_PASSWORD_FILE).orElseGet(store);
+        // Kafka's key store password does not apply to the trust store.
+        Supplier<String> ca = () -> password(options, SecurityOptions.CA_PASSWORD_FILE)
+                .orElseGet(() -> options.file(SecurityOptions.PASSWORD_FILE).isPresent() ? store.get() : "");
+        Function<Path, KeyFile> own =
+                path -> KeyFile.of(path).withPassword(store).withKeyPassword(key);
         TlsFiles files = new TlsFiles(
-                file.apply(SecurityOptions.CA).orElseThrow(),
-                file.apply(SecurityOptions.CERTIFICATE).orElseThrow(),
-                file.apply(SecurityOptions.KEY).orElse(null));
+                KeyFile.of(options.file(SecurityOptions.CA).orElseThrow()).withPassword(ca),
+                options.file(SecurityOptions.CERTIFICATE).map(own).orElseThrow(),
+                options.file(SecurityOptions.KEY).map(own).orElse(null));
         this.tls = Tls.load(files, material -> material.checkAsNode(files, options.get(SecurityOptions.NODE_SUBJECT)));
     }
 
-    private static String password(Path file) {
+    private static Optional<String> password(NodeOptions options, Option<Path> option) {
+        return options.file(option)
+                .map(file -> read(option, file))
+                .or(() -> SecurityOptions.inlinePassword(options, option));
+    }
+
+    private static String read(Option<Path> option, Path file) {
         try {
             return Files.readString(file)
                     .replaceFirst("^\uFEFF", "")
@@ -58,7 +68,7 @@ final class NodeCertificates {
         } catch (IOException failed) {
             throw new LograftException(
                     ErrorCode.INVALID_CONFIG,
-                    "tls.password.file=" + file + " cannot be read as UTF-8 ("
+                    option.name() + "=" + file + " cannot be read as UTF-8 ("
                             + failed.getClass().getSimpleName() + "); check the path and its permissions",
                     failed);
         }

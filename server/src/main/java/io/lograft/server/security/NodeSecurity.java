@@ -10,6 +10,7 @@ import io.lograft.broker.login.Logins;
 import io.lograft.broker.request.Audit;
 import io.lograft.broker.request.Authorizer;
 import io.lograft.broker.request.Caller;
+import io.lograft.broker.request.ClientCertificates;
 import io.lograft.broker.request.Listener;
 import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.Request;
@@ -20,10 +21,12 @@ import io.lograft.metadata.image.ClusterImage;
 import io.lograft.proto.v1.AclOperation;
 import io.lograft.proto.v1.AclResourceType;
 import io.lograft.security.ClientSecurity;
+import io.lograft.security.tls.CertificateNames;
 import io.lograft.security.tls.Certificates;
 import io.lograft.security.tls.KeyMaterial;
 import io.lograft.security.tls.NodeSubject;
 import io.lograft.security.tls.NodeTls;
+import io.lograft.security.tls.Tls;
 import io.lograft.security.tls.TlsMode;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.SecurityOptions;
@@ -65,10 +68,7 @@ public final class NodeSecurity {
         this.certificates = new NodeCertificates(options);
         NodeSubject subject = options.get(SecurityOptions.NODE_SUBJECT);
         this.nodes = new NodeTls(certificates.tls().requiring(subject), subject, options.get(SecurityOptions.MODE));
-        this.authorizer = SecurityOptions.enforcesAcls(options)
-                ? new AclAuthorizer(
-                        images, options.find(SecurityOptions.SUPER_USERS).orElse(Set.of()))
-                : Authorizer.ALLOW_ALL;
+        this.authorizer = authorizer(options, images, certificates.tls());
         this.auditWriter = new AuditWriter(options.nodeId().value(), clock);
         this.audit = new AuditLog(auditWriter, images, clock);
         int threads = Math.max(1, options.dataLoops() / 2);
@@ -83,6 +83,31 @@ public final class NodeSecurity {
                         .orElse(null),
                 hashing,
                 audit);
+    }
+
+    private static Authorizer authorizer(NodeOptions options, Supplier<ClusterImage> images, Tls tls) {
+        ClientCertificates clients = new ClientCertificates(
+                SecurityOptions.certificateNames(options),
+                tls.trustManager(),
+                options.find(SecurityOptions.JWKS_URL).isPresent());
+        if (SecurityOptions.enforcesAcls(options)) {
+            return new AclAuthorizer(
+                    images,
+                    options.find(SecurityOptions.SUPER_USERS).orElse(Set.of()),
+                    options.get(SecurityOptions.ALLOW_WITHOUT_ACLS),
+                    clients);
+        }
+        return new Authorizer() {
+            @Override
+            public boolean allows(Caller caller, RequestKind kind, Resource resource) {
+                return true;
+            }
+
+            @Override
+            public ClientCertificates certificates() {
+                return clients;
+            }
+        };
     }
 
     public void start() {
@@ -113,7 +138,7 @@ public final class NodeSecurity {
                 "node port",
                 PortTls.Kind.NODES,
                 nodes.tls(),
-                nodes.mode() != TlsMode.REQUIRE,
+                new PortTls.Callers(nodes.mode() != TlsMode.REQUIRE, false, CertificateNames.WITHOUT_RULES),
                 nodeHandshakes,
                 clock,
                 refusedConnections);
@@ -135,7 +160,10 @@ public final class NodeSecurity {
                 name,
                 kind,
                 certificates.tls(),
-                SecurityOptions.takesPlaintext(options, listener),
+                new PortTls.Callers(
+                        SecurityOptions.takesPlaintext(options, listener),
+                        SecurityOptions.isProxied(options, listener),
+                        SecurityOptions.certificateNames(options)),
                 clientHandshakes,
                 clock,
                 refusedConnections);

@@ -2,6 +2,7 @@ package io.lograft.server.security;
 
 import io.lograft.base.Clock;
 import io.lograft.broker.login.Transport;
+import io.lograft.security.tls.CertificateNames;
 import io.lograft.security.tls.Certificates;
 import io.lograft.security.tls.ThrottledWarning;
 import io.lograft.security.tls.Tls;
@@ -13,6 +14,7 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -39,29 +41,27 @@ public final class PortTls {
         HTTP
     }
 
+    /** What a port takes from its callers. {@code proxied} says that plaintext comes from a proxy that has ended TLS. */
+    record Callers(boolean mayUsePlaintext, boolean proxied, CertificateNames names) {}
+
+    private static final AttributeKey<Callers> CALLERS = AttributeKey.valueOf(PortTls.class, "callers");
+
     private final String name;
     private final Kind kind;
     private final Tls tls;
     private final String[] cipherSuites;
-    private final boolean takesPlaintext;
+    private final Callers callers;
     private final Executor handshakes;
     private final Clock clock;
     private final ThrottledWarning warning;
     private final LongAdder failures;
 
-    PortTls(
-            String name,
-            Kind kind,
-            Tls tls,
-            boolean takesPlaintext,
-            Executor handshakes,
-            Clock clock,
-            LongAdder failures) {
+    PortTls(String name, Kind kind, Tls tls, Callers callers, Executor handshakes, Clock clock, LongAdder failures) {
         this.name = name;
         this.kind = kind;
         this.tls = tls;
         this.cipherSuites = tls.cipherSuites().toArray(String[]::new);
-        this.takesPlaintext = takesPlaintext;
+        this.callers = callers;
         this.handshakes = handshakes;
         this.clock = clock;
         this.warning = new ThrottledWarning(LOG, clock);
@@ -73,9 +73,10 @@ public final class PortTls {
         return new ByteToMessageDecoder() {
             @Override
             protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+                context.channel().attr(CALLERS).set(callers);
                 if (TlsMode.startsHandshake(in.getByte(in.readerIndex()))) {
                     context.pipeline().addAfter(context.name(), null, encrypt(context.channel()));
-                } else if (!takesPlaintext) {
+                } else if (!callers.mayUsePlaintext()) {
                     refused(
                             context.channel(),
                             "it is plaintext, and the port requires TLS; configure the client for TLS");
@@ -163,17 +164,21 @@ public final class PortTls {
 
     /** Once the connection's first decrypted bytes have arrived. */
     public static Transport transport(Channel channel) {
+        Callers callers = channel.attr(CALLERS).get();
+        if (callers == null) {
+            return Transport.plaintext(String.valueOf(channel.remoteAddress()));
+        }
         SSLSession session = session(channel);
         X509Certificate peer = session == null ? null : Certificates.ofPeer(session);
         return new Transport(
                 String.valueOf(channel.remoteAddress()),
-                session != null,
-                peer == null ? null : Certificates.user(peer));
+                session != null || callers.proxied(),
+                peer == null ? null : callers.names().of(peer));
     }
 
     /** Why the port does not serve this connection; null if it does. */
     public @Nullable String refusal(Transport transport) {
-        return transport.encrypted() || takesPlaintext
+        return transport.encrypted() || callers.mayUsePlaintext()
                 ? null
                 : "the " + name
                         + " requires TLS, and this connection is plaintext; connect with TLS and the cluster's CA certificate";

@@ -84,7 +84,7 @@ final class FakeNode implements RequestListener {
         gateway = new Gateway(
                 new GatewaySettings(
                         List.of(nodePort), gatewayBytesMax, responses, RecordDecompressor.DEFAULT_LIMIT_BYTES),
-                (principal, host) -> {
+                (principal, subject, host) -> {
                     principals.add(principal);
                     return bench.network.net(node);
                 },

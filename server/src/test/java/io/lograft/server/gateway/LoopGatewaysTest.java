@@ -25,7 +25,7 @@ class LoopGatewaysTest {
             new LoopGateways(identity -> new LoopGateway(settings, net, loop, node.rng("gateway")), node.clock());
 
     private static LoopGateways.Identity user(int number) {
-        return new LoopGateways.Identity("user" + number, "10.0.0.1");
+        return new LoopGateways.Identity("user" + number, "", "10.0.0.1");
     }
 
     private void onLoop(Runnable task) {

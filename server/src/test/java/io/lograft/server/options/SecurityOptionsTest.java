@@ -32,6 +32,15 @@ class SecurityOptionsTest {
                 options.find(SecurityOptions.SUPER_USERS).orElseThrow());
     }
 
+    @Test
+    void superUsersMayBeSubjects() throws OptionsException {
+        assertEquals(
+                Set.of("User:CN=admin,OU=ops", "User:a", "User:b"),
+                read(TLS + "super.users=User:CN=admin,OU=ops;a,b")
+                        .find(SecurityOptions.SUPER_USERS)
+                        .orElseThrow());
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -43,10 +52,20 @@ class SecurityOptionsTest {
                 TLS + "tls.mode=accept bind.address=0.0.0.0|allow.plaintext=true",
                 TLS + "plaintext.listeners=default bind.address=0.0.0.0|allow.plaintext=true",
                 TLS + "plaintext.listeners=old|use default, http",
-                TLS + "super.users=User:CN=admin,OU=ops|only its common name",
+                TLS + "super.users=User:cn=admin,ou=ops|logs in as CN=admin,OU=ops",
+                TLS + "super.users=User:CN=a,User:CN=b|separate users with semicolons",
+                TLS + "super.users=Group:ops|write single users",
+                TLS + "super.users=User:CN=admin ssl.principal.mapping.rules=RULE:CN=(.*)/$1/|logs in as admin",
+                TLS + "ssl.principal.mapping.rules=DEFAULT,RULE:CN=(.*)/$1/|can never apply",
+                TLS + "ssl.principal.mapping.rules=CN=(.*)|malformed rule",
+                TLS + "ssl.principal.mapping.rules=RULE:CN=(/$1/|malformed rule",
+                TLS + "tls.proxied.listeners=old|use default, http",
+                TLS + "authorizer.class.name=com.example.Authorizer|not supported",
+                TLS + "sasl.enabled.mechanisms=GSSAPI|not supported",
+                TLS + "ssl.key.password=a tls.key.password.file=b|keep one",
                 TLS + "oauth.jwks.url=https://id.example/keys|oauth.issuer is not",
                 TLS + "oauth.jwks.url=http://127.evil.example/keys|keys can be trusted from",
-                TLS + "ssl.keystore.location=k.jks|use tls.certificate"
+                TLS + "ssl.keystore.location=k.jks|keep one"
             })
     void aConfigurationThatOnlyLooksSecureIsRefused(String options, String expected) {
         String message =

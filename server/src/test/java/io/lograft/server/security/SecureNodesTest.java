@@ -49,11 +49,14 @@ import io.lograft.client.grpc.Peers;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.Acl;
 import io.lograft.proto.v1.AclOperation;
+import io.lograft.proto.v1.AclPermission;
 import io.lograft.proto.v1.AclResourceType;
 import io.lograft.proto.v1.CheckAccessRequest;
 import io.lograft.proto.v1.CheckAccessResponse;
 import io.lograft.proto.v1.InitProducerRequest;
 import io.lograft.proto.v1.InitProducerResponse;
+import io.lograft.proto.v1.MessagingServiceGrpc;
+import io.lograft.proto.v1.PublishRequest;
 import io.lograft.proto.v1.SecurityServiceGrpc;
 import io.lograft.security.ClientSecurity;
 import io.lograft.security.Credentials;
@@ -67,6 +70,7 @@ import io.lograft.server.metrics.Metric;
 import io.lograft.server.metrics.MetricSection;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -378,6 +382,79 @@ class SecureNodesTest {
                 new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("k").build(), claims.build());
         token.sign(new ECDSASigner(key));
         return ClientSecurity.tls(caFile).withCredentials(Credentials.token(token::serialize));
+    }
+
+    private static Acl acl(String user, String topic, AclPermission permission) {
+        return Acl.newBuilder()
+                .setPrincipal("User:" + user)
+                .setResourceType(AclResourceType.ACL_RESOURCE_TYPE_TOPIC)
+                .setResourceName(topic)
+                .setOperation(AclOperation.ACL_OPERATION_ALL)
+                .setPermission(permission)
+                .build();
+    }
+
+    @Test
+    void aclsForACertificatesSubjectAndCommonNameBothApplyAlsoBehindTheGateway() throws Exception {
+        for (String topic : List.of("by-subject", "by-name", "denied")) {
+            admin.admin().createTopic(new NewTopic(topic, 3, 3)).join();
+        }
+        String subject = "CN=intern,OU=lograft-node";
+        admin.admin()
+                .security()
+                .createAcls(List.of(
+                        acl(subject, "by-subject", AclPermission.ACL_PERMISSION_ALLOW),
+                        acl("intern", "by-name", AclPermission.ACL_PERMISSION_ALLOW),
+                        acl("intern", "denied", AclPermission.ACL_PERMISSION_ALLOW),
+                        acl(subject, "denied", AclPermission.ACL_PERMISSION_DENY)))
+                .join();
+        File certificate = ca.issueNode("intern", List.of(HOST), DAY)
+                .write(directory.resolve("intern.pem"))
+                .toFile();
+        ManagedChannel channel = Grpc.newChannelBuilderForAddress(
+                        HOST,
+                        port(1, CLIENT),
+                        TlsChannelCredentials.newBuilder()
+                                .trustManager(caFile.toFile())
+                                .keyManager(certificate, certificate)
+                                .build())
+                .build();
+        try (LograftClient intern =
+                connect(ClientSecurity.tls(TlsFiles.of(caFile, certificate.toPath(), certificate.toPath())))) {
+            await().atMost(Duration.ofSeconds(20))
+                    .untilAsserted(() -> assertEquals(
+                            List.of("by-name", "by-subject"),
+                            intern.admin().listTopics().join().stream()
+                                    .map(topic -> topic.name())
+                                    .sorted()
+                                    .toList()));
+            PublishRequest.Builder publish = PublishRequest.newBuilder().setTopic("by-subject");
+            IntStream.range(0, 3)
+                    .forEach(partition -> publish.addRecordsBuilder().setPartition(partition));
+            await().atMost(Duration.ofSeconds(20)).ignoreExceptions().untilAsserted(() -> {
+                String response = MessagingServiceGrpc.newBlockingStub(channel)
+                        .publish(publish.build())
+                        .toString();
+                assertFalse(response.contains("error"), response);
+            });
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    @Test
+    void aSubjectThatNoCertificateCanHaveIsRefusedWithItsSpelling() {
+        Acl spaced = acl("CN=intern, O=Example", "orders", AclPermission.ACL_PERMISSION_DENY);
+
+        assertContains(
+                "CN=intern,O=Example",
+                assertThrows(
+                                CompletionException.class,
+                                () -> admin.admin()
+                                        .security()
+                                        .createAcls(List.of(spaced))
+                                        .join())
+                        .getMessage());
     }
 
     @Test

@@ -125,6 +125,12 @@ public final class Access {
 
     /** The caller with the rights used so far; null without a login. */
     public @Nullable Owner owner() {
-        return login == null ? null : new Owner(login.principal(), login.hasPassword(), List.copyOf(used));
+        return login == null
+                ? null
+                : new Owner(
+                        login.principal(),
+                        login.hasPassword(),
+                        List.copyOf(used),
+                        login.subject().isEmpty() ? null : login.subject());
     }
 }

@@ -1,17 +1,24 @@
 package io.lograft.sql.access;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lograft.cli.service.AccessFailure;
 import io.lograft.cli.service.Right;
 import io.lograft.cli.service.SecurityCalls;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who created a persistent query, and the rights that it took. Stored as JSON: add only fields that may be absent.
  *
  * @param password whether the owner logged in with a password, and so is a user that can be deleted
+ * @param subject of the owner's certificate, if ACLs may name that as well
  */
-public record Owner(String principal, boolean password, List<Right> rights) {
+public record Owner(
+        String principal,
+        boolean password,
+        List<Right> rights,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String subject) {
     /** Why the owner's query must not run. Throws {@link AccessFailure} if the cluster does not answer. */
     public Optional<String> objection(SecurityCalls cluster) {
         try {
@@ -19,7 +26,7 @@ public record Owner(String principal, boolean password, List<Right> rights) {
             if (password && !cluster.hasPassword(principal)) {
                 return Optional.of("its owner " + principal + " was deleted");
             }
-            return cluster.lacking(principal, rights).stream()
+            return cluster.lacking(subject == null ? principal : "User:" + subject, rights).stream()
                     .findFirst()
                     .map(right -> "its owner " + principal + " lacks " + right);
         } catch (AccessFailure failure) {

@@ -53,7 +53,8 @@ public record Settings(
         Map<String, String> client = in.section("kafka.");
         client.put("bootstrap.servers", in.get("bootstrap.servers", "localhost:9092", Function.identity()));
         Map<String, String> tls = new TreeMap<>();
-        for (String name : List.of(ServiceTls.CERTIFICATE, ServiceTls.KEY, ServiceTls.PASSWORD_FILE)) {
+        for (String name : List.of(
+                ServiceTls.CERTIFICATE, ServiceTls.KEY, ServiceTls.PASSWORD_FILE, ServiceTls.KEY_PASSWORD_FILE)) {
             in.get(name, Optional.<String>empty(), Optional::of).ifPresent(value -> tls.put(name, value));
         }
         Settings settings = new Settings(

@@ -4,6 +4,7 @@ import io.lograft.cli.service.AccessFailure;
 import io.lograft.cli.service.Login;
 import io.lograft.cli.service.Logins;
 import io.lograft.cli.service.Right;
+import io.lograft.security.tls.Certificates;
 import io.lograft.security.tls.Tls;
 import io.lograft.sql.access.Access;
 import io.lograft.sql.engine.Settings;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.server.AbstractConnectionFactory;
 import org.eclipse.jetty.server.Handler;
@@ -63,7 +65,7 @@ public final class HttpApi {
                 1,
                 1,
                 AbstractConnectionFactory.getFactories(
-                        tls.map(HttpApi::ssl).orElse(null), new HttpConnectionFactory(http)));
+                        tls.map(own -> ssl(own, logins != null)).orElse(null), new HttpConnectionFactory(http)));
         connector.setHost(settings.bindAddress().getHostAddress());
         connector.setPort(settings.port());
         connector.setIdleTimeout(IDLE_LIMIT.toMillis());
@@ -92,9 +94,10 @@ public final class HttpApi {
         });
     }
 
-    private static SslContextFactory.Server ssl(Tls tls) {
+    private static SslContextFactory.Server ssl(Tls tls, boolean logins) {
         SslContextFactory.Server ssl = new SslContextFactory.Server();
-        ssl.setSslContext(tls.context());
+        ssl.setSslContext(tls.contextWithUnverifiedClients());
+        ssl.setWantClientAuth(logins);
         ssl.setIncludeProtocols(Tls.PROTOCOLS.toArray(String[]::new));
         ssl.setIncludeCipherSuites(tls.cipherSuites().toArray(String[]::new));
         return ssl;
@@ -137,7 +140,7 @@ public final class HttpApi {
                 String route = request.getMethod() + " " + Request.getPathInContext(request);
                 Login login = logins == null || route.equals("GET /health")
                         ? null
-                        : logins.check(request.getHeaders().get(HttpHeader.AUTHORIZATION));
+                        : logins.check(request.getHeaders().get(HttpHeader.AUTHORIZATION), certificateChain(request));
                 switch (route) {
                     case "POST /v1/statements" -> {
                         statements.handle(request, login, response);
@@ -163,6 +166,12 @@ public final class HttpApi {
                 callback.failed(new EofException(disconnected));
             }
             return true;
+        }
+
+        private static byte[] certificateChain(Request request) {
+            return request.getAttribute(EndPoint.SslSessionData.ATTRIBUTE) instanceof EndPoint.SslSessionData tls
+                    ? Certificates.encodeChain(Certificates.chainOfPeer(tls.sslSession()))
+                    : new byte[0];
         }
 
         /** There may be no login, or one that a browser remembers, so a web page must not reach the port, either directly or by rebinding its own host name. */

@@ -24,6 +24,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -332,18 +333,20 @@ class AccessMatrixIT {
                 }));
     }
 
-    /** Allows every other operation on the resource, and returns the check that none is a substitute. */
+    /** Allows every other operation on the resource, and returns the check that none is a substitute. As in Kafka, two rights abort a hanging transaction. */
     private static ThrowingRunnable deny(String right, Rule rule, Protocol protocol) {
         Acl needed = SecureCluster.acl(USER, right);
-        setAcls(Stream.concat(
-                rule.rights().stream().map(each -> SecureCluster.acl(USER, each)),
-                Stream.of(
-                        needed.toBuilder()
-                                .setOperation(AclOperation.ACL_OPERATION_ALL)
-                                .build(),
-                        needed.toBuilder()
-                                .setPermission(AclPermission.ACL_PERMISSION_DENY)
-                                .build())));
+        List<Acl> acls = new ArrayList<>(List.of(
+                needed.toBuilder().setOperation(AclOperation.ACL_OPERATION_ALL).build()));
+        rule.rights().forEach(each -> acls.add(SecureCluster.acl(USER, each)));
+        boolean abortsHanging =
+                rule.method().matches("WRITE_TXN_MARKERS|.*/AbortTransaction") && right.endsWith("cluster");
+        for (String denied : abortsHanging ? List.of("Alter cluster", "Cluster_Action cluster") : List.of(right)) {
+            acls.add(SecureCluster.acl(USER, denied).toBuilder()
+                    .setPermission(AclPermission.ACL_PERMISSION_DENY)
+                    .build());
+        }
+        setAcls(acls.stream());
         return () -> {
             String answer = protocol.call(user, rule, rule.request());
             assertTrue(

@@ -254,20 +254,35 @@ public final class ConsumerCore implements MetadataListener {
         }
     }
 
-    /** Tells the application once. A partition that has a position continues from it when access is back. */
+    /** Tells the application once. When access is back, the partition continues from its position, or looks it up. */
     private void deny(PartitionFetch fetch, LograftException why) {
-        if (fetch.offset() < 0) {
-            fail(fetch, why);
-            return;
-        }
+        long nowMs = loop.clock().monotonicMs();
         if (fetch.state() == PartitionFetch.State.SUBSCRIBED) {
             endSubscription(fetch);
-            fetch.unsubscribed(DENIED_PAUSE_MS, loop.clock().monotonicMs());
+            fetch.unsubscribed(DENIED_PAUSE_MS, nowMs);
+        } else if (fetch.state() != PartitionFetch.State.WAITING) {
+            fetch.retryAt(nowMs + DENIED_PAUSE_MS);
+            pumpAt(fetch.notBeforeMs(), nowMs);
         }
         if (!fetch.setDenied(true)) {
             queue.add(Fetched.failure(fetch.partition(), fetch.generation(), why));
         }
         tickLater();
+    }
+
+    private void denyOrFail(PartitionFetch fetch, LograftException why) {
+        if (why.code() == ErrorCode.NOT_ALLOWED || why.code() == ErrorCode.UNAUTHENTICATED) {
+            deny(fetch, why);
+        } else {
+            fail(fetch, why);
+        }
+    }
+
+    /** Whether the pause after a denial still lasts. The partition is pumped again at its end. */
+    private boolean mustWait(PartitionFetch fetch) {
+        long nowMs = loop.clock().monotonicMs();
+        pumpAt(fetch.notBeforeMs(), nowMs);
+        return fetch.notBeforeMs() > nowMs;
     }
 
     private boolean isGone(PartitionFetch fetch) {
@@ -293,7 +308,7 @@ public final class ConsumerCore implements MetadataListener {
         TopicView known = topics.contains(name) ? metadata.view().topic(name) : null;
         if (known != null) {
             resolved(fetch, known);
-        } else {
+        } else if (!mustWait(fetch)) {
             askFor(name);
         }
     }
@@ -317,7 +332,7 @@ public final class ConsumerCore implements MetadataListener {
                 if (topic != null) {
                     resolved(fetch, topic);
                 } else if (failed instanceof LograftException why) {
-                    fail(fetch, why);
+                    denyOrFail(fetch, why);
                 }
             }
         }
@@ -339,7 +354,7 @@ public final class ConsumerCore implements MetadataListener {
 
     private void lookUp(PartitionFetch fetch) {
         boolean toCome = fetch.isIdentified() && metadata.view().partition(fetch.id()) == null;
-        if (!toCome) {
+        if (!toCome && !mustWait(fetch)) {
             search.add(fetch);
         }
     }
@@ -351,7 +366,7 @@ public final class ConsumerCore implements MetadataListener {
         if (failed != null) {
             boolean toCome = fetch.isIdentified() && metadata.view().partition(fetch.id()) == null;
             if (!toCome) {
-                fail(fetch, failed instanceof LograftException why ? why : Failures.closed("consumer"));
+                denyOrFail(fetch, failed instanceof LograftException why ? why : Failures.closed("consumer"));
             }
             return;
         }

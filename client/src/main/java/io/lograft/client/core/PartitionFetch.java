@@ -31,7 +31,7 @@ final class PartitionFetch {
     private FetchConnection connection;
     private int subscriptionId;
     private int failures;
-    private long notBeforeMs;
+    private long notBeforeMs = Long.MIN_VALUE;
     private long waitingSinceMs;
     private boolean reported;
     private boolean paused;
@@ -179,6 +179,11 @@ final class PartitionFetch {
         boolean before = denied;
         denied = now;
         return before;
+    }
+
+    /** The topic or position is not looked up again before this time. */
+    void retryAt(long atMs) {
+        notBeforeMs = atMs;
     }
 
     /** There is no reason to wait any longer. */

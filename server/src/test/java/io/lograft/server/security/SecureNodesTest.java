@@ -36,8 +36,12 @@ import io.grpc.stub.MetadataUtils;
 import io.lograft.base.Address;
 import io.lograft.base.CallHandler;
 import io.lograft.base.Closed;
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
+import io.lograft.base.TopicPartition;
 import io.lograft.base.real.FreePorts;
 import io.lograft.base.real.SystemClock;
+import io.lograft.client.Consumer;
 import io.lograft.client.LograftClient;
 import io.lograft.client.NewTopic;
 import io.lograft.client.Producer;
@@ -439,6 +443,37 @@ class SecureNodesTest {
             });
         } finally {
             channel.shutdownNow();
+        }
+    }
+
+    @Test
+    void aPartitionThatIsDeniedBeforeItHasAPositionResumes() throws Exception {
+        admin.admin().createTopic(new NewTopic("late", 1, 3)).join();
+        try (Producer producer = admin.producer()) {
+            producer.send(new ProducerRecord("late", new byte[1])).join();
+        }
+        List<TopicPartition> partition = List.of(new TopicPartition("late", 0));
+        List<Acl> access = List.of(acl("reader", "late", AclPermission.ACL_PERMISSION_ALLOW));
+        try (LograftClient client = connect(asCertificate(ca.issueClient("reader", DAY)));
+                Consumer consumer = client.consumer()) {
+            consumer.assign(partition);
+            // First before the topic is known, and then before a seek is answered.
+            for (int round = 0; round < 2; round++) {
+                consumer.seekToBeginning(partition);
+                assertEquals(
+                        ErrorCode.NOT_ALLOWED,
+                        assertThrows(LograftException.class, () -> consumer.poll(PATIENCE))
+                                .code());
+
+                admin.admin().security().createAcls(access).join();
+
+                await().atMost(Duration.ofSeconds(20))
+                        .pollInSameThread()
+                        .ignoreException(LograftException.class)
+                        .until(() -> consumer.poll(Duration.ofSeconds(1)).size() == 1);
+                admin.admin().security().deleteAcls(access).join();
+                assertThrows(LograftException.class, () -> consumer.poll(PATIENCE));
+            }
         }
     }
 

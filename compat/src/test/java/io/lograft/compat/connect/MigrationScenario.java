@@ -1,5 +1,9 @@
 package io.lograft.compat.connect;
 
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import java.util.Base64;
+import java.util.Random;
 import static io.lograft.compat.service.Workspace.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -34,6 +38,7 @@ final class MigrationScenario implements AutoCloseable {
     /** MirrorMaker's identity policy would rename it. */
     private static final String HEARTBEATS = "device.heartbeats";
 
+    private static final String HISTORY = "history";
     private static final int PARTITIONS = 3;
     private static final int LOG_START = 150;
     private static final Map<String, String> SETTINGS = Map.of(
@@ -62,6 +67,7 @@ final class MigrationScenario implements AutoCloseable {
 
     void run() throws Exception {
         fillKafka();
+        refusesASettingBeforeItCopies();
         Workspace.Running migrate = workspace.start(
                 Workspace.blocks("connect/migrate-from-kafka.md").get(0));
         eventually().until(() -> {
@@ -83,9 +89,11 @@ final class MigrationScenario implements AutoCloseable {
 
         commit("midway", 321);
         String connector = workspace
-                .json("migrate --from $KAFKA --quiet-period 1s")
+                .json("migrate --from $KAFKA --quiet-period 1s --set segment.ms=600000")
                 .get("connector")
                 .getAsString();
+        assertEquals("600000", setting(PAYMENTS, "segment.ms"));
+        assertEquals("delete", setting("mm2-offset-syncs." + connector + ".internal", "cleanup.policy"));
         checkGroup("midway");
 
         target.deleteRecords(everyPartition(RecordsToDelete.beforeOffset(10)))
@@ -107,9 +115,11 @@ final class MigrationScenario implements AutoCloseable {
         source.createTopics(List.of(
                         new NewTopic(PAYMENTS, PARTITIONS, (short) 1),
                         new NewTopic(HEARTBEATS, 1, (short) 1).configs(SETTINGS),
+                        new NewTopic(HISTORY, 1, (short) 1).configs(Map.of("max.message.bytes", "12000000", "message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE))),
                         new NewTopic("empty", 2, (short) 1)))
                 .all()
                 .get();
+        fillHistory();
         producer.initTransactions();
         producer.beginTransaction();
         for (int i = 0; i < 20; i++) {
@@ -118,6 +128,47 @@ final class MigrationScenario implements AutoCloseable {
         source.deleteRecords(everyPartition(RecordsToDelete.beforeOffset(LOG_START)))
                 .all()
                 .get();
+    }
+
+    /** Records that the topic's later settings would refuse. */
+    private void fillHistory() throws Exception {
+        try (var plain = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", kafka, "max.request.size", 12_000_000),
+                new StringSerializer(),
+                new StringSerializer())) {
+            byte[] noise = new byte[7_000_000];
+            new Random(1).nextBytes(noise);
+            long nextYearMs = System.currentTimeMillis() + Duration.ofDays(365).toMillis();
+            plain.send(new ProducerRecord<>(HISTORY, "without a key")).get();
+            plain.send(new ProducerRecord<>(HISTORY, "large", Base64.getEncoder().encodeToString(noise))).get();
+            plain.send(new ProducerRecord<>(HISTORY, 0, nextYearMs, "future", "")).get();
+            plain.send(new ProducerRecord<>(HISTORY, 0, 1L, "old", "")).get();
+        }
+        configure(HISTORY, Map.of(
+                "cleanup.policy", "compact",
+                "min.compaction.lag.ms", "86400000",
+                "max.message.bytes", "100000000",
+                "message.timestamp.after.max.ms", "1000",
+                "message.timestamp.before.max.ms", "1000"));
+    }
+
+    private void configure(String topic, Map<String, String> settings) throws Exception {
+        List<AlterConfigOp> changes = settings.entrySet().stream()
+                .map(setting -> new AlterConfigOp(new ConfigEntry(setting.getKey(), setting.getValue()), AlterConfigOp.OpType.SET))
+                .toList();
+        source.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), changes)).all().get();
+    }
+
+    private void refusesASettingBeforeItCopies() throws Exception {
+        String output = workspace.start("./lograft migrate --from $KAFKA").expect(1).output();
+        assertTrue(output.contains("topic " + HISTORY) && output.contains("--set"), output);
+        assertFalse(workspace.run("./lograft connect list").output().contains("migrate-"));
+        configure(HISTORY, Map.of("max.message.bytes", "1000"));
+    }
+
+    private String setting(String topic, String key) throws Exception {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        return target.describeConfigs(List.of(resource)).all().get().get(resource).get(key).value();
     }
 
     private void waitsForAnActiveGroup(Workspace.Running migrate) {
@@ -159,7 +210,7 @@ final class MigrationScenario implements AutoCloseable {
     }
 
     private void checkTopics() throws Exception {
-        for (String topic : List.of(PAYMENTS, HEARTBEATS)) {
+        for (String topic : List.of(PAYMENTS, HEARTBEATS, HISTORY)) {
             assertEquals(contents(Topics.read(kafka, topic)), contents(Topics.read(lograft, topic)));
         }
         assertEquals(
@@ -174,15 +225,10 @@ final class MigrationScenario implements AutoCloseable {
         Config config = target.describeConfigs(List.of(topic)).all().get().get(topic);
         SETTINGS.forEach((key, value) -> assertEquals(value, config.get(key).value(), key));
         assertEquals("-1", config.get("retention.ms").value(), "inherited from Kafka's broker");
-        ConfigResource payments = new ConfigResource(ConfigResource.Type.TOPIC, PAYMENTS);
-        assertEquals(
-                "8388608",
-                target.describeConfigs(List.of(payments))
-                        .all()
-                        .get()
-                        .get(payments)
-                        .get("max.message.bytes")
-                        .value());
+        assertEquals("10485760", setting(PAYMENTS, "max.message.bytes"));
+        assertEquals("3600000", setting(PAYMENTS, "message.timestamp.after.max.ms"), "Kafka's default, not Lograft's");
+        assertEquals("compact", setting(HISTORY, "cleanup.policy"));
+        assertEquals("1000", setting(HISTORY, "max.message.bytes"));
     }
 
     private void checkGroup(String group) {

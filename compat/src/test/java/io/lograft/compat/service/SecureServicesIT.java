@@ -267,6 +267,34 @@ final class SecureServicesIT {
         }
     }
 
+    @Test
+    void aMigrationRefusesALoginThatCannotSeeEverything(@TempDir Path home) throws Exception {
+        client.admin().createTopic(new NewTopic("visible", 1, 1)).join();
+        client.admin().createTopic(new NewTopic("invisible", 1, 1)).join();
+        user("mover");
+        grant("mover", "visible", AclOperation.ACL_OPERATION_DESCRIBE);
+        Path login = Files.writeString(
+                home.resolve("from.properties"),
+                String.join(
+                        "\n",
+                        "security.protocol=SASL_SSL",
+                        "ssl.truststore.type=PEM",
+                        "ssl.truststore.location=" + cluster.security().caFile(),
+                        "sasl.mechanism=PLAIN",
+                        "sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username=mover password=\"" + PASSWORD + "\";"));
+        String migrate = "./lograft migrate --from " + cluster.bootstrapServer() + " --from-config " + login + " --topics ";
+
+        assertMigrationFails(migrate + "'.*visible'", "lacks Describe on the cluster");
+        grant("mover", "", AclOperation.ACL_OPERATION_DESCRIBE);
+        assertMigrationFails(migrate + "'.*visible'", "lacks Describe on the topics [invisible]");
+        assertMigrationFails(migrate + "visible", "lacks Read on the topics [visible]");
+    }
+
+    private void assertMigrationFails(String command, String reason) throws Exception {
+        String output = workspace.start(command).expect(1).output();
+        assertTrue(output.contains(reason), output);
+    }
+
     private ClientSecurity certificate(CertifiedKey key) throws IOException {
         Path file = key.write(Files.createTempFile(workspace.file("."), "client", ".pem"));
         return ClientSecurity.tls(TlsFiles.of(cluster.security().caFile(), file, file));

@@ -1,5 +1,6 @@
 package io.lograft.connect.migrate;
 
+import java.util.Optional;
 import io.lograft.connect.log.LogReader;
 import java.io.IOException;
 import java.time.Duration;
@@ -74,9 +75,15 @@ record Cluster(String name, Admin admin, LogReader reader) implements AutoClosea
         return await("list groups", admin.listGroups().all());
     }
 
-    static boolean isActive(GroupListing group) {
-        return !EnumSet.of(GroupState.EMPTY, GroupState.DEAD)
-                .contains(group.groupState().orElse(GroupState.EMPTY));
+    /** Kafka before 2.6 lists groups without their state. */
+    boolean isActive(GroupListing group) throws IOException, InterruptedException {
+        Optional<GroupState> state = group.groupState();
+        if (state.isPresent()) {
+            return !EnumSet.of(GroupState.EMPTY, GroupState.DEAD).contains(state.get());
+        }
+        String id = group.groupId();
+        return await("describe group " + id, admin.describeConsumerGroups(List.of(id)).all()).values().stream()
+                .anyMatch(described -> !described.members().isEmpty());
     }
 
     static List<TopicPartition> partitions(Collection<TopicDescription> topics) {

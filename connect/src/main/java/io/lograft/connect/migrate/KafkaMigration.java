@@ -1,5 +1,7 @@
 package io.lograft.connect.migrate;
 
+import java.util.TreeSet;
+import java.util.HashSet;
 import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.connect.api.ConnectClient;
 import io.lograft.cli.connect.api.ConnectorStatus;
@@ -32,6 +34,7 @@ public final class KafkaMigration implements Migration {
     private Map<String, Long> lastLag = Map.of();
     private long unchangedSinceNs;
     private boolean relaxed;
+    private final Set<String> checked = new HashSet<>();
 
     private KafkaMigration(Options options, ConnectClient worker) {
         this.options = options;
@@ -40,7 +43,7 @@ public final class KafkaMigration implements Migration {
         Map<String, String> client = new TreeMap<>(options.targetSecurity());
         client.put("bootstrap.servers", options.target());
         target = Cluster.open("Lograft", client);
-        copies = new TargetTopics(source, target);
+        copies = new TargetTopics(source, target, options.settings());
     }
 
     public static Migration open(Options options, ConnectClient worker) throws IOException {
@@ -86,6 +89,9 @@ public final class KafkaMigration implements Migration {
                     + "; check --url and --bootstrap-server");
         }
         String sourceId = source.id();
+        SourceRights rights = new SourceRights(source);
+        rights.requireCompleteLists(options.topics(), options.groups());
+        rights.requireRead(topics().keySet());
         if (sourceId.equals(workerCluster)) {
             throw new IOException("--from names the target cluster itself; give Kafka's bootstrap servers");
         }
@@ -94,11 +100,19 @@ public final class KafkaMigration implements Migration {
 
     private Progress advance(Mirror connector) throws IOException, CommandFailure, InterruptedException {
         Map<String, TopicDescription> topics = topics();
+        Set<String> unchecked = new TreeSet<>(topics.keySet());
+        unchecked.removeAll(checked);
+        new SourceRights(source).requireRead(unchecked);
         connector.include(topics, copies, options);
+        // Also those that an earlier run has added.
+        copies.check(unchecked);
+        checked.addAll(unchecked);
         SourceState state = SourceState.read(source, topics.values(), options.groups());
         List<String> waitingFor = new ArrayList<>(state.obstacles());
         ConnectorStatus status = worker.status(connector.name());
         if (status.firstError().isPresent()) {
+            // After a finished run, the final settings may have refused a late record.
+            copies.relax(topics.keySet());
             throw new IOException(
                     "copying failed: " + Table.printable(status.firstError().get())
                             + "; fix the cause, then run: lograft connect restart " + connector.name());
@@ -132,6 +146,7 @@ public final class KafkaMigration implements Migration {
 
     private List<String> finish(Mirror connector, SourceState state, Set<String> topics)
             throws IOException, InterruptedException {
+        new SourceRights(source).requireCompleteLists(options.topics(), options.groups());
         List<String> obstacles = new OffsetTranslation(source, target, state).commit(connector.offsetSyncs());
         if (!obstacles.isEmpty()) {
             return obstacles;

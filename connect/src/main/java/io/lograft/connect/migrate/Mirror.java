@@ -24,6 +24,9 @@ record Mirror(ConnectClient worker, String name) {
     /** Followed by a topic's name; the value identifies the topic on both clusters, because the connector's offsets do not. */
     private static final String TOPIC_IDS = "lograft.topic.";
 
+    /** The producer's default buffer, to which room for the largest record is added. */
+    private static final int BUFFER_BYTES = 32 << 20;
+
     /** Finds the source cluster's connector. A new one gets a new name, because a deleted connector's offsets remain. */
     static Mirror of(ConnectClient worker, String sourceClusterId) throws CommandFailure {
         String prefix = "migrate-" + sourceClusterId.replaceAll("[^\\w-]", "") + "-";
@@ -74,7 +77,11 @@ record Mirror(ConnectClient worker, String name) {
         config.put(
                 "topics",
                 topics.keySet().stream().map(topic -> topic.replace(".", "\\.")).collect(Collectors.joining(",")));
+        int batchBytes = copies.batchBytesMax(topics.keySet().iterator().next());
+        config.put("producer.override.max.request.size", Integer.toString(batchBytes));
+        config.putIfAbsent("producer.override.buffer.memory", Integer.toString(batchBytes + BUFFER_BYTES));
         if (!config.equals(current)) {
+            copies.keepEveryRecord(offsetSyncs().topic());
             worker.put(name, config);
             for (String topic :
                     current.getOrDefault("topics", "").replace("\\", "").split(",", -1)) {
@@ -118,7 +125,6 @@ record Mirror(ConnectClient worker, String name) {
         config.put("source.consumer.allow.auto.create.topics", "false");
         config.put("source.consumer.max.poll.records", "5000");
         config.put("producer.override.compression.type", "lz4");
-        config.put("producer.override.max.request.size", TargetTopics.BATCH_BYTES_MAX);
         return config;
     }
 

@@ -1,5 +1,6 @@
 package io.lograft.connect.migrate;
 
+import java.util.HashSet;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,10 +54,12 @@ final class OffsetTranslation {
         });
         Map<TopicPartition, Long> starts = target.reader().starts(syncs.keySet());
         Map<TopicPartition, Long> ends = target.ends(syncs.keySet());
-        Set<String> active = target.groups().stream()
-                .filter(Cluster::isActive)
-                .map(GroupListing::groupId)
-                .collect(Collectors.toSet());
+        Set<String> active = new HashSet<>();
+        for (GroupListing group : target.groups()) {
+            if (target.isActive(group)) {
+                active.add(group.groupId());
+            }
+        }
         List<String> obstacles = new ArrayList<>();
         for (Map.Entry<String, Map<TopicPartition, OffsetAndMetadata>> group :
                 state.offsets().entrySet()) {

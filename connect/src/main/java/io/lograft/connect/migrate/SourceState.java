@@ -50,7 +50,7 @@ record SourceState(
             if (!committed.isEmpty()) {
                 offsets.put(id, committed);
             }
-            if ((starting || !committed.isEmpty()) && Cluster.isActive(group)) {
+            if ((starting || !committed.isEmpty()) && source.isActive(group)) {
                 obstacles.add("stop group " + id + " on Kafka");
             }
         }

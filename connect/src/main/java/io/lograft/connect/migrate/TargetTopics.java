@@ -1,5 +1,10 @@
 package io.lograft.connect.migrate;
 
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.clients.admin.AlterConfigsOptions;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 import io.lograft.cli.output.Terminal;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -22,30 +27,25 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and configures the topics on Lograft. MirrorMaker would omit some settings, and only log a refusal. */
-record TargetTopics(Cluster source, Cluster target) {
-    static final String BATCH_BYTES_MAX = Integer.toString(8 << 20);
+final class TargetTopics {
+    private static final int MIB = 1 << 20;
+    private static final int BATCH_MIB_MAX = 64;
 
-    /** The topic's own values could refuse old records or replace their timestamps. */
-    private static final Map<String, String> WHILE_COPYING = Map.of(
-            "message.timestamp.type",
-            "CreateTime",
-            "message.timestamp.before.max.ms",
-            Long.toString(Long.MAX_VALUE),
-            "message.timestamp.after.max.ms",
-            Long.toString(Long.MAX_VALUE),
-            "max.message.bytes",
-            BATCH_BYTES_MAX);
+    private final Cluster source;
+    private final Cluster target;
+    private final Map<String, String> given;
+    private int batchBytesMax;
 
-    /** These describe Kafka's brokers and storage rather than the data. */
-    private static final Pattern NOT_COPIED =
-            Pattern.compile(".*\\.throttled\\.replicas|remote\\..*|local\\.retention\\..*");
+    /** {@code given} are settings that replace Kafka's. */
+    TargetTopics(Cluster source, Cluster target, Map<String, String> given) {
+        this.source = source;
+        this.target = target;
+        this.given = given;
+    }
 
-    /** Kafka reports these as defaults even if a broker sets them in hours or minutes. */
-    private static final Set<String> ALWAYS_COPIED = Set.of("retention.ms", "segment.ms");
-
-    /** Kafka allows more. */
-    private static final Map<String, Long> MAXIMA =
-            Map.of("max.message.bytes", Long.valueOf(BATCH_BYTES_MAX), "segment.bytes", 1L << 30);
+    Cluster target() {
+        return target;
+    }
 
     /** Creates topics that this migration has not copied to yet. Existing ones must be empty. */
     void prepare(Map<String, TopicDescription> topics) throws IOException, InterruptedException {
@@ -63,14 +63,69 @@ record TargetTopics(Cluster source, Cluster target) {
                         topic.name(), Optional.of(topic.partitions().size()), Optional.empty()))
                 .toList();
         target.await("create topics", target.admin().createTopics(missing).all());
-        // A refused setting must show now, not when the applications are stopped.
-        finish(topics.keySet());
+        check(topics.keySet());
         relax(topics.keySet());
+    }
+
+    /** Reports every topic whose final settings Lograft refuses. That must show now, not when the applications are stopped. */
+    void check(Set<String> topics) throws IOException, InterruptedException {
+        List<String> problems = new ArrayList<>();
+        for (String topic : topics) {
+            Map<String, String> settings = TopicSettings.atSwitch(describe(source, topic), describe(target, topic), given);
+            refusal(topic, settings).ifPresent(why -> problems.add("topic " + topic + ": " + why));
+        }
+        if (!problems.isEmpty()) {
+            throw new IOException("Lograft refuses settings that these topics have on Kafka. Change them there, give other values"
+                    + " with --set KEY=VALUE, or exclude the topics with --topics:\n  " + String.join("\n  ", problems));
+        }
+    }
+
+    private Optional<String> refusal(String topic, Map<String, String> settings) throws IOException, InterruptedException {
+        try {
+            configure(topic, settings, true);
+            return Optional.empty();
+        } catch (IOException failed) {
+            Throwable cause = ExceptionUtils.getRootCause(failed);
+            if (cause instanceof ApiException && !(cause instanceof RetriableException || cause instanceof AuthorizationException)) {
+                return Optional.of(String.valueOf(cause.getMessage()));
+            }
+            throw failed;
+        }
+    }
+
+    /** The largest batch that Lograft takes, which depends on its brokers' heaps. It is tried out on an existing topic. */
+    int batchBytesMax(String topic) throws IOException, InterruptedException {
+        if (batchBytesMax == 0) {
+            int accepted = MIB;
+            int refused = BATCH_MIB_MAX * MIB + 1;
+            for (int bytes = refused - 1; refused - accepted > 1; bytes = (accepted + refused) / 2) {
+                if (refusal(topic, Map.of(TopicSettings.BATCH_BYTES, Integer.toString(bytes))).isEmpty()) {
+                    accepted = bytes;
+                } else {
+                    refused = bytes;
+                }
+            }
+            batchBytesMax = accepted;
+        }
+        return batchBytesMax;
     }
 
     /** Applies the settings under which records are copied unchanged. */
     void relax(Set<String> topics) throws IOException, InterruptedException {
-        configure(topics, WHILE_COPYING);
+        for (String topic : topics) {
+            configure(topic, TopicSettings.whileCopying(describe(source, topic), describe(target, topic), given, batchBytesMax(topic)), false);
+        }
+    }
+
+    /** MirrorMaker would create this topic with compaction, which leaves only each partition's last sync. */
+    void keepEveryRecord(String topic) throws IOException, InterruptedException {
+        Map<String, String> settings = Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1");
+        if (target.topics(topic::equals).isEmpty()) {
+            NewTopic created = new NewTopic(topic, Optional.of(1), Optional.empty()).configs(settings);
+            target.await("create topic " + topic, target.admin().createTopics(List.of(created)).all());
+        } else {
+            configure(topic, settings, false);
+        }
     }
 
     /** Adds the partitions that were added on Kafka. */
@@ -92,59 +147,29 @@ record TargetTopics(Cluster source, Cluster target) {
 
     /** Applies Kafka's current settings, including those that were relaxed for copying. */
     void finish(Set<String> topics) throws IOException, InterruptedException {
-        configure(topics, Map.of());
-    }
-
-    private void configure(Set<String> topics, Map<String, String> overrides) throws IOException, InterruptedException {
         for (String topic : topics) {
-            ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-            Config original = describe(source, resource);
-            List<AlterConfigOp> changes = new ArrayList<>();
-            for (ConfigEntry current : describe(target, resource).entries()) {
-                String key = current.name();
-                if (current.isReadOnly() || NOT_COPIED.matcher(key).matches()) {
-                    continue;
-                }
-                String value = overrides.containsKey(key) ? overrides.get(key) : copiedValue(original.get(key));
-                if (value != null) {
-                    changes.add(new AlterConfigOp(new ConfigEntry(key, capped(topic, key, value)), OpType.SET));
-                } else if (current.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG
-                        && !key.equals("min.insync.replicas")) {
-                    changes.add(new AlterConfigOp(current, OpType.DELETE));
-                }
-            }
-            target.await(
-                    "configure topic " + topic,
-                    target.admin()
-                            .incrementalAlterConfigs(Map.of(resource, changes))
-                            .all());
+            configure(topic, TopicSettings.atSwitch(describe(source, topic), describe(target, topic), given), false);
         }
     }
 
-    private static String capped(String topic, String key, String value) {
-        Long max = MAXIMA.get(key);
-        if (max == null || Long.parseLong(value) <= max) {
-            return value;
-        }
-        Terminal.standard()
-                .say("topic " + topic + " has " + key + "=" + value + " on Kafka; using Lograft's maximum, " + max);
-        return max.toString();
+    private void configure(String topic, Map<String, String> settings, boolean validateOnly) throws IOException, InterruptedException {
+        List<AlterConfigOp> changes = settings.entrySet().stream()
+                .map(setting -> new AlterConfigOp(new ConfigEntry(setting.getKey(), setting.getValue()), OpType.SET))
+                .toList();
+        target.await(
+                "configure topic " + topic,
+                target.admin()
+                        .incrementalAlterConfigs(Map.of(resource(topic), changes), new AlterConfigsOptions().validateOnly(validateOnly))
+                        .all());
     }
 
-    /** Broker-wide values are copied too, since retention is often set there. The minimum ISR depends on the cluster's size. */
-    private static @Nullable String copiedValue(@Nullable ConfigEntry entry) {
-        if (entry == null || (entry.isDefault() && !ALWAYS_COPIED.contains(entry.name()))) {
-            return null;
-        }
-        return entry.name().equals("min.insync.replicas") && entry.source() != ConfigSource.DYNAMIC_TOPIC_CONFIG
-                ? null
-                : entry.value();
+    private static ConfigResource resource(String topic) {
+        return new ConfigResource(ConfigResource.Type.TOPIC, topic);
     }
 
-    private static Config describe(Cluster cluster, ConfigResource topic) throws IOException, InterruptedException {
+    private static Config describe(Cluster cluster, String topic) throws IOException, InterruptedException {
         return Objects.requireNonNull(cluster.await(
-                        "read the settings of " + topic.name(),
-                        cluster.admin().describeConfigs(List.of(topic)).all())
-                .get(topic));
+                        "read the settings of " + topic, cluster.admin().describeConfigs(List.of(resource(topic))).all())
+                .get(resource(topic)));
     }
 }

@@ -16,6 +16,7 @@ public interface Migration extends AutoCloseable {
      * @param source the client properties for Kafka
      * @param target Lograft's bootstrap servers
      * @param targetSecurity the command's own security properties for Lograft; the connector uses the worker's
+     * @param settings topic settings that replace those of Kafka
      * @param quietPeriod how long Kafka must be unchanged before the switch
      */
     record Options(
@@ -24,6 +25,7 @@ public interface Migration extends AutoCloseable {
             Map<String, String> targetSecurity,
             Pattern topics,
             Pattern groups,
+            Map<String, String> settings,
             Duration quietPeriod) {}
 
     /**

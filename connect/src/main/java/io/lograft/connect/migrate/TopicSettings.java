@@ -1,0 +1,76 @@
+package io.lograft.connect.migrate;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which settings a copy needs. The two clusters have different defaults, so effective values are compared. Pure. */
+final class TopicSettings {
+    static final String BATCH_BYTES = "max.message.bytes";
+
+    private static final String POLICY = "cleanup.policy";
+    private static final String BEFORE = "message.timestamp.before.max.ms";
+    private static final String AFTER = "message.timestamp.after.max.ms";
+    private static final String UNLIMITED = Long.toString(Long.MAX_VALUE);
+
+    /** These describe Kafka's brokers and storage rather than the data. */
+    private static final Pattern NOT_COPIED =
+            Pattern.compile(".*\\.throttled\\.replicas|remote\\..*|local\\.retention\\..*");
+
+    private TopicSettings() {}
+
+    /** What to set so that the copy behaves like the original. {@code given} are the user's values. */
+    static Map<String, String> atSwitch(Config original, Config copy, Map<String, String> given) {
+        Map<String, String> settings = new TreeMap<>();
+        for (ConfigEntry current : copy.entries()) {
+            String key = current.name();
+            ConfigEntry wanted = original.get(key);
+            if (wanted == null || wanted.value() == null || current.isReadOnly() || NOT_COPIED.matcher(key).matches()) {
+                continue;
+            }
+            // A broker's minimum ISR depends on the size of its cluster.
+            if (wanted.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG
+                    || (!key.equals("min.insync.replicas") && !wanted.value().equals(current.value()))) {
+                settings.put(key, wanted.value());
+            }
+        }
+        // Always set: Kafka's producers get a bound of one hour from a topic that has none of its own.
+        settings.put(AFTER, timestampBound(original, AFTER));
+        settings.put(BEFORE, timestampBound(original, BEFORE));
+        settings.putAll(given);
+        return settings;
+    }
+
+    /** Before Kafka 3.6 one setting bounded both directions, and until 4.0 it applied if the newer one was not set. */
+    private static String timestampBound(Config original, String key) {
+        String own = value(original, key);
+        String both = value(original, "message.timestamp.difference.max.ms");
+        return own != null && !own.equals(UNLIMITED) ? own : Objects.requireNonNullElse(both, UNLIMITED);
+    }
+
+    private static @Nullable String value(Config config, String key) {
+        ConfigEntry entry = config.get(key);
+        return entry == null ? null : entry.value();
+    }
+
+    /** The settings under which every record is copied unchanged. The original may hold records that its present ones would refuse. */
+    static Map<String, String> whileCopying(Config original, Config copy, Map<String, String> given, int batchBytesMax) {
+        Map<String, String> settings = atSwitch(original, copy, given);
+        String policy = settings.getOrDefault(POLICY, Objects.requireNonNullElse(value(original, POLICY), "delete"));
+        // Compaction refuses records without a key.
+        if (policy.contains("compact")) {
+            settings.put(POLICY, "delete");
+            if (!policy.contains("delete")) {
+                settings.putAll(Map.of("retention.ms", "-1", "retention.bytes", "-1"));
+            }
+        }
+        settings.putAll(Map.of(
+                "message.timestamp.type", "CreateTime", BEFORE, UNLIMITED, AFTER, UNLIMITED, BATCH_BYTES, Integer.toString(batchBytesMax)));
+        return settings;
+    }
+}

@@ -1,0 +1,58 @@
+package io.lograft.connect.migrate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.junit.jupiter.api.Test;
+
+class TopicSettingsTest {
+    private static final String AFTER = "message.timestamp.after.max.ms";
+    private static final String UNLIMITED = Long.toString(Long.MAX_VALUE);
+
+    private static Config defaults(Map<String, String> values) {
+        return new Config(values.entrySet().stream()
+                .map(value -> new ConfigEntry(
+                        value.getKey(),
+                        value.getValue(),
+                        ConfigEntry.ConfigSource.DEFAULT_CONFIG,
+                        false,
+                        false,
+                        List.of(),
+                        ConfigEntry.ConfigType.STRING,
+                        null))
+                .toList());
+    }
+
+    @Test
+    void aDefaultIsCopiedIfTheTargetHasAnother() {
+        Map<String, String> settings = TopicSettings.atSwitch(
+                defaults(Map.of("retention.bytes", "-1", "segment.ms", "5", "min.insync.replicas", "1", AFTER, UNLIMITED)),
+                defaults(Map.of("retention.bytes", "1000", "segment.ms", "5", "min.insync.replicas", "2", AFTER, UNLIMITED)),
+                Map.of());
+
+        assertEquals(Map.of("retention.bytes", "-1", AFTER, UNLIMITED, "message.timestamp.before.max.ms", UNLIMITED), settings);
+    }
+
+    @Test
+    void theTimestampBoundOfAnOldKafkaIsTranslated() {
+        Config old = defaults(Map.of("message.timestamp.difference.max.ms", "5000"));
+
+        assertEquals("5000", TopicSettings.atSwitch(old, defaults(Map.of()), Map.of()).get(AFTER));
+    }
+
+    @Test
+    void aCompactedTopicLosesNothingWhileCompactionIsOff() {
+        Config copy = defaults(Map.of("cleanup.policy", "delete"));
+
+        Map<String, String> compacted = TopicSettings.whileCopying(defaults(Map.of("cleanup.policy", "compact")), copy, Map.of(), 1);
+        Map<String, String> both = TopicSettings.whileCopying(defaults(Map.of("cleanup.policy", "compact,delete")), copy, Map.of(), 1);
+
+        assertEquals(List.of("delete", "-1", "-1"), List.of(compacted.get("cleanup.policy"), compacted.get("retention.ms"), compacted.get("retention.bytes")));
+        assertEquals("delete", both.get("cleanup.policy"));
+        assertFalse(both.containsKey("retention.ms"));
+    }
+}

@@ -11,21 +11,10 @@ import { badge, button, card, empty, heading, loaded, muted, notice, problem } f
 /** @param {string} name */
 const path = (name) => `connect/connectors/${encodeURIComponent(name)}`;
 
-// The patterns of the command line's SecretMask.
-const SECRET_WORDS = 'password|passwd|passphrase|pwd|secret|token|credential|jaas|authorization|user[._]info'
-  + '|(?:api|access|account|private|keystore|license|ssl)[._-]?key';
-const SECRETS = [
-  /(:\/\/[^/:\s]*:)[^/\s]+(?=@)/g,
-  /(jdbc:oracle:\w+:\w+\/)\S+(?=@)/g,
-  /(authorization\W{1,4}(?:basic|bearer) )[^\s,"]+/gi,
-  new RegExp(String.raw`((?:${SECRET_WORDS})s?(?:\s*=|"\s*:)\s*)(?:"[^"]*"|'[^']*'|\{[^}]*}|[^\s&;]+)`, 'gi'),
-];
-
-/** The innermost exception of the first failure, without credentials in URLs, connection strings and headers. @param {Connector} status */
+/** The innermost exception of the first failure. The node has masked its secrets. @param {Connector} status */
 function rootCause(status) {
   const trace = [status.connector, ...status.tasks].find((each) => each.trace)?.trace;
-  const root = trace?.split('\nCaused by: ').pop()?.replace(/\r?\n\t(at |\.\.\. )[^]*/, '');
-  return root && SECRETS.reduce((text, secret) => text.replace(secret, '$1********'), root);
+  return trace?.split('\nCaused by: ').pop()?.replace(/\r?\n\t(at |\.\.\. )[^]*/, '');
 }
 
 /** @param {Connector} status */

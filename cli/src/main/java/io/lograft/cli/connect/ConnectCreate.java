@@ -12,7 +12,6 @@ import io.lograft.cli.output.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +21,10 @@ import picocli.CommandLine.Parameters;
 /** {@code lograft connect create}. */
 @Command(
         name = "create",
-        description = {"Validate and create a connector.", "Waits up to 30 s for its tasks, and prints their state."},
+        description = {
+            "Validate and create a connector.",
+            "Waits up to 30 s for its tasks, and prints their state. Exits with 1 if one fails within 2 s."
+        },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft connect create orders.json", "  lograft connect create orders.properties --replace"})
 public final class ConnectCreate implements Callable<Integer> {
@@ -64,12 +66,8 @@ public final class ConnectCreate implements Callable<Integer> {
             client.create(connector.name(), config, connector.initialState());
         }
         Terminal.standard().say((exists ? "updated" : "created") + " connector " + Values.shown(connector.name()));
-        Reports.status(client.awaitStatus(connector.name(), ConnectCreate::hasStarted), output);
+        ConnectorStatus status = client.awaitStart(connector.name(), exists);
+        Reports.outcome(status, status.firstError().isEmpty(), output);
         return ExitCode.DONE;
-    }
-
-    private static boolean hasStarted(ConnectorStatus status) {
-        return Set.of("FAILED", "PAUSED", "STOPPED").contains(status.state())
-                || !status.tasks().isEmpty();
     }
 }

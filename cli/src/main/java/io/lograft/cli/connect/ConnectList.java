@@ -8,7 +8,6 @@ import io.lograft.cli.connect.api.ConnectorStatus;
 import io.lograft.cli.output.Table;
 import io.lograft.cli.output.Terminal;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -31,16 +30,14 @@ public final class ConnectList implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, CommandFailure {
         ConnectClient client = worker.client();
-        List<ConnectorStatus> connectors = new ArrayList<>();
+        List<ConnectorStatus> connectors = client.statuses();
         Table table = new Table("CONNECTOR", "TYPE", "STATE", "RUNNING TASKS", "ERROR");
-        for (String name : client.names()) {
-            ConnectorStatus status = client.status(name);
-            connectors.add(status);
+        for (ConnectorStatus status : connectors) {
             long running = status.tasks().stream()
                     .filter(task -> task.state().equals("RUNNING"))
                     .count();
             table.row(
-                    name,
+                    status.name(),
                     status.type(),
                     status.state(),
                     running + "/" + status.tasks().size(),

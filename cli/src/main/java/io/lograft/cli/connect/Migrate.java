@@ -64,7 +64,10 @@ public final class Migrate implements Callable<Integer> {
     @Option(names = "--groups", paramLabel = "REGEX", description = "Groups whose offsets to translate. Default: all.")
     private Pattern groups = Pattern.compile(".*");
 
-    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Give all topics this setting instead of the one they have on Kafka.")
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "Give all topics this setting instead of the one they have on Kafka.")
     private Map<String, String> settings = new TreeMap<>();
 
     @Option(
@@ -100,7 +103,13 @@ public final class Migrate implements Callable<Integer> {
         source.put("bootstrap.servers", from);
         String target = cluster.addresses().stream().map(Address::toString).collect(Collectors.joining(","));
         Migration.Options options = new Migration.Options(
-                source, target, cluster.securityProperties(), topics, groups, settings, Duration.ofSeconds(quietSeconds));
+                source,
+                target,
+                cluster.securityProperties(),
+                topics,
+                groups,
+                settings,
+                Duration.ofSeconds(quietSeconds));
         Migration.Progress progress;
         try (Migration migration = ConnectRuntime.load().openMigration(options, worker.client(cluster.security()))) {
             progress = follow(migration);

@@ -9,8 +9,8 @@ import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.common.ExitCode;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.connect.api.ConnectorStatus;
-import io.lograft.cli.connect.api.SecretMask;
 import io.lograft.cli.output.Table;
+import io.lograft.security.SecretMask;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -1,6 +1,7 @@
 package io.lograft.compat.connect;
 
 import static io.lograft.compat.service.Workspace.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,6 +22,7 @@ import io.lograft.compat.service.Postgres;
 import io.lograft.compat.service.Topics;
 import io.lograft.compat.service.Workspace;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -124,6 +126,46 @@ final class ConnectIT {
 
     @Test
     @Order(2)
+    void aTaskThatFailsAtOnceFailsTheCommand() throws Exception {
+        Files.writeString(
+                workspace.file("doomed.properties"),
+                "connector.class=FileStreamSink\ntopics=doomed\nfile=absent/out\n");
+
+        assertContains(
+                "NoSuchFileException",
+                workspace
+                        .start("./lograft connect create doomed.properties")
+                        .expect(1)
+                        .output());
+
+        workspace.run("./lograft connect delete doomed");
+    }
+
+    @Test
+    @Order(2)
+    void aNameWithASlashIsListedAndCanBeDeleted() throws Exception {
+        ConnectClient worker = new ConnectClient(first.url());
+        worker.create("a/b", Map.of("connector.class", "FileStreamSource", "file", "none", "topic", "t"), "STOPPED");
+
+        assertContains("a/b", workspace.run("./lograft connect list").output());
+
+        workspace.run("./lograft connect delete a/b");
+        assertFalse(worker.names().contains("a/b"));
+    }
+
+    @Test
+    @Order(2)
+    void aWebPageCannotCallAWorker() throws Exception {
+        for (String header : List.of("Host: page.example", "Host: localhost\r\nOrigin: https://page.example")) {
+            try (Socket socket = new Socket(secondAddress.host(), secondAddress.port())) {
+                socket.getOutputStream().write(("GET /connectors HTTP/1.0\r\n" + header + "\r\n\r\n").getBytes(UTF_8));
+                assertContains(" 403 ", new String(socket.getInputStream().readAllBytes(), UTF_8));
+            }
+        }
+    }
+
+    @Test
+    @Order(2)
     void sqlCreatesAndDropsConnectors() throws Exception {
         Path lines = Files.writeString(workspace.file("sqldoc.txt"), "one\n");
         String create =
@@ -154,7 +196,6 @@ final class ConnectIT {
     void aBadRecordFailsItsTaskOrGoesToTheDeadLetterTopic() throws Exception {
         workspace.run("""
         ./lograft topic create numbers
-        printf 'oops\\n1\\n2\\n' | ./lograft produce numbers
         ./lograft connect create - <<EOF
         name=numbers
         connector.class=FileStreamSink
@@ -163,6 +204,7 @@ final class ConnectIT {
         value.converter=org.apache.kafka.connect.json.JsonConverter
         value.converter.schemas.enable=false
         EOF
+        printf 'oops\\n1\\n2\\n' | ./lograft produce numbers
         """);
         eventually().untilAsserted(() -> {
             String status = workspace.run("./lograft connect status numbers").output();

@@ -1,9 +1,5 @@
 package io.lograft.compat.connect;
 
-import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import java.util.Base64;
-import java.util.Random;
 import static io.lograft.compat.service.Workspace.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -13,13 +9,17 @@ import io.lograft.compat.service.Topics;
 import io.lograft.compat.service.Workspace;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -115,7 +115,12 @@ final class MigrationScenario implements AutoCloseable {
         source.createTopics(List.of(
                         new NewTopic(PAYMENTS, PARTITIONS, (short) 1),
                         new NewTopic(HEARTBEATS, 1, (short) 1).configs(SETTINGS),
-                        new NewTopic(HISTORY, 1, (short) 1).configs(Map.of("max.message.bytes", "12000000", "message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE))),
+                        new NewTopic(HISTORY, 1, (short) 1)
+                                .configs(Map.of(
+                                        "max.message.bytes",
+                                        "12000000",
+                                        "message.timestamp.after.max.ms",
+                                        Long.toString(Long.MAX_VALUE))),
                         new NewTopic("empty", 2, (short) 1)))
                 .all()
                 .get();
@@ -140,27 +145,36 @@ final class MigrationScenario implements AutoCloseable {
             new Random(1).nextBytes(noise);
             long nextYearMs = System.currentTimeMillis() + Duration.ofDays(365).toMillis();
             plain.send(new ProducerRecord<>(HISTORY, "without a key")).get();
-            plain.send(new ProducerRecord<>(HISTORY, "large", Base64.getEncoder().encodeToString(noise))).get();
-            plain.send(new ProducerRecord<>(HISTORY, 0, nextYearMs, "future", "")).get();
+            plain.send(new ProducerRecord<>(
+                            HISTORY, "large", Base64.getEncoder().encodeToString(noise)))
+                    .get();
+            plain.send(new ProducerRecord<>(HISTORY, 0, nextYearMs, "future", ""))
+                    .get();
             plain.send(new ProducerRecord<>(HISTORY, 0, 1L, "old", "")).get();
         }
-        configure(HISTORY, Map.of(
-                "cleanup.policy", "compact",
-                "min.compaction.lag.ms", "86400000",
-                "max.message.bytes", "100000000",
-                "message.timestamp.after.max.ms", "1000",
-                "message.timestamp.before.max.ms", "1000"));
+        configure(
+                HISTORY,
+                Map.of(
+                        "cleanup.policy", "compact",
+                        "min.compaction.lag.ms", "86400000",
+                        "max.message.bytes", "100000000",
+                        "message.timestamp.after.max.ms", "1000",
+                        "message.timestamp.before.max.ms", "1000"));
     }
 
     private void configure(String topic, Map<String, String> settings) throws Exception {
         List<AlterConfigOp> changes = settings.entrySet().stream()
-                .map(setting -> new AlterConfigOp(new ConfigEntry(setting.getKey(), setting.getValue()), AlterConfigOp.OpType.SET))
+                .map(setting -> new AlterConfigOp(
+                        new ConfigEntry(setting.getKey(), setting.getValue()), AlterConfigOp.OpType.SET))
                 .toList();
-        source.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), changes)).all().get();
+        source.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), changes))
+                .all()
+                .get();
     }
 
     private void refusesASettingBeforeItCopies() throws Exception {
-        String output = workspace.start("./lograft migrate --from $KAFKA").expect(1).output();
+        String output =
+                workspace.start("./lograft migrate --from $KAFKA").expect(1).output();
         assertTrue(output.contains("topic " + HISTORY) && output.contains("--set"), output);
         assertFalse(workspace.run("./lograft connect list").output().contains("migrate-"));
         configure(HISTORY, Map.of("max.message.bytes", "1000"));
@@ -168,7 +182,12 @@ final class MigrationScenario implements AutoCloseable {
 
     private String setting(String topic, String key) throws Exception {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        return target.describeConfigs(List.of(resource)).all().get().get(resource).get(key).value();
+        return target.describeConfigs(List.of(resource))
+                .all()
+                .get()
+                .get(resource)
+                .get(key)
+                .value();
     }
 
     private void waitsForAnActiveGroup(Workspace.Running migrate) {

@@ -1,6 +1,7 @@
 package io.lograft.compat.service;
 
 import static io.lograft.compat.service.Workspace.eventually;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -27,14 +28,22 @@ import io.lograft.security.tls.CertifiedKey;
 import io.lograft.security.tls.TlsFiles;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -281,8 +290,10 @@ final class SecureServicesIT {
                         "ssl.truststore.type=PEM",
                         "ssl.truststore.location=" + cluster.security().caFile(),
                         "sasl.mechanism=PLAIN",
-                        "sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username=mover password=\"" + PASSWORD + "\";"));
-        String migrate = "./lograft migrate --from " + cluster.bootstrapServer() + " --from-config " + login + " --topics ";
+                        "sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username=mover password=\""
+                                + PASSWORD + "\";"));
+        String migrate =
+                "./lograft migrate --from " + cluster.bootstrapServer() + " --from-config " + login + " --topics ";
 
         assertMigrationFails(migrate + "'.*visible'", "lacks Describe on the cluster");
         grant("mover", "", AclOperation.ACL_OPERATION_DESCRIBE);
@@ -293,6 +304,66 @@ final class SecureServicesIT {
     private void assertMigrationFails(String command, String reason) throws Exception {
         String output = workspace.start(command).expect(1).output();
         assertTrue(output.contains(reason), output);
+    }
+
+    @Test
+    void embeddedFlinkServesNoStranger() throws Exception {
+        SqlClient admin = sql(administrator);
+        admin.rows("CREATE STREAM ticks (n INT) WITH (partitions = 1); INSERT INTO ticks VALUES (1)");
+        List<String> answers = new ArrayList<>();
+
+        admin.run(
+                "SET 'auto.offset.reset' = 'earliest'; SELECT n FROM ticks EMIT CHANGES LIMIT 2",
+                (row, deleted) -> assertDoesNotThrow(() -> {
+                    if (!answers.isEmpty()) {
+                        return;
+                    }
+                    for (int port : listeningPorts(new LocalService(cluster, Service.SQL)
+                            .process()
+                            .orElseThrow()
+                            .pid())) {
+                        if (port != URI.create(sqlUrl).getPort()) {
+                            answers.add(answerToPlaintext(port));
+                        }
+                    }
+                    sql(administrator).rows("INSERT INTO ticks VALUES (2)");
+                }));
+
+        assertEquals(List.of("TLS alert", "closed"), answers.stream().sorted().toList());
+    }
+
+    private static String answerToPlaintext(int port) {
+        try (Socket socket = new Socket("127.0.0.1", port)) {
+            socket.setSoTimeout(5_000);
+            socket.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            int first = socket.getInputStream().read();
+            return first < 0 ? "closed" : first == 21 ? "TLS alert" : "served";
+        } catch (IOException failed) {
+            return failed instanceof SocketException ? "closed" : failed.toString();
+        }
+    }
+
+    private static List<Integer> listeningPorts(long pid) throws IOException {
+        Set<String> sockets = new HashSet<>();
+        try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(Path.of("/proc/" + pid + "/fd"))) {
+            for (Path descriptor : descriptors) {
+                try {
+                    sockets.add(Files.readSymbolicLink(descriptor).toString());
+                } catch (NoSuchFileException closedMeanwhile) {
+                    // It was no listener.
+                }
+            }
+        }
+        List<Integer> ports = new ArrayList<>();
+        for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
+            for (String line : Files.exists(table) ? Files.readAllLines(table) : List.<String>of()) {
+                String[] fields = line.strip().split(" +", -1);
+                if (fields[3].equals("0A") && sockets.contains("socket:[" + fields[9] + "]")) {
+                    ports.add(Integer.parseInt(fields[1].substring(fields[1].indexOf(':') + 1), 16));
+                }
+            }
+        }
+        return ports;
     }
 
     private ClientSecurity certificate(CertifiedKey key) throws IOException {

@@ -1,6 +1,5 @@
 package io.lograft.connect.migrate;
 
-import java.util.Optional;
 import io.lograft.connect.log.LogReader;
 import java.io.IOException;
 import java.time.Duration;
@@ -10,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -82,7 +82,11 @@ record Cluster(String name, Admin admin, LogReader reader) implements AutoClosea
             return !EnumSet.of(GroupState.EMPTY, GroupState.DEAD).contains(state.get());
         }
         String id = group.groupId();
-        return await("describe group " + id, admin.describeConsumerGroups(List.of(id)).all()).values().stream()
+        return await(
+                        "describe group " + id,
+                        admin.describeConsumerGroups(List.of(id)).all())
+                .values()
+                .stream()
                 .anyMatch(described -> !described.members().isEmpty());
     }
 

@@ -1,20 +1,20 @@
 package io.lograft.connect.migrate;
 
-import java.util.TreeSet;
-import java.util.HashSet;
 import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.connect.api.ConnectClient;
 import io.lograft.cli.connect.api.ConnectorStatus;
 import io.lograft.cli.connect.api.Migration;
-import io.lograft.cli.connect.api.SecretMask;
 import io.lograft.cli.output.Table;
+import io.lograft.security.SecretMask;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;

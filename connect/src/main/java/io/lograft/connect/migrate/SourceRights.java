@@ -32,14 +32,18 @@ record SourceRights(Cluster source) {
         Optional<Set<String>> stored = storedTopics();
         if (stored.isPresent() || mayDescribeCluster()) {
             Set<String> unlisted = new TreeSet<>(stored.orElse(Set.of()));
-            unlisted.removeIf(topic -> Topic.isInternal(topic) || !topics.matcher(topic).matches());
-            unlisted.removeAll(source.await("list topics", source.admin().listTopics().names()));
+            unlisted.removeIf(
+                    topic -> Topic.isInternal(topic) || !topics.matcher(topic).matches());
+            unlisted.removeAll(
+                    source.await("list topics", source.admin().listTopics().names()));
             requireDescribe(unlisted);
             return;
         }
-        if (!NAMES.matcher(topics.pattern()).matches() || !NAMES.matcher(groups.pattern()).matches()) {
-            throw new IOException(source.name() + " may hide topics and groups, because the login lacks Describe on the cluster;"
-                    + " grant that, or name them all, as in --topics 'a|b' --groups 'c|d'");
+        if (!NAMES.matcher(topics.pattern()).matches()
+                || !NAMES.matcher(groups.pattern()).matches()) {
+            throw new IOException(
+                    source.name() + " may hide topics and groups, because the login lacks Describe on the cluster;"
+                            + " grant that, or name them all, as in --topics 'a|b' --groups 'c|d'");
         }
         requireDescribe(names(topics));
         for (String group : names(groups)) {
@@ -48,32 +52,44 @@ record SourceRights(Cluster source) {
     }
 
     private static List<String> names(Pattern list) {
-        return Stream.of(list.pattern().replace("\\", "").split("\\|", -1)).filter(name -> !name.isEmpty()).toList();
+        return Stream.of(list.pattern().replace("\\", "").split("\\|", -1))
+                .filter(name -> !name.isEmpty())
+                .toList();
     }
 
     /** The topics on the brokers' disks, whatever their ACLs. Empty without Describe on the cluster, or if a provider hides the disks. */
     private Optional<Set<String>> storedTopics() throws IOException, InterruptedException {
-        List<Integer> brokers = source.await("list brokers", source.admin().describeCluster().nodes()).stream().map(Node::id).toList();
-        return unlessRefused("list the stored topics", source.admin().describeLogDirs(brokers).allDescriptions()).map(disks -> {
-            Set<String> topics = new TreeSet<>();
-            disks.values().stream()
-                    .flatMap(ofBroker -> ofBroker.values().stream())
-                    .flatMap(disk -> disk.replicaInfos().keySet().stream())
-                    .forEach(partition -> topics.add(partition.topic()));
-            return topics;
-        });
+        List<Integer> brokers = source
+                .await("list brokers", source.admin().describeCluster().nodes())
+                .stream()
+                .map(Node::id)
+                .toList();
+        return unlessRefused(
+                        "list the stored topics",
+                        source.admin().describeLogDirs(brokers).allDescriptions())
+                .map(disks -> {
+                    Set<String> topics = new TreeSet<>();
+                    disks.values().stream()
+                            .flatMap(ofBroker -> ofBroker.values().stream())
+                            .flatMap(disk -> disk.replicaInfos().keySet().stream())
+                            .forEach(partition -> topics.add(partition.topic()));
+                    return topics;
+                });
     }
 
     private boolean mayDescribeCluster() throws IOException, InterruptedException {
         DescribeClusterOptions options = new DescribeClusterOptions().includeAuthorizedOperations(true);
-        return unlessRefused("read the login's rights", source.admin().describeCluster(options).authorizedOperations())
+        return unlessRefused(
+                        "read the login's rights",
+                        source.admin().describeCluster(options).authorizedOperations())
                 .filter(operations -> operations.contains(AclOperation.DESCRIBE))
                 .isPresent();
     }
 
     private void requireDescribe(Collection<String> topics) throws IOException, InterruptedException {
         Set<String> hidden = new TreeSet<>();
-        for (var described : source.admin().describeTopics(topics).topicNameValues().entrySet()) {
+        for (var described :
+                source.admin().describeTopics(topics).topicNameValues().entrySet()) {
             try {
                 described.getValue().get();
             } catch (ExecutionException failed) {
@@ -90,9 +106,12 @@ record SourceRights(Cluster source) {
     void requireRead(Collection<String> topics) throws IOException, InterruptedException {
         DescribeTopicsOptions options = new DescribeTopicsOptions().includeAuthorizedOperations(true);
         Set<String> unreadable = new TreeSet<>();
-        unlessRefused("read the login's rights", source.admin().describeTopics(topics, options).allTopicNames())
+        unlessRefused(
+                        "read the login's rights",
+                        source.admin().describeTopics(topics, options).allTopicNames())
                 .ifPresent(described -> described.values().stream()
-                        .filter(topic -> topic.authorizedOperations() != null && !topic.authorizedOperations().contains(AclOperation.READ))
+                        .filter(topic -> topic.authorizedOperations() != null
+                                && !topic.authorizedOperations().contains(AclOperation.READ))
                         .map(TopicDescription::name)
                         .forEach(unreadable::add));
         refuse(unreadable, "Read");

@@ -1,11 +1,5 @@
 package io.lograft.connect.migrate;
 
-import org.apache.kafka.common.errors.AuthorizationException;
-import org.apache.kafka.common.errors.RetriableException;
-import org.apache.kafka.common.errors.ApiException;
-import org.apache.kafka.clients.admin.AlterConfigsOptions;
-import org.apache.commons.lang3.exception.ExceptionUtils;
-import io.lograft.cli.output.Terminal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,18 +7,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.jspecify.annotations.Nullable;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.RetriableException;
 
 /** Creates and configures the topics on Lograft. MirrorMaker would omit some settings, and only log a refusal. */
 final class TargetTopics {
@@ -71,22 +67,27 @@ final class TargetTopics {
     void check(Set<String> topics) throws IOException, InterruptedException {
         List<String> problems = new ArrayList<>();
         for (String topic : topics) {
-            Map<String, String> settings = TopicSettings.atSwitch(describe(source, topic), describe(target, topic), given);
+            Map<String, String> settings =
+                    TopicSettings.atSwitch(describe(source, topic), describe(target, topic), given);
             refusal(topic, settings).ifPresent(why -> problems.add("topic " + topic + ": " + why));
         }
         if (!problems.isEmpty()) {
-            throw new IOException("Lograft refuses settings that these topics have on Kafka. Change them there, give other values"
-                    + " with --set KEY=VALUE, or exclude the topics with --topics:\n  " + String.join("\n  ", problems));
+            throw new IOException(
+                    "Lograft refuses settings that these topics have on Kafka. Change them there, give other values"
+                            + " with --set KEY=VALUE, or exclude the topics with --topics:\n  "
+                            + String.join("\n  ", problems));
         }
     }
 
-    private Optional<String> refusal(String topic, Map<String, String> settings) throws IOException, InterruptedException {
+    private Optional<String> refusal(String topic, Map<String, String> settings)
+            throws IOException, InterruptedException {
         try {
             configure(topic, settings, true);
             return Optional.empty();
         } catch (IOException failed) {
             Throwable cause = ExceptionUtils.getRootCause(failed);
-            if (cause instanceof ApiException && !(cause instanceof RetriableException || cause instanceof AuthorizationException)) {
+            if (cause instanceof ApiException
+                    && !(cause instanceof RetriableException || cause instanceof AuthorizationException)) {
                 return Optional.of(String.valueOf(cause.getMessage()));
             }
             throw failed;
@@ -99,7 +100,8 @@ final class TargetTopics {
             int accepted = MIB;
             int refused = BATCH_MIB_MAX * MIB + 1;
             for (int bytes = refused - 1; refused - accepted > 1; bytes = (accepted + refused) / 2) {
-                if (refusal(topic, Map.of(TopicSettings.BATCH_BYTES, Integer.toString(bytes))).isEmpty()) {
+                if (refusal(topic, Map.of(TopicSettings.BATCH_BYTES, Integer.toString(bytes)))
+                        .isEmpty()) {
                     accepted = bytes;
                 } else {
                     refused = bytes;
@@ -113,16 +115,23 @@ final class TargetTopics {
     /** Applies the settings under which records are copied unchanged. */
     void relax(Set<String> topics) throws IOException, InterruptedException {
         for (String topic : topics) {
-            configure(topic, TopicSettings.whileCopying(describe(source, topic), describe(target, topic), given, batchBytesMax(topic)), false);
+            configure(
+                    topic,
+                    TopicSettings.whileCopying(
+                            describe(source, topic), describe(target, topic), given, batchBytesMax(topic)),
+                    false);
         }
     }
 
     /** MirrorMaker would create this topic with compaction, which leaves only each partition's last sync. */
     void keepEveryRecord(String topic) throws IOException, InterruptedException {
-        Map<String, String> settings = Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1");
+        Map<String, String> settings =
+                Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1");
         if (target.topics(topic::equals).isEmpty()) {
             NewTopic created = new NewTopic(topic, Optional.of(1), Optional.empty()).configs(settings);
-            target.await("create topic " + topic, target.admin().createTopics(List.of(created)).all());
+            target.await(
+                    "create topic " + topic,
+                    target.admin().createTopics(List.of(created)).all());
         } else {
             configure(topic, settings, false);
         }
@@ -152,14 +161,16 @@ final class TargetTopics {
         }
     }
 
-    private void configure(String topic, Map<String, String> settings, boolean validateOnly) throws IOException, InterruptedException {
+    private void configure(String topic, Map<String, String> settings, boolean validateOnly)
+            throws IOException, InterruptedException {
         List<AlterConfigOp> changes = settings.entrySet().stream()
                 .map(setting -> new AlterConfigOp(new ConfigEntry(setting.getKey(), setting.getValue()), OpType.SET))
                 .toList();
         target.await(
                 "configure topic " + topic,
                 target.admin()
-                        .incrementalAlterConfigs(Map.of(resource(topic), changes), new AlterConfigsOptions().validateOnly(validateOnly))
+                        .incrementalAlterConfigs(
+                                Map.of(resource(topic), changes), new AlterConfigsOptions().validateOnly(validateOnly))
                         .all());
     }
 
@@ -169,7 +180,10 @@ final class TargetTopics {
 
     private static Config describe(Cluster cluster, String topic) throws IOException, InterruptedException {
         return Objects.requireNonNull(cluster.await(
-                        "read the settings of " + topic, cluster.admin().describeConfigs(List.of(resource(topic))).all())
+                        "read the settings of " + topic,
+                        cluster.admin()
+                                .describeConfigs(List.of(resource(topic)))
+                                .all())
                 .get(resource(topic)));
     }
 }

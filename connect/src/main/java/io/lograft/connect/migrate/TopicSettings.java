@@ -30,7 +30,10 @@ final class TopicSettings {
         for (ConfigEntry current : copy.entries()) {
             String key = current.name();
             ConfigEntry wanted = original.get(key);
-            if (wanted == null || wanted.value() == null || current.isReadOnly() || NOT_COPIED.matcher(key).matches()) {
+            if (wanted == null
+                    || wanted.value() == null
+                    || current.isReadOnly()
+                    || NOT_COPIED.matcher(key).matches()) {
                 continue;
             }
             // A broker's minimum ISR depends on the size of its cluster.
@@ -59,7 +62,8 @@ final class TopicSettings {
     }
 
     /** The settings under which every record is copied unchanged. The original may hold records that its present ones would refuse. */
-    static Map<String, String> whileCopying(Config original, Config copy, Map<String, String> given, int batchBytesMax) {
+    static Map<String, String> whileCopying(
+            Config original, Config copy, Map<String, String> given, int batchBytesMax) {
         Map<String, String> settings = atSwitch(original, copy, given);
         String policy = settings.getOrDefault(POLICY, Objects.requireNonNullElse(value(original, POLICY), "delete"));
         // Compaction refuses records without a key.
@@ -70,7 +74,14 @@ final class TopicSettings {
             }
         }
         settings.putAll(Map.of(
-                "message.timestamp.type", "CreateTime", BEFORE, UNLIMITED, AFTER, UNLIMITED, BATCH_BYTES, Integer.toString(batchBytesMax)));
+                "message.timestamp.type",
+                "CreateTime",
+                BEFORE,
+                UNLIMITED,
+                AFTER,
+                UNLIMITED,
+                BATCH_BYTES,
+                Integer.toString(batchBytesMax)));
         return settings;
     }
 }

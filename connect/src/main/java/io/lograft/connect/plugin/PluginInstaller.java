@@ -1,7 +1,7 @@
 package io.lograft.connect.plugin;
 
-import io.lograft.cli.connect.api.SecretMask;
 import io.lograft.cli.output.Terminal;
+import io.lograft.security.SecretMask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -13,9 +13,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.runtime.rest.RestServer;
+import org.eclipse.jetty.ee10.servlet.ServletHandler;
+import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.http.UriCompliance.Violation;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
+import org.eclipse.jetty.server.Server;
 
 /** Completes and checks a worker's security properties. */
 public final class SecureWorker {
@@ -58,6 +62,19 @@ public final class SecureWorker {
                 tls.setSniHostCheck(false);
             }
         }
+    }
+
+    /** Kafka's API creates connectors with a slash in their name, and Jetty would refuse every path that names one. */
+    public static void acceptEncodedSlashes(RestServer rest) {
+        Server server = rest.createConnector("http://127.0.0.1:0").getServer();
+        for (Connector connector : server.getConnectors()) {
+            connector
+                    .getConnectionFactory(HttpConnectionFactory.class)
+                    .getHttpConfiguration()
+                    .setUriCompliance(UriCompliance.DEFAULT.with(
+                            "names", Violation.AMBIGUOUS_PATH_SEPARATOR, Violation.AMBIGUOUS_PATH_ENCODING));
+        }
+        server.getDescendants(ServletHandler.class).forEach(servlets -> servlets.setDecodeAmbiguousURIs(true));
     }
 
     private static void requireProtectedApi(Map<String, String> properties) {

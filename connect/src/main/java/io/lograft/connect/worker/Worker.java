@@ -1,7 +1,7 @@
 package io.lograft.connect.worker;
 
-import io.lograft.cli.connect.api.SecretMask;
 import io.lograft.connect.security.SecureWorker;
+import io.lograft.security.SecretMask;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +36,7 @@ public final class Worker {
                     failure);
         }
         SecureWorker.acceptAnyHostHeader(connect.rest());
+        SecureWorker.acceptEncodedSlashes(connect.rest());
         System.err.println("the worker listens on " + connect.rest().serverUrl());
         connect.awaitStop();
     }

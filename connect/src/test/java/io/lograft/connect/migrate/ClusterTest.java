@@ -24,9 +24,26 @@ class ClusterTest {
     @Test
     void aGroupThatIsListedWithoutItsStateIsActiveIfItHasAMember() throws Exception {
         MemberDescription member = new MemberDescription(
-                "m", Optional.empty(), Optional.empty(), "c", "h", new MemberAssignment(Set.of()), Optional.empty(), Optional.empty(), Optional.empty());
+                "m",
+                Optional.empty(),
+                Optional.empty(),
+                "c",
+                "h",
+                new MemberAssignment(Set.of()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
         ConsumerGroupDescription group = new ConsumerGroupDescription(
-                "g", false, List.of(member), "range", GroupType.CLASSIC, GroupState.STABLE, Node.noNode(), Set.of(), Optional.empty(), Optional.empty());
+                "g",
+                false,
+                List.of(member),
+                "range",
+                GroupType.CLASSIC,
+                GroupState.STABLE,
+                Node.noNode(),
+                Set.of(),
+                Optional.empty(),
+                Optional.empty());
         Admin oldKafka = (Admin) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {Admin.class},
@@ -35,7 +52,8 @@ class ClusterTest {
                         : new DescribeConsumerGroupsResult(Map.of("g", KafkaFuture.completedFuture(group))));
 
         // The reader connects only when it is used.
-        try (Cluster cluster = new Cluster("Kafka", oldKafka, new LogReader(Map.of("bootstrap.servers", "127.0.0.1:1")))) {
+        try (Cluster cluster =
+                new Cluster("Kafka", oldKafka, new LogReader(Map.of("bootstrap.servers", "127.0.0.1:1")))) {
             assertTrue(cluster.isActive(new GroupListing("g", Optional.empty(), "consumer", Optional.empty())));
         }
     }

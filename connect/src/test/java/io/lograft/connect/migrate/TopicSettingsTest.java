@@ -30,28 +30,41 @@ class TopicSettingsTest {
     @Test
     void aDefaultIsCopiedIfTheTargetHasAnother() {
         Map<String, String> settings = TopicSettings.atSwitch(
-                defaults(Map.of("retention.bytes", "-1", "segment.ms", "5", "min.insync.replicas", "1", AFTER, UNLIMITED)),
-                defaults(Map.of("retention.bytes", "1000", "segment.ms", "5", "min.insync.replicas", "2", AFTER, UNLIMITED)),
+                defaults(Map.of(
+                        "retention.bytes", "-1", "segment.ms", "5", "min.insync.replicas", "1", AFTER, UNLIMITED)),
+                defaults(Map.of(
+                        "retention.bytes", "1000", "segment.ms", "5", "min.insync.replicas", "2", AFTER, UNLIMITED)),
                 Map.of());
 
-        assertEquals(Map.of("retention.bytes", "-1", AFTER, UNLIMITED, "message.timestamp.before.max.ms", UNLIMITED), settings);
+        assertEquals(
+                Map.of("retention.bytes", "-1", AFTER, UNLIMITED, "message.timestamp.before.max.ms", UNLIMITED),
+                settings);
     }
 
     @Test
     void theTimestampBoundOfAnOldKafkaIsTranslated() {
         Config old = defaults(Map.of("message.timestamp.difference.max.ms", "5000"));
 
-        assertEquals("5000", TopicSettings.atSwitch(old, defaults(Map.of()), Map.of()).get(AFTER));
+        assertEquals(
+                "5000",
+                TopicSettings.atSwitch(old, defaults(Map.of()), Map.of()).get(AFTER));
     }
 
     @Test
     void aCompactedTopicLosesNothingWhileCompactionIsOff() {
         Config copy = defaults(Map.of("cleanup.policy", "delete"));
 
-        Map<String, String> compacted = TopicSettings.whileCopying(defaults(Map.of("cleanup.policy", "compact")), copy, Map.of(), 1);
-        Map<String, String> both = TopicSettings.whileCopying(defaults(Map.of("cleanup.policy", "compact,delete")), copy, Map.of(), 1);
+        Map<String, String> compacted =
+                TopicSettings.whileCopying(defaults(Map.of("cleanup.policy", "compact")), copy, Map.of(), 1);
+        Map<String, String> both =
+                TopicSettings.whileCopying(defaults(Map.of("cleanup.policy", "compact,delete")), copy, Map.of(), 1);
 
-        assertEquals(List.of("delete", "-1", "-1"), List.of(compacted.get("cleanup.policy"), compacted.get("retention.ms"), compacted.get("retention.bytes")));
+        assertEquals(
+                List.of("delete", "-1", "-1"),
+                List.of(
+                        compacted.get("cleanup.policy"),
+                        compacted.get("retention.ms"),
+                        compacted.get("retention.bytes")));
         assertEquals("delete", both.get("cleanup.policy"));
         assertFalse(both.containsKey("retention.ms"));
     }

@@ -179,12 +179,18 @@ final class ConsoleRoutes {
                     loginForServices(user),
                     reply);
         } else if (CONNECT_PATH.matcher(path).matches()) {
-            services.forward(
-                    new Service("connect", "lograft connect worker", options.find(ConsoleOptions.CONNECT_URL)),
-                    request.uri().substring((API + "connect").length()),
-                    request,
-                    loginForServices(user),
-                    reply);
+            Service worker = new Service("connect", "lograft connect worker", options.find(ConsoleOptions.CONNECT_URL));
+            var unused = new ConnectProxy(services, worker, loginForServices(user))
+                    .call(request.method(), request.uri().substring((API + "connect").length()), request.body())
+                    .whenCompleteAsync(
+                            (answer, failure) -> {
+                                if (failure == null) {
+                                    reply.json(answer.status(), answer.body());
+                                } else {
+                                    reply.fail(failure);
+                                }
+                            },
+                            loop);
         } else {
             UserAccess access = new UserAccess(
                     broker, local(broker), user.login().at(request.transport().address(), CLIENT_ID), loop);

@@ -47,7 +47,11 @@ final class Reply implements Lines {
     }
 
     void json(String body) {
-        whole(head(200, JSON), body);
+        json(200, body);
+    }
+
+    void json(int status, String body) {
+        whole(head(status, JSON), body);
     }
 
     void asset(Asset asset, boolean cached) {

@@ -4,23 +4,30 @@ import com.google.common.base.Suppliers;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
+import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-/** Passes requests to the SQL server or a Connect worker, with the user's own login, and streams the response back. */
+/** Passes requests to the SQL server or a Connect worker, with the user's own login. */
 final class ServiceProxy {
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
+
+    /** For all responses together that are being read whole. */
+    private static final int HELD_BYTES_MAX = 16 << 20;
 
     /** Until the response starts. A query may wait two minutes for a slot. */
     private static final Duration RESPONSE_LIMIT = Duration.ofMinutes(3);
@@ -28,6 +35,9 @@ final class ServiceProxy {
     /** @param name as in {@code lograft up --with NAME} and {@code console.NAME.url} */
     record Service(String name, String command, Optional<URI> url) {}
 
+    record Answer(int status, String body) {}
+
+    private final AtomicLong heldBytes = new AtomicLong();
     private final Supplier<HttpClient> client;
     private final EventLoop loop;
 
@@ -43,20 +53,24 @@ final class ServiceProxy {
         })::get;
     }
 
-    void forward(Service service, String path, ConsoleRequest request, String authorization, Reply reply) {
-        String start = "start it with `lograft up --with " + service.name() + "`, or run `" + service.command()
+    private static String howToStart(Service service) {
+        return "start it with `lograft up --with " + service.name() + "`, or run `" + service.command()
                 + "` and set console." + service.name() + ".url";
+    }
+
+    private static HttpRequest request(Service service, String method, String path, String body, String authorization) {
         URI base = service.url()
                 .orElseThrow(() -> new LograftException(
-                        ErrorCode.UNREACHABLE, "this node knows no " + service.name() + " service; " + start));
+                        ErrorCode.UNREACHABLE,
+                        "this node knows no " + service.name() + " service; " + howToStart(service)));
         HttpRequest.Builder forwarded = HttpRequest.newBuilder(URI.create(base + path))
                 .timeout(RESPONSE_LIMIT)
                 .header("Content-Type", Reply.JSON)
                 .method(
-                        request.method(),
-                        request.body().isEmpty()
+                        method,
+                        body.isEmpty()
                                 ? HttpRequest.BodyPublishers.noBody()
-                                : HttpRequest.BodyPublishers.ofString(request.body()));
+                                : HttpRequest.BodyPublishers.ofString(body));
         if (!authorization.isEmpty()) {
             if (!base.getScheme().equals("https")) {
                 throw new LograftException(
@@ -66,7 +80,50 @@ final class ServiceProxy {
             }
             forwarded.header("Authorization", authorization);
         }
-        CompletableFuture<HttpResponse<Void>> response = client.get().sendAsync(forwarded.build(), head -> {
+        return forwarded.build();
+    }
+
+    private static LograftException unreachable(Service service, Throwable failure) {
+        Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+        return new LograftException(
+                ErrorCode.UNREACHABLE,
+                "no " + service.name() + " service answers at " + service.url().orElseThrow() + " ("
+                        + Objects.requireNonNullElse(cause.getMessage(), "connection refused") + "); "
+                        + howToStart(service));
+    }
+
+    /** Reads a whole response. Completes on a thread of the HTTP client. */
+    CompletableFuture<Answer> call(Service service, String method, String path, String body, String authorization) {
+        HttpRequest request = request(service, method, path, body, authorization);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        AtomicLong size = new AtomicLong();
+        Consumer<Optional<byte[]>> collect = part -> part.ifPresent(next -> {
+            size.addAndGet(next.length);
+            if (heldBytes.addAndGet(next.length) <= HELD_BYTES_MAX) {
+                bytes.writeBytes(next);
+            }
+        });
+        return client.get()
+                .sendAsync(request, HttpResponse.BodyHandlers.ofByteArrayConsumer(collect))
+                .handle((response, failure) -> {
+                    heldBytes.addAndGet(-size.get());
+                    if (failure != null) {
+                        throw unreachable(service, failure);
+                    }
+                    if (bytes.size() < size.get()) {
+                        throw new LograftException(
+                                ErrorCode.THROTTLED,
+                                "the responses of the " + service.name() + " service exceed " + HELD_BYTES_MAX
+                                        + " bytes; retry, or call it directly");
+                    }
+                    return new Answer(response.statusCode(), bytes.toString(StandardCharsets.UTF_8));
+                });
+    }
+
+    /** Streams the response. */
+    void forward(Service service, String path, ConsoleRequest request, String authorization, Reply reply) {
+        HttpRequest forwarded = request(service, request.method(), path, request.body(), authorization);
+        CompletableFuture<HttpResponse<Void>> response = client.get().sendAsync(forwarded, head -> {
             boolean lines = head.headers().firstValue("Content-Type").orElse("").contains("ndjson");
             loop.execute(() -> reply.begin(head.statusCode(), lines ? Reply.JSON_LINES : Reply.JSON));
             return HttpResponse.BodySubscribers.fromSubscriber(new Relay(reply));
@@ -77,12 +134,7 @@ final class ServiceProxy {
                     if (failure == null) {
                         reply.end();
                     } else {
-                        Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-                        reply.fail(
-                                ErrorCode.UNREACHABLE,
-                                "no " + service.name() + " service answers at " + base + " ("
-                                        + Objects.requireNonNullElse(cause.getMessage(), "connection refused") + "); "
-                                        + start);
+                        reply.fail(unreachable(service, failure));
                     }
                 },
                 loop);

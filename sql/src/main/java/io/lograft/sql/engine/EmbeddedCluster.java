@@ -1,5 +1,6 @@
 package io.lograft.sql.engine;
 
+import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import org.apache.flink.api.common.JobID;
@@ -17,12 +18,12 @@ import org.apache.flink.runtime.minicluster.MiniClusterConfiguration;
 final class EmbeddedCluster extends MiniCluster {
     private final EndedJobs ended;
 
-    EmbeddedCluster(Settings settings, EndedJobs ended) {
+    EmbeddedCluster(Settings settings, EndedJobs ended) throws IOException, InterruptedException {
         super(configuration(settings));
         this.ended = ended;
     }
 
-    private static MiniClusterConfiguration configuration(Settings settings) {
+    private static MiniClusterConfiguration configuration(Settings settings) throws IOException, InterruptedException {
         int slots = (settings.transientQueriesMax() + settings.persistentQueriesMax()) * settings.parallelism();
         Configuration configuration = Configuration.fromMap(Map.of(
                 // Reserved, but allocated only by queries that use it.
@@ -39,7 +40,11 @@ final class EmbeddedCluster extends MiniCluster {
                 "jobmanager.bind-host", "127.0.0.1"));
         configuration.setString("taskmanager.bind-host", "127.0.0.1");
         configuration.setString("web.submit.enable", "false");
-        configuration.set(ClosedRestPort.ENABLED, settings.isSecure());
+        boolean restWanted = settings.flink().keySet().stream().anyMatch(name -> name.matches("rest\\.(bind-)?port"));
+        configuration.set(ClosedRestPort.ENABLED, settings.isSecure() || !restWanted);
+        if (settings.isSecure()) {
+            InternalTls.settings(settings.stateDirectory().resolve("flink-tls")).forEach(configuration::setString);
+        }
         settings.flink().forEach(configuration::setString);
         return new MiniClusterConfiguration.Builder()
                 .setConfiguration(configuration)

@@ -178,11 +178,21 @@ public final class FlinkCluster implements AutoCloseable {
         public CompletableFuture<JobClient> execute(Pipeline pipeline, Configuration configuration, ClassLoader loader)
                 throws Exception {
             StreamGraph graph = PipelineExecutorUtils.getStreamGraph(pipeline, configuration);
-            graph.serializeUserDefinedInstances();
-            JobID job = ask(() -> client.submitJob(graph));
-            ClientUtils.waitUntilJobInitializationFinished(
-                    () -> ask(() -> client.getJobStatus(job)), () -> ask(() -> client.requestJobResult(job)), loader);
-            return CompletableFuture.completedFuture(jobClient(client, job, loader));
+            if (client instanceof MiniClusterClient && configuration.get(LocalResults.WANTED)) {
+                LocalResults.redirect(graph);
+            }
+            try {
+                graph.serializeUserDefinedInstances();
+                JobID job = ask(() -> client.submitJob(graph));
+                ClientUtils.waitUntilJobInitializationFinished(
+                        () -> ask(() -> client.getJobStatus(job)),
+                        () -> ask(() -> client.requestJobResult(job)),
+                        loader);
+                return CompletableFuture.completedFuture(jobClient(client, job, loader));
+            } catch (Exception failed) {
+                LocalResults.forget(graph.getJobID());
+                throw failed;
+            }
         }
 
         private static <T> JobClient jobClient(ClusterClient<T> client, JobID job, ClassLoader loader) {

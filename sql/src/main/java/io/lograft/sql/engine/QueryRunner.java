@@ -85,6 +85,7 @@ public final class QueryRunner {
         Map<String, String> options = planner.options(request.session, request.translation);
         options.put("pipeline.name", planner.jobName(request.query));
         options.put(Session.RUNTIME_MODE, batch ? "batch" : "streaming");
+        options.put(LocalResults.WANTED.key(), "true");
         boolean push = request.translation.push();
         if (!push) {
             options.put("__table.exec.sort.non-temporal.enabled__", "true");

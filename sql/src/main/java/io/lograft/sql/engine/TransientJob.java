@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.flink.api.common.JobID;
@@ -83,14 +84,20 @@ final class TransientJob implements AutoCloseable {
         try {
             try {
                 JsonWriter writer = new JsonWriter(type);
-                CloseableIterator<RowData> rows = result.collectInternal();
-                while (rows.hasNext()) {
-                    RowData row = rows.next();
+                LocalResults.Receiver receiver = row -> {
                     Change change = new Change(row.getRowKind(), writer.write(row));
                     freeBytes.acquire(change.cost());
                     changes.put(change);
+                };
+                if (LocalResults.receive(job, receiver)) {
+                    result.getJobClient().orElseThrow().getJobExecutionResult().get();
+                } else {
+                    CloseableIterator<RowData> rows = result.collectInternal();
+                    while (rows.hasNext()) {
+                        receiver.accept(rows.next());
+                    }
                 }
-            } catch (RuntimeException failed) {
+            } catch (RuntimeException | ExecutionException failed) {
                 failure = failed;
             }
             changes.put(END);
@@ -184,6 +191,7 @@ final class TransientJob implements AutoCloseable {
         try {
             stop();
         } finally {
+            LocalResults.forget(job);
             reader.interrupt();
         }
     }

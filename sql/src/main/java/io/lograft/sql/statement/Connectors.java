@@ -90,11 +90,10 @@ final class Connectors {
         call.access().require(Right.DESCRIBE_CLUSTER);
         String excluded = show.SOURCE() != null ? "sink" : show.SINK() != null ? "source" : "";
         List<List<@Nullable Object>> rows = new ArrayList<>();
-        for (String name : worker.names()) {
-            ConnectorStatus status = worker.status(name);
+        for (ConnectorStatus status : worker.statuses()) {
             if (!status.type().equals(excluded)) {
                 rows.add(row(
-                        name,
+                        status.name(),
                         status.type(),
                         status.state(),
                         status.tasks().size(),

@@ -14,6 +14,7 @@ import io.lograft.cli.common.ExitCode;
 import io.lograft.cli.output.Table;
 import io.lograft.cli.service.ServiceConnections;
 import io.lograft.security.ClientSecurity;
+import io.lograft.security.SecretMask;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -22,6 +23,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
@@ -42,6 +44,8 @@ public final class ConnectClient {
 
     private static final Duration RETRY_LIMIT = Duration.ofSeconds(60);
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(30);
+    private static final Duration EARLY_FAILURE_LIMIT = Duration.ofSeconds(2);
+    private static final Duration OLD_FAILURE_LIMIT = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(250);
 
     private final URI url;
@@ -107,8 +111,12 @@ public final class ConnectClient {
 
     /** The configuration with its secrets. */
     public Map<String, String> config(String name) throws CommandFailure {
+        return settings(call("GET", path(name) + "/config").getAsJsonObject());
+    }
+
+    private static Map<String, String> settings(JsonObject json) {
         Map<String, String> config = new TreeMap<>();
-        call("GET", path(name) + "/config").getAsJsonObject().asMap().forEach((key, value) -> {
+        json.asMap().forEach((key, value) -> {
             if (!value.isJsonNull()) {
                 config.put(key, value.getAsString());
             }
@@ -192,10 +200,39 @@ public final class ConnectClient {
         }
         Response response = send("GET", path(name) + "/status", null);
         if (response.status == HttpURLConnection.HTTP_NOT_FOUND) {
-            // A new connector has a configuration before it has a status.
-            return new ConnectorStatus(name, "unknown", "UNASSIGNED", "", null, List.of());
+            return unassigned(name);
         }
         return ConnectorStatus.parse(checked(response, mask).getAsJsonObject(), mask);
+    }
+
+    /** Of all connectors, by name. It uses no connector's own path, which a name with a slash lacks on some workers. */
+    public List<ConnectorStatus> statuses() throws CommandFailure {
+        JsonObject all;
+        try {
+            all = call("GET", "/connectors?expand=status&expand=info").getAsJsonObject();
+        } catch (CommandFailure failure) {
+            if (failure.exitCode() != ExitCode.NOT_ALLOWED) {
+                throw failure;
+            }
+            all = call("GET", "/connectors?expand=status").getAsJsonObject();
+        }
+        List<ConnectorStatus> statuses = new ArrayList<>();
+        for (String name : names()) {
+            if (all.get(name) instanceof JsonObject parts && parts.get("status") instanceof JsonObject status) {
+                SecretMask mask = parts.get("info") instanceof JsonObject info
+                        ? mask(settings(info.getAsJsonObject("config")))
+                        : new SecretMask(Map.of(), Set.of());
+                statuses.add(ConnectorStatus.parse(status, mask));
+            } else {
+                statuses.add(unassigned(name));
+            }
+        }
+        return statuses;
+    }
+
+    /** A new connector has a configuration before it has a status. */
+    private static ConnectorStatus unassigned(String name) {
+        return new ConnectorStatus(name, "unknown", "UNASSIGNED", "", null, List.of());
     }
 
     /** Polls until the condition holds or 30 s have passed, and returns the last status. */
@@ -207,6 +244,25 @@ public final class ConnectClient {
             status = status(name);
         } while (!condition.test(status) && System.nanoTime() - startedNs < STATUS_LIMIT.toNanos());
         return status;
+    }
+
+    /**
+     * Waits for a connector that was just created or changed. Connect reports a task as running before it has read anything, so
+     * this also waits for a failure in the first seconds. After a change, an old failure may still be shown for a while.
+     */
+    public ConnectorStatus awaitStart(String name, boolean changed) throws CommandFailure {
+        awaitStatus(
+                name,
+                status -> !status.tasks().isEmpty()
+                        || Set.of("FAILED", "PAUSED", "STOPPED").contains(status.state()));
+        long startedNs = System.nanoTime();
+        return awaitStatus(name, status -> {
+            Duration waited = Duration.ofNanos(System.nanoTime() - startedNs);
+            if (status.firstError().isPresent()) {
+                return !changed || waited.compareTo(OLD_FAILURE_LIMIT) >= 0;
+            }
+            return Set.of("PAUSED", "STOPPED").contains(status.state()) || waited.compareTo(EARLY_FAILURE_LIMIT) >= 0;
+        });
     }
 
     /** Sends a request without a body. */

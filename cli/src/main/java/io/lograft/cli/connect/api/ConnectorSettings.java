@@ -1,6 +1,7 @@
 package io.lograft.cli.connect.api;
 
 import io.lograft.cli.common.CommandFailure;
+import io.lograft.security.SecretMask;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -21,7 +22,7 @@ public final class ConnectorSettings {
     public static Map<String, String> errors(Map<String, String> config, ConnectClient worker) throws CommandFailure {
         Map<String, String> errors = new TreeMap<>(worker.validate(config));
         config.forEach((key, value) -> {
-            if (value.contains(SecretMask.MASK) && !key.startsWith("transforms.")) {
+            if (SecretMask.isMasked(key, value)) {
                 errors.put(key, "is masked; give the real value");
             }
         });

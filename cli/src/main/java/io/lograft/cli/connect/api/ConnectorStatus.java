@@ -2,6 +2,7 @@ package io.lograft.cli.connect.api;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.lograft.security.SecretMask;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

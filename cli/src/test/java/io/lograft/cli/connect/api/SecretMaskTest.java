@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
+import io.lograft.security.SecretMask;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package io.lograft.cli.connect.api;
+package io.lograft.security;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,12 +53,22 @@ public final class SecretMask {
     }
 
     public String apply(String message) {
+        return maskEmbedded(applyKnown(message));
+    }
+
+    /** Masks only this configuration's secrets. */
+    public String applyKnown(String message) {
         String result = message;
         for (String secret : secrets) {
             // Masking "postgres" within "postgresql" would reveal it.
             result = result.replaceAll("(?<!\\p{Alnum})" + Pattern.quote(secret) + "(?!\\p{Alnum})", MASK);
         }
-        return maskEmbedded(result);
+        return result;
+    }
+
+    /** Whether a setting holds a mask instead of its secret. A transform may well write stars. */
+    public static boolean isMasked(String key, String value) {
+        return value.contains(MASK) && !key.startsWith("transforms.");
     }
 
     /** Masks credentials in URLs, connection strings and headers. */

@@ -25,11 +25,13 @@ final class DiskPlan implements SimBroker.StorePlan {
     static final Path DIRECTORY = Path.of("/data");
     private static final long TAIL_BYTES = 24 << 10;
     private static final long ROOM_BYTES = 1L << 40;
+    private static final long RESERVE_BYTES = 1L << 30;
 
     private final SimNode node;
     private final Map<TopicIdPartition, Long> durableEnds = new LinkedHashMap<>();
     private UUID directoryId;
     private int boots;
+    private int fillings;
     private WitnessedLogs store;
 
     DiskPlan(SimNode node) {
@@ -49,8 +51,8 @@ final class DiskPlan implements SimBroker.StorePlan {
                 node.newPool("readers", 2),
                 node.newPool("repair", 1),
                 node.newLoop("background"));
-        DiskLogsOptions options =
-                new DiskLogsOptions(DIRECTORY, directoryId, "boot " + boots, 0, 4 << 10, CleanerOptions.DEFAULT);
+        DiskLogsOptions options = new DiskLogsOptions(
+                DIRECTORY, directoryId, "boot " + boots, RESERVE_BYTES, 4 << 10, CleanerOptions.DEFAULT);
         node.newLoop("boot").execute(() -> {
             try {
                 node.disk().createDirectories(DIRECTORY);
@@ -105,7 +107,16 @@ final class DiskPlan implements SimBroker.StorePlan {
 
     @Override
     public void setFull(boolean full) {
-        node.disk().faults().capacity(full ? 0 : ROOM_BYTES);
+        if (full && fillings++ % 2 == 1) {
+            fillToReserve();
+        } else {
+            node.disk().faults().capacity(full ? 0 : ROOM_BYTES);
+        }
+    }
+
+    /** Leaves less free space than the reserve. */
+    void fillToReserve() {
+        node.disk().faults().capacity(RESERVE_BYTES / 2);
     }
 
     @Override

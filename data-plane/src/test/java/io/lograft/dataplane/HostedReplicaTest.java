@@ -247,7 +247,7 @@ class HostedReplicaTest {
     private void attach(long highWatermark) {
         onLoop(() -> {
             offer = follower.makeOffer();
-            follower.onAttached(offer.generation(), highWatermark);
+            follower.onAttached(offer.generation(), highWatermark, true);
         });
     }
 

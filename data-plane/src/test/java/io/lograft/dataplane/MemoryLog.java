@@ -101,6 +101,11 @@ final class MemoryLog implements ReplicaLog, SimBroker.Readable {
     }
 
     @Override
+    public long durableStartOffset() {
+        return startOffset();
+    }
+
+    @Override
     public long endOffset() {
         return end;
     }
@@ -303,6 +308,7 @@ final class MemoryLog implements ReplicaLog, SimBroker.Readable {
         }
         rebuild();
         listener.onStartOffset();
+        listener.onDurableStart();
     }
 
     @Override

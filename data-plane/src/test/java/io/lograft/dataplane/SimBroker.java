@@ -252,7 +252,7 @@ final class SimBroker {
         }
     }
 
-    private void gone() {
+    void gone() {
         dataPlane = null;
         registered = false;
         held.clear();

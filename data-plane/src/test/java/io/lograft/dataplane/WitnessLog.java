@@ -46,6 +46,26 @@ public final class WitnessLog implements ReplicaLog, SimBroker.Readable {
     }
 
     @Override
+    public long durableStartOffset() {
+        return real.durableStartOffset();
+    }
+
+    @Override
+    public boolean isWritableInReserve() {
+        return real.isWritableInReserve();
+    }
+
+    @Override
+    public boolean hasReserve() {
+        return real.hasReserve();
+    }
+
+    @Override
+    public void useReserve() {
+        real.useReserve();
+    }
+
+    @Override
     public long endOffset() {
         return real.endOffset();
     }

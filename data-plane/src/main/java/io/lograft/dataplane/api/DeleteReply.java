@@ -4,9 +4,9 @@ import io.lograft.base.ErrorCode;
 
 /** Takes the answer to a deletion of records. Called exactly once, on the partition's loop. */
 public interface DeleteReply {
-    /** Done; the log starts here now. */
+    /** The log starts here or later, durably, on every replica that can be elected. */
     void onDeleted(long logStartOffset);
 
-    /** Nothing was deleted. */
+    /** After a retriable error the records may be deleted, or may return; the request can be repeated. */
     void onError(ErrorCode error, String message, LeaderHint leader);
 }

@@ -267,7 +267,8 @@ public final class FollowerLink {
                         .setChannel(next.number)
                         .setGeneration(next.follower.generation())
                         .setLeaderEpoch(next.follower.leaderEpoch())
-                        .setPositionOffset(next.follower.positionToAck()));
+                        .setPositionOffset(next.follower.positionToAck())
+                        .setLogStartOffset(next.follower.startToAck()));
             }
         }
         return added;
@@ -417,7 +418,10 @@ public final class FollowerLink {
                 case RESET_TO ->
                     follower.onResetTo(generation, answer.getResetTo().getOffset());
                 case ATTACHED ->
-                    follower.onAttached(generation, answer.getAttached().getHighWatermark());
+                    follower.onAttached(
+                            generation,
+                            answer.getAttached().getHighWatermark(),
+                            answer.getAttached().getHonorsDisk());
                 case ANSWER_NOT_SET -> LOG.warn("broker {} sent an answer without content", leaderId);
             }
         }

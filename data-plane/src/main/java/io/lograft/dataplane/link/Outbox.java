@@ -122,6 +122,7 @@ final class Outbox {
         for (Ack ack : acks) {
             PushChannel channel = channel(ack.getChannel(), ack.getGeneration());
             if (channel != null) {
+                channel.onStartOffset(ack.hasLogStartOffset() ? ack.getLogStartOffset() : Long.MAX_VALUE);
                 channel.onAck(ack.getLeaderEpoch(), ack.getPositionOffset());
             }
         }

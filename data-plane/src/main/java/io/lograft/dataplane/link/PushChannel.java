@@ -101,7 +101,9 @@ final class PushChannel implements OfferAnswers, PushTarget {
         if (step == Step.OFFERED) {
             step = Step.ATTACHED;
             source = newSource;
-            outbox.answer(answer().setAttached(Attached.newBuilder().setHighWatermark(newSource.highWatermark()))
+            outbox.answer(answer().setAttached(Attached.newBuilder()
+                            .setHighWatermark(newSource.highWatermark())
+                            .setHonorsDisk(true))
                     .build());
             if (newSource.log().startOffset() > sentLogStart) {
                 boundsMoved();
@@ -171,6 +173,13 @@ final class PushChannel implements OfferAnswers, PushTarget {
         }
     }
 
+    /** Precedes the acknowledgement that carried it. */
+    void onStartOffset(long startOffset) {
+        if (step == Step.ATTACHED) {
+            source.onStartOffset(startOffset);
+        }
+    }
+
     void onStalled(ErrorCode code, String message) {
         PushSource told = endQuietly();
         if (told != null) {
@@ -210,7 +219,10 @@ final class PushChannel implements OfferAnswers, PushTarget {
     /** Pushes one read's worth, and comes again if there is more. */
     void pushSome() {
         marked = false;
-        if (step != Step.ATTACHED || reading || nextOffset >= source.log().endOffset()) {
+        if (step != Step.ATTACHED
+                || reading
+                || source.isPaused()
+                || nextOffset >= source.log().endOffset()) {
             return;
         }
         if (unacknowledgedBytes >= outbox.channelWindowBytes()) {

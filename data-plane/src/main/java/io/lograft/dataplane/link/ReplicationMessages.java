@@ -7,9 +7,11 @@ import io.lograft.base.LograftException;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.log.EpochStart;
+import io.lograft.dataplane.replica.Offer.Space;
 import io.lograft.dataplane.replica.PushedBatches;
 import io.lograft.proto.Payloads;
 import io.lograft.proto.internal.v1.EpochStartOffset;
+import io.lograft.proto.internal.v1.FollowerDisk;
 import io.lograft.proto.internal.v1.Offer;
 import io.lograft.proto.internal.v1.Push;
 import java.nio.ByteBuffer;
@@ -36,7 +38,13 @@ final class ReplicationMessages {
                 .setBrokerEpoch(offer.brokerEpoch())
                 .setDirectoryId(bytesOf(offer.directoryId()))
                 .setLogStartOffset(offer.startOffset())
-                .setLogEndOffset(offer.endOffset());
+                .setLogEndOffset(offer.endOffset())
+                .setDisk(
+                        switch (offer.space()) {
+                            case FREE -> FollowerDisk.FOLLOWER_DISK_UNSPECIFIED;
+                            case RESERVE -> FollowerDisk.FOLLOWER_DISK_RESERVE;
+                            case EXHAUSTED -> FollowerDisk.FOLLOWER_DISK_EXHAUSTED;
+                        });
         for (EpochStart epoch : offer.epochTail()) {
             message.addEpochTail(
                     EpochStartOffset.newBuilder().setEpoch(epoch.epoch()).setStartOffset(epoch.startOffset()));
@@ -73,7 +81,12 @@ final class ReplicationMessages {
                 uuidOf(message.getDirectoryId()),
                 start,
                 end,
-                List.copyOf(tail));
+                List.copyOf(tail),
+                switch (message.getDisk()) {
+                    case FOLLOWER_DISK_UNSPECIFIED -> Space.FREE;
+                    case FOLLOWER_DISK_RESERVE -> Space.RESERVE;
+                    case FOLLOWER_DISK_EXHAUSTED, UNRECOGNIZED -> Space.EXHAUSTED;
+                });
     }
 
     static TopicIdPartition partitionOf(Offer message) {

@@ -19,6 +19,9 @@ public interface ReplicaLog {
     /** First offset that the log holds. */
     long startOffset();
 
+    /** The start offset that survives a power cut. It follows {@link #startOffset} with the next sync of the checkpoint. */
+    long durableStartOffset();
+
     /** Offset that the next record gets. */
     long endOffset();
 
@@ -51,6 +54,19 @@ public interface ReplicaLog {
      * is under way, while the disk is full, and for ever once the disk failed; {@link Listener#onWritable} follows.
      */
     boolean isWritable();
+
+    /** As {@link #isWritable}, for markers and for a follower's appends, which may use a full disk's reserve. */
+    default boolean isWritableInReserve() {
+        return isWritable();
+    }
+
+    /** Whether the disk's reserve has space left. {@link Listener#onDiskFull} is repeated when that changes. */
+    default boolean hasReserve() {
+        return false;
+    }
+
+    /** Lets all appends use the disk's reserve: for this log the disk is full only when that is exhausted. Before the first append. */
+    default void useReserve() {}
 
     /** Asks for {@link #isWritable} to become true (creates what is missing); harmless when repeated. */
     void prepare();
@@ -142,7 +158,10 @@ public interface ReplicaLog {
         /** {@link #startOffset} grew: by retention, or because it was asked to. */
         void onStartOffset();
 
-        /** {@link #isWritable} became true. */
+        /** {@link #durableStartOffset} grew. */
+        default void onDurableStart() {}
+
+        /** {@link #isWritable} or {@link #isWritableInReserve} became true. */
         void onWritable();
 
         /** The disk failed under the log (never retried); the replica must stop leading and leave the ISR. */

@@ -27,6 +27,17 @@ final class AdmissionQueue {
         long usedBytes() {
             return usedBytes;
         }
+
+        /** Charges something else that waits on the loop; false if it does not fit. */
+        boolean tryTake(long bytes) {
+            boolean fits = usedBytes == 0 || usedBytes + bytes <= limitBytes;
+            usedBytes += fits ? bytes : 0;
+            return fits;
+        }
+
+        void release(long bytes) {
+            usedBytes -= bytes;
+        }
     }
 
     private final Budget budget;
@@ -45,10 +56,9 @@ final class AdmissionQueue {
     /** False if the loop's budget is used up. A batch that is larger than the whole budget waits alone. */
     boolean offer(PendingProduce produce) {
         int bytes = produce.batch().remaining();
-        if (budget.usedBytes > 0 && budget.usedBytes + bytes > budget.limitBytes) {
+        if (!budget.tryTake(bytes)) {
             return false;
         }
-        budget.usedBytes += bytes;
         if (queue == null) {
             queue = new ArrayDeque<>();
         }

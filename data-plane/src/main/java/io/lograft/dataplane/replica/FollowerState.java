@@ -57,7 +57,10 @@ public final class FollowerState {
     private boolean caughtUpToLeader;
     private long pauseMs = PAUSE_MIN_MS;
     private Timer pause;
-    private boolean diskFull;
+    private Offer.Space space = Offer.Space.FREE;
+
+    /** The disk is full, and the leader is of a release that would push records regardless. */
+    private boolean waitsForSpace;
 
     FollowerState(ReplicaContext context, ReplicaLog log, int leaderId, int leaderEpoch, FollowerEvents events) {
         this.context = context;
@@ -98,6 +101,10 @@ public final class FollowerState {
         return Math.min(log.positionOffset(), log.endOffset());
     }
 
+    public long startToAck() {
+        return log.durableStartOffset();
+    }
+
     /** Whether an acknowledgement makes sense now. */
     public boolean mayAck() {
         return step == Step.ATTACHED;
@@ -120,7 +127,7 @@ public final class FollowerState {
 
     /** Begins an attempt; null if none is to be made now. */
     public Offer makeOffer() {
-        if (step != Step.UNATTACHED || diskFull || pause != null) {
+        if (step != Step.UNATTACHED || waitsForSpace || pause != null) {
             return null;
         }
         step = Step.OFFERED;
@@ -138,7 +145,8 @@ public final class FollowerState {
                 context.store().directoryId(id()),
                 log.startOffset(),
                 end,
-                tail);
+                tail,
+                space);
     }
 
     /** The leader does not take the offer, or ends an attempt that had begun. */
@@ -183,8 +191,13 @@ public final class FollowerState {
     }
 
     /** The logs agree; pushes follow. */
-    public void onAttached(long answered, long leaderHighWatermark) {
+    public void onAttached(long answered, long leaderHighWatermark, boolean honorsDisk) {
         if (step != Step.OFFERED || answered != generation) {
+            return;
+        }
+        if (space != Offer.Space.FREE && !honorsDisk) {
+            waitsForSpace = true;
+            stall(ErrorCode.DISK_FULL, "the follower's disk is full; free space on it");
             return;
         }
         step = Step.ATTACHED;
@@ -201,7 +214,7 @@ public final class FollowerState {
             return;
         }
         boolean hasData = push.batches().hasRemaining();
-        if (!pending.isEmpty() || (hasData && !log.isWritable())) {
+        if (!pending.isEmpty() || (hasData && !isWritable())) {
             pending.addLast(push);
             log.prepareAsFollower();
             return;
@@ -211,13 +224,18 @@ public final class FollowerState {
 
     void onWritable() {
         while (step == Step.ATTACHED && !pending.isEmpty()) {
-            if (pending.peekFirst().batches().hasRemaining() && !log.isWritable()) {
+            if (pending.peekFirst().batches().hasRemaining() && !isWritable()) {
                 return;
             }
             take(pending.pollFirst());
         }
     }
 
+    private boolean isWritable() {
+        return space == Offer.Space.RESERVE ? log.isWritableInReserve() : log.isWritable();
+    }
+
+    /** The position or the durable start offset grew. */
     void onPosition() {
         if (step == Step.ATTACHED) {
             line.wantAck();
@@ -225,14 +243,15 @@ public final class FollowerState {
         }
     }
 
-    /** May come before {@link #start}. */
-    void onDiskFull(boolean full, String detail) {
-        diskFull = full;
-        if (full) {
-            stall(ErrorCode.DISK_FULL, detail);
-            return;
+    /** The leader learns of a change from a new offer. May come before {@link #start}. */
+    void onDiskFull(boolean full) {
+        Offer.Space before = space;
+        space = !full ? Offer.Space.FREE : log.hasReserve() ? Offer.Space.RESERVE : Offer.Space.EXHAUSTED;
+        if (space != before && line != null) {
+            waitsForSpace = false;
+            onDisconnected();
+            line.wantOffer();
         }
-        line.wantOffer();
     }
 
     /** The role ends: another leader or epoch, the disk failed, or the replica goes away. */

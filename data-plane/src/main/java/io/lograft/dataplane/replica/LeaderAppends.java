@@ -110,11 +110,15 @@ final class LeaderAppends {
 
     private void submit(PendingProduce produce) {
         ProduceReply reply = produce.reply();
-        if (diskFull != null) {
+        if (diskFull != null && (produce.marker() == null || !log.isWritableInReserve())) {
+            if (produce.marker() != null) {
+                // The coordinator repeats the marker, and finds the log open then.
+                log.prepare();
+            }
             refuse(reply, ErrorCode.DISK_FULL, diskFull);
             return;
         }
-        if (queue.isEmpty() && log.isWritable()) {
+        if (queue.isEmpty() && (diskFull != null || log.isWritable())) {
             gate.admit(produce);
             return;
         }

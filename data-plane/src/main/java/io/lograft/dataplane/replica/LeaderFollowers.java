@@ -35,6 +35,12 @@ final class LeaderFollowers {
     /** Where replicas begin to copy; null until one had to start again. */
     private CopyStart copyStart;
 
+    /** A deletion below this offset may have been acknowledged, so a replica must have done it to join the ISR. */
+    private long deletedBelow;
+
+    /** A follower with a full disk that is kept in sync for markers; -1 if there is none. */
+    private int fullFollower = -1;
+
     private Timer lagTimer;
     private long lagTimerAtMs;
     private Timer retryTimer;
@@ -61,6 +67,7 @@ final class LeaderFollowers {
         this.highWatermark = highWatermark;
         this.gauges = gauges;
         this.onChange = onChange;
+        this.deletedBelow = log.startOffset();
         this.isr = new IsrTracker(context.brokerId(), state.isr(), state.partitionEpoch(), state.recovering());
         keepReplicas(state.replicas());
     }
@@ -72,6 +79,28 @@ final class LeaderFollowers {
 
     int inSync() {
         return isr.committed().size();
+    }
+
+    /** A follower whose full disk stops producers; -1 if there is none. */
+    int fullFollower() {
+        return fullFollower;
+    }
+
+    void onDeletion(long beforeOffset) {
+        deletedBelow = Math.max(deletedBelow, beforeOffset);
+    }
+
+    /** Whether enough followers start at this offset or later, among them all that could be elected. */
+    boolean startAtOrAfter(long offset) {
+        int confirmed = 1;
+        for (ReplicaProgress other : others.values()) {
+            if (other.startOffset() >= offset) {
+                confirmed++;
+            } else if (isr.isInMaximal(other.brokerId()) || state.elr().contains(other.brokerId())) {
+                return false;
+            }
+        }
+        return confirmed >= state.minInsyncReplicas();
     }
 
     /** How far the slowest one is behind. */
@@ -152,6 +181,7 @@ final class LeaderFollowers {
         boolean lacksCommitted = isr.isInMaximal(offer.brokerId()) && offer.endOffset() < highWatermark.offset();
         replica.onOffer(offer.brokerEpoch(), offer.directoryId(), offer.generation(), offer.endOffset());
         replica.heardThrough(answers.liveness());
+        replica.setSpace(offer.space());
         answer(offer, answers, replica);
         if (lacksCommitted) {
             LOG.warn(
@@ -170,6 +200,7 @@ final class LeaderFollowers {
         if (closed) {
             return;
         }
+        pauseFullFollowers();
         long now = context.nowMs();
         List<Integer> wanted = wanted(now);
         if (isr.shouldPropose(wanted, now)) {
@@ -230,6 +261,29 @@ final class LeaderFollowers {
         });
     }
 
+    /**
+     * A follower with a full disk is paused, and leaves the ISR. But below {@code min.insync.replicas} no marker could be committed,
+     * so a follower that is needed for that continues in its disk's reserve, and producers are refused instead.
+     */
+    private void pauseFullFollowers() {
+        int withSpace = 1;
+        for (ReplicaProgress other : others.values()) {
+            if (other.space() == Offer.Space.FREE && isr.committed().contains(other.brokerId())) {
+                withSpace++;
+            }
+        }
+        fullFollower = -1;
+        for (ReplicaProgress other : others.values()) {
+            boolean needed = other.space() == Offer.Space.RESERVE
+                    && withSpace < state.minInsyncReplicas()
+                    && (isr.isInMaximal(other.brokerId()) || other.positionOffset() >= highWatermark.offset());
+            other.setPaused(other.space() != Offer.Space.FREE && !needed);
+            if (needed && other.attached()) {
+                fullFollower = other.brokerId();
+            }
+        }
+    }
+
     private List<Integer> wanted(long now) {
         List<Integer> wanted = new ArrayList<>(state.replicas().size());
         for (int member : isr.committed()) {
@@ -262,6 +316,7 @@ final class LeaderFollowers {
                 && !replica.unfit()
                 && replica.positionOffset() >= highWatermark.offset()
                 && replica.positionOffset() >= epochStart
+                && replica.startOffset() >= deletedBelow
                 && peer != null
                 && peer.eligible()
                 && peer.brokerEpoch() == replica.brokerEpoch()
@@ -269,7 +324,7 @@ final class LeaderFollowers {
     }
 
     private boolean mustLeave(ReplicaProgress replica, long now) {
-        return replica.unfit() || (isBehind(replica) && now >= leaveDeadlineMs(replica));
+        return replica.unfit() || replica.paused() || (isBehind(replica) && now >= leaveDeadlineMs(replica));
     }
 
     /** Members have everything below the high watermark, whatever they have said so far; who may join has it too. */
@@ -407,6 +462,16 @@ final class LeaderFollowers {
         @Override
         public boolean isInSync() {
             return isr.committed().contains(replica.brokerId());
+        }
+
+        @Override
+        public boolean isPaused() {
+            return replica.paused();
+        }
+
+        @Override
+        public void onStartOffset(long startOffset) {
+            replica.onStartOffset(startOffset);
         }
 
         @Override

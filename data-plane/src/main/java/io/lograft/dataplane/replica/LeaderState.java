@@ -28,6 +28,7 @@ final class LeaderState {
     private final LeaderAppends appends;
     private final LeaderFollowers followers;
     private final LeaderReads reads;
+    private final PendingDeletions deletions;
     private final ReplicaListener listener;
     private PartitionState state;
     private boolean closed;
@@ -46,6 +47,7 @@ final class LeaderState {
         this.epochStart = log.endOffset();
         this.highWatermark = new HighWatermark(Bounds.knownHighWatermark(log));
         this.followers = new LeaderFollowers(context, log, state, epochStart, highWatermark, gauges, this::advance);
+        this.deletions = new PendingDeletions(context, log, followers);
         this.appends = new LeaderAppends(context, log, leaderEpoch, highWatermark.offset(), gauges, this::onAppended);
         this.reads = new LeaderReads(context, log, leaderEpoch, epochStart, highWatermark.offset(), gauges);
     }
@@ -110,6 +112,15 @@ final class LeaderState {
                     ErrorCode.NOT_LEADER,
                     "this leader has not heard from the controller for more than two"
                             + " session timeouts, another may have been elected; refresh metadata and retry");
+            return;
+        }
+        if (followers.fullFollower() >= 0) {
+            refuse(
+                    reply,
+                    ErrorCode.DISK_FULL,
+                    "the disk of broker " + followers.fullFollower()
+                            + " is below disk.reserve.bytes, and min.insync.replicas=" + state.minInsyncReplicas()
+                            + " needs its replica of " + id() + "; free space there, or lower the topics' retention");
             return;
         }
         appends.produce(acks, acks == Acks.ALL ? missingReplicas() : 0, timeoutMs, batch, state.config(), reply);
@@ -179,7 +190,7 @@ final class LeaderState {
         };
     }
 
-    /** Moves the log's start; -1 moves it to the high watermark. Followers hear of it with the next message. */
+    /** Moves the log's start; -1 moves it to the high watermark. Answers when that is durable and replicated. */
     void deleteRecords(int requestedEpoch, long beforeOffset, DeleteReply reply) {
         if (requestedEpoch != leaderEpoch) {
             reply.onError(
@@ -206,7 +217,12 @@ final class LeaderState {
                     context.hint(id()));
             return;
         }
-        reply.onDeleted(log.startOffset());
+        followers.onDeletion(log.startOffset());
+        deletions.add(log.startOffset(), reply);
+    }
+
+    void onDurableStart() {
+        deletions.complete();
     }
 
     /** The log begins later now. */
@@ -243,6 +259,7 @@ final class LeaderState {
         followers.close();
         appends.failAll(code, message);
         reads.endAll(code, message);
+        deletions.failAll(code, message);
     }
 
     private void onAppended(long oldEndOffset) {
@@ -254,6 +271,7 @@ final class LeaderState {
     }
 
     private void advance() {
+        deletions.complete();
         if (closed || !followers.advanceHighWatermark()) {
             return;
         }

@@ -27,7 +27,38 @@ public record Offer(
         UUID directoryId,
         long startOffset,
         long endOffset,
-        List<EpochStart> epochTail) {
+        List<EpochStart> epochTail,
+        Space space) {
+    /** What a follower's disk can take. */
+    public enum Space {
+        FREE,
+        RESERVE,
+        EXHAUSTED
+    }
+
+    /** From a disk with free space. */
+    public Offer(
+            TopicIdPartition id,
+            int brokerId,
+            long generation,
+            int leaderEpoch,
+            long brokerEpoch,
+            UUID directoryId,
+            long startOffset,
+            long endOffset,
+            List<EpochStart> epochTail) {
+        this(
+                id,
+                brokerId,
+                generation,
+                leaderEpoch,
+                brokerEpoch,
+                directoryId,
+                startOffset,
+                endOffset,
+                epochTail,
+                Space.FREE);
+    }
 
     /** Whether the follower made this offer after the other one. */
     boolean isNewerThan(Offer other) {

@@ -78,9 +78,10 @@ public final class Partition implements ReplicaLog.Listener {
         }
     }
 
-    /** Has a listener follow the replica, once, before {@link #start}. */
+    /** Has a coordinator follow the replica, once, before {@link #start}. Its records may use the disk's reserve. */
     public void listen(ReplicaListener newListener) {
         listener = newListener;
+        log.useReserve();
     }
 
     public void start() {
@@ -293,6 +294,15 @@ public final class Partition implements ReplicaLog.Listener {
     }
 
     @Override
+    public void onDurableStart() {
+        if (role == ReplicaState.LEADING) {
+            leader.onDurableStart();
+        } else if (role == ReplicaState.FOLLOWING) {
+            follower.onPosition();
+        }
+    }
+
+    @Override
     public void onWritable() {
         if (role == ReplicaState.LEADING) {
             leader.onWritable();
@@ -366,7 +376,7 @@ public final class Partition implements ReplicaLog.Listener {
         if (role == ReplicaState.LEADING) {
             leader.onDiskFull(full, detail);
         } else if (role == ReplicaState.FOLLOWING) {
-            follower.onDiskFull(full, detail);
+            follower.onDiskFull(full);
         }
     }
 
@@ -433,7 +443,7 @@ public final class Partition implements ReplicaLog.Listener {
     private void follow() {
         follower = new FollowerState(context, log, metadata.leader(), metadata.leaderEpoch(), new CutGuard());
         if (diskFull != null) {
-            follower.onDiskFull(true, diskFull);
+            follower.onDiskFull(true);
         }
         follower.start(lines);
     }

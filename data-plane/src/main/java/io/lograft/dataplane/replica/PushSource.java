@@ -13,6 +13,12 @@ public interface PushSource {
     /** Whether the replica is in the committed ISR. */
     boolean isInSync();
 
+    /** Whether the replica gets only bounds, because its disk is full. */
+    boolean isPaused();
+
+    /** The replica's durable log start offset; {@link #onAck} follows. */
+    void onStartOffset(long startOffset);
+
     /** The replica acknowledged a position in the current attempt. */
     void onAck(int leaderEpoch, long positionOffset);
 

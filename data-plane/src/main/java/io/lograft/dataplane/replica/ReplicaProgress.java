@@ -19,6 +19,9 @@ final class ReplicaProgress {
     private LinkLiveness liveness;
     private long leadingSinceMs;
     private boolean unfit;
+    private Offer.Space space = Offer.Space.FREE;
+    private boolean paused;
+    private long startOffset;
 
     private long caughtUpMs;
     private long behindSinceMs;
@@ -67,6 +70,36 @@ final class ReplicaProgress {
         return unfit;
     }
 
+    Offer.Space space() {
+        return space;
+    }
+
+    void setSpace(Offer.Space offered) {
+        space = offered;
+    }
+
+    /** Whether it gets no batches, because its disk is full. */
+    boolean paused() {
+        return paused;
+    }
+
+    void setPaused(boolean now) {
+        boolean resumes = paused && !now;
+        paused = now;
+        if (resumes && attached()) {
+            target.dataAppended();
+        }
+    }
+
+    /** Its durable log start offset, as acknowledged in this attempt; 0 before. */
+    long startOffset() {
+        return startOffset;
+    }
+
+    void onStartOffset(long offset) {
+        startOffset = offset;
+    }
+
     void markUnfit() {
         unfit = true;
     }
@@ -92,6 +125,7 @@ final class ReplicaProgress {
         brokerEpoch = offeredBrokerEpoch;
         directoryId = offeredDirectory;
         generation = offeredGeneration;
+        startOffset = 0;
         joinableSinceMs = UNKNOWN;
     }
 

@@ -127,6 +127,11 @@ final class StuckLogs implements LogStore, ReplicaLog {
     }
 
     @Override
+    public long durableStartOffset() {
+        return startOffset();
+    }
+
+    @Override
     public long endOffset() {
         return endOffset;
     }

@@ -1,5 +1,6 @@
 package io.lograft.kafka.offsets;
 
+import io.lograft.base.ErrorCode;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.kafka.request.Access;
@@ -63,7 +64,11 @@ final class DeleteRecordsHandler implements KafkaHandler<DeleteRecordsRequestDat
     }
 
     private static void fill(DeleteRecordsPartitionResult result, DeleteRecordsResult deleted, KafkaRequest request) {
-        result.setErrorCode(request.error(PartitionErrors.ofRead(Messages.code(deleted.getError()), -1)))
+        ErrorCode code = Messages.code(deleted.getError());
+        result.setErrorCode(request.error(
+                        code == ErrorCode.UNKNOWN_OUTCOME
+                                ? Errors.REQUEST_TIMED_OUT
+                                : PartitionErrors.ofRead(code, -1)))
                 .setLowWatermark(deleted.hasError() ? -1 : deleted.getLogStartOffset());
     }
 }

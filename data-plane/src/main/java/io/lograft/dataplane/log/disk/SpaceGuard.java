@@ -5,19 +5,24 @@ import io.lograft.base.EventLoop;
 import io.lograft.dataplane.log.DiskSpace;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /**
- * Knows whether the disk has room. Full below the reserve, without the file that is given up when there is no space at all
- * ({@link SpaceReserve}), or after a write that found no space; again with room once a little more than the reserve is free
- * and that file is back. Owned by the disk's I/O loop; {@link #isFull} is for everybody.
+ * Knows whether the disk has room. It is full below the reserve, without the file that is given up when there is no space at all
+ * ({@link SpaceReserve}), or after a write that found no space; it has room again once a little more than the reserve is free and that
+ * file is back. Groups and transactions may use the reserve until it is exhausted. Owned by the disk's I/O loop; {@link #isFull},
+ * {@link #isExhausted} and {@link #onAppended} are for everybody.
  */
 public final class SpaceGuard {
     private static final Logger LOG = LogManager.getLogger(SpaceGuard.class);
     private static final long CHECK_MS = 1000;
     private static final long MARGIN_BYTES = 1 << 20;
+
+    /** The last part of the reserve is for the metadata log, which may share the disk, and for deletions. */
+    private static final long FLOOR_BYTES_MAX = 8 << 20;
 
     private final Disk disk;
     private final Path directory;
@@ -25,7 +30,13 @@ public final class SpaceGuard {
     private final long reserveBytes;
     private final OwnFiles own;
     private final Listener listener;
+    private final long floorBytes;
+
+    /** What may be appended before free space must be checked again. */
+    private final AtomicLong headroomBytes = new AtomicLong(Long.MAX_VALUE);
+
     private volatile boolean full;
+    private volatile boolean exhausted;
     private volatile String detail = "";
     private boolean stopped;
 
@@ -55,11 +66,30 @@ public final class SpaceGuard {
         this.directory = directory;
         this.io = io;
         this.reserveBytes = reserveBytes;
+        this.floorBytes = Math.min(FLOOR_BYTES_MAX, reserveBytes / 8);
         this.listener = listener;
     }
 
     public boolean isFull() {
         return full;
+    }
+
+    /** Whether the reserve is used up too. Implies {@link #isFull}. */
+    public boolean isExhausted() {
+        return exhausted;
+    }
+
+    /** Counts appended bytes, because fast producers could use up the reserve between two periodic checks. */
+    public void onAppended(int bytes) {
+        long left = headroomBytes.addAndGet(-bytes);
+        if (left < 0 && left + bytes >= 0) {
+            io.execute(this::check);
+        }
+    }
+
+    /** For a write that must precede a deletion. */
+    public SpaceReserve reserve() {
+        return own.reserve();
     }
 
     /** Why it is full; for people. */
@@ -69,21 +99,32 @@ public final class SpaceGuard {
 
     /** Compares what is free with the reserve. */
     public void check() {
-        if (full || stopped) {
+        if (exhausted || stopped) {
             return;
         }
         long usable = usable();
-        if (usable >= 0 && (usable < reserveBytes || !own.reserve().isHeld())) {
-            begin("disk of " + directory + " has " + usable + " bytes free, disk.reserve.bytes keeps " + reserveBytes
-                    + "; free space, lower the topics' retention or the reserve");
+        if (usable < 0) {
+            return;
         }
+        if (usable < floorBytes
+                || (!full && (usable < reserveBytes || !own.reserve().isHeld()))) {
+            begin(belowReserve(usable), usable < floorBytes);
+        }
+        headroomBytes.set(usable - (full ? floorBytes : reserveBytes));
+    }
+
+    private String belowReserve(long usable) {
+        return "disk of " + directory + " has " + usable + " bytes free, disk.reserve.bytes keeps " + reserveBytes
+                + "; free space, lower the topics' retention or the reserve";
     }
 
     /** A write found no space. */
     public void onNoSpace(String found) {
-        if (!full && !stopped) {
-            begin("disk of " + directory + " is full, " + usable() + " bytes are free (" + found
-                    + "); free space or lower the topics' retention, disk.reserve.bytes is " + reserveBytes);
+        if (!exhausted && !stopped) {
+            begin(
+                    "disk of " + directory + " is full, " + usable() + " bytes are free (" + found
+                            + "); free space or lower the topics' retention, disk.reserve.bytes is " + reserveBytes,
+                    true);
         }
     }
 
@@ -95,11 +136,14 @@ public final class SpaceGuard {
         stopped = true;
     }
 
-    private void begin(String why) {
+    private void begin(String why, boolean isExhausted) {
+        if (!full) {
+            io.schedule(CHECK_MS, this::checkAgain);
+        }
         detail = why;
         full = true;
+        exhausted = isExhausted;
         listener.onSpace(true, why);
-        io.schedule(CHECK_MS, this::checkAgain);
     }
 
     private void checkAgain() {
@@ -107,16 +151,22 @@ public final class SpaceGuard {
             return;
         }
         long missing = own.reserve().isHeld() ? 0 : own.reserve().bytes();
-        boolean room = usable() >= reserveBytes + MARGIN_BYTES + missing && fillReserve();
+        long usable = usable();
+        boolean room = usable >= reserveBytes + MARGIN_BYTES + missing && fillReserve();
         if (stopped) {
             return;
         }
-        if (!room) {
+        if (room) {
+            exhausted = false;
+            full = false;
+            listener.onSpace(false, "");
+        } else {
             io.schedule(CHECK_MS, this::checkAgain);
-            return;
+            if (exhausted && usable >= floorBytes + MARGIN_BYTES) {
+                begin(belowReserve(usable), false);
+            }
         }
-        full = false;
-        listener.onSpace(false, "");
+        check();
     }
 
     private boolean fillReserve() {

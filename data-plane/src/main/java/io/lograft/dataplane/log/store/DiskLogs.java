@@ -244,7 +244,7 @@ public final class DiskLogs implements LogStore {
         } else if (broken != null) {
             loop.execute(() -> log.fail(broken.detail()));
         } else if (context.space().isFull()) {
-            loop.execute(() -> log.onSpace(true, context.space().detail()));
+            loop.execute(log::onSpace);
         }
         return log;
     }
@@ -465,11 +465,14 @@ public final class DiskLogs implements LogStore {
         @Override
         public void onSpace(boolean full, String detail) {
             if (full) {
-                LOG.warn("No appends for want of space: {}.", detail);
+                LOG.warn(
+                        "{} refused for lack of space: {}.",
+                        context.space().isExhausted() ? "All writes are" : "Producers are",
+                        detail);
             } else {
                 LOG.info("The disk of {} has room again, appends go on.", directory);
             }
-            open.values().forEach(log -> log.loops().loop().execute(() -> log.onSpace(full, detail)));
+            open.values().forEach(log -> log.loops().loop().execute(log::onSpace));
         }
 
         @Override

@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
  * @param directoryId identity of the data directory, from its cookie
  * @param bootId identity of the operating system's run (see {@code BootId}); empty if not known, which counts as another
  *     run than the last one
- * @param reserveBytes {@code disk.reserve.bytes}: below this much free space nothing is appended; 0 or more
+ * @param reserveBytes {@code disk.reserve.bytes}: below this much free space producers are refused; 0 or more
  * @param reserveFileBytes least size of the file that is given up when the disk is full to the last byte; 0 for none
  * @param cleaner what looking after old segments may take
  * @param producers the bound on producer state, shared by all disks of the node

@@ -158,12 +158,20 @@ final class LogJobs {
         });
     }
 
-    /** Is not repeated, because nothing waits for it but this log, whose later jobs may make room. */
-    void createNext() {
+    /**
+     * Is not repeated, because nothing waits for it but this log, whose later jobs may make room.
+     *
+     * @param freesSpace the active segment is to be deleted or compacted, which a disk without free space must not prevent
+     */
+    void createNext(boolean freesSpace) {
         submit("preparing a segment", () -> {
-            ActiveSegment next = null;
+            AtomicReference<ActiveSegment> next = new AtomicReference<>();
             try {
-                next = files.createNext();
+                if (freesSpace) {
+                    context.space().reserve().using(() -> next.set(files.createNext()));
+                } else {
+                    next.set(files.createNext());
+                }
             } catch (NoSpaceException full) {
                 context.space().onNoSpace("preparing a segment in " + files.directory() + ": " + full.getMessage());
             } catch (IOException failed) {
@@ -171,8 +179,7 @@ final class LogJobs {
                     throw failed;
                 }
             }
-            ActiveSegment created = next;
-            loop.execute(() -> owner.onNextCreated(created));
+            loop.execute(() -> owner.onNextCreated(next.get()));
         });
     }
 

@@ -41,6 +41,7 @@ final class LogState {
     volatile LogHealth health = LogHealth.GOOD;
 
     long startOffset;
+    long durableStartOffset;
     long endOffset;
     long durableOffset;
     long highWatermark;
@@ -74,6 +75,7 @@ final class LogState {
         producers = recovered.producers();
         health = recovered.health();
         startOffset = recovered.startOffset();
+        durableStartOffset = startOffset;
         endOffset = recovered.endOffset();
         durableOffset = recovered.endOffset();
         highWatermark = recovered.highWatermark();
@@ -97,6 +99,7 @@ final class LogState {
             epochs.clear();
             tail.clear();
         }
+        durableStartOffset = remainder.reset() ? endOffset : Math.min(durableStartOffset, startOffset);
         epochs.truncateTo(endOffset);
         lastEpoch = epochs.epochBefore(endOffset);
         durableOffset = endOffset;
@@ -110,10 +113,14 @@ final class LogState {
         epochs.trimTo(offset);
         tail.dropBelow(offset);
         List<Segment> dropped = new ArrayList<>();
-        while (!sealed.isEmpty() && sealed.get(0).endOffset() <= offset) {
+        while (hasSegmentBelowStart()) {
             dropped.add(sealed.remove(0));
         }
         return dropped;
+    }
+
+    boolean hasSegmentBelowStart() {
+        return !sealed.isEmpty() && sealed.get(0).endOffset() <= startOffset;
     }
 
     RecoveredLog unload(String directory, boolean flushAsync) {

@@ -84,6 +84,7 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
         }
         state.producers.expire(nowMs - loops.context().producers().expirationMs());
         aborted.trim();
+        freeDeletedSegments(nowMs);
         if (host.config().delete()) {
             retain(nowMs);
         }
@@ -100,6 +101,14 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
     private void retain(long nowMs) {
         host.advanceStartOffset(Retention.startOf(state, host.config(), nowMs));
         if (Retention.isNewestExpired(state, host.config(), nowMs)) {
+            rollNewest(nowMs);
+        }
+    }
+
+    /** A newest segment whose records were all deleted is sealed, for a later round to delete. */
+    private void freeDeletedSegments(long nowMs) {
+        host.advanceStartOffset(state.startOffset);
+        if (state.startOffset == state.endOffset && state.endOffset > state.newestBase()) {
             rollNewest(nowMs);
         }
     }

@@ -32,6 +32,7 @@ final class LoopLogs {
     private final Set<PartitionLog> retained = new LinkedHashSet<>();
     private List<PartitionLog> dirty = new ArrayList<>();
     private List<CheckpointRecord> records = new ArrayList<>();
+    private List<Runnable> awaitingCheckpoint = new ArrayList<>();
     private boolean checkpointDue;
     private boolean retentionDue;
 
@@ -128,6 +129,24 @@ final class LoopLogs {
             CheckpointLog checkpoints = context.checkpoints();
             context.jobs().submit("queueing checkpoint records", () -> checkpoints.queue(noted));
         }
+    }
+
+    /** Runs the task on the loop once all that was noted is durable. The callers of one turn of the loop share a sync. */
+    void whenDurable(Runnable task) {
+        if (awaitingCheckpoint.isEmpty()) {
+            loop.execute(this::writeAwaitedCheckpoint);
+        }
+        awaitingCheckpoint.add(task);
+    }
+
+    private void writeAwaitedCheckpoint() {
+        List<Runnable> tasks = awaitingCheckpoint;
+        awaitingCheckpoint = new ArrayList<>();
+        handOverRecords();
+        context.jobs().submit("writing the checkpoint", () -> {
+            context.checkpoints().write();
+            loop.execute(() -> tasks.forEach(Runnable::run));
+        });
     }
 
     private void writeCheckpoint() {

@@ -55,6 +55,7 @@ final class PartitionLog
     private boolean registered;
     private boolean dirty;
     private boolean positionDue;
+    private boolean usesReserve;
 
     /** A write failed; {@link #fail} is on its way. */
     private boolean broken;
@@ -149,6 +150,11 @@ final class PartitionLog
     }
 
     @Override
+    public long durableStartOffset() {
+        return state.durableStartOffset;
+    }
+
+    @Override
     public LogSize size() {
         return new LogSize(state.totalBytes(), state.sealed.size() + (state.newestIndex() == null ? 0 : 1));
     }
@@ -195,7 +201,26 @@ final class PartitionLog
 
     @Override
     public boolean isWritable() {
-        return phase == Phase.OPEN && !broken && !loops.context().space().isFull();
+        return isOpen() && !isFull();
+    }
+
+    private boolean isFull() {
+        return usesReserve ? !hasReserve() : loops.context().space().isFull();
+    }
+
+    @Override
+    public boolean isWritableInReserve() {
+        return isOpen() && hasReserve();
+    }
+
+    @Override
+    public boolean hasReserve() {
+        return !loops.context().space().isExhausted();
+    }
+
+    @Override
+    public void useReserve() {
+        usesReserve = true;
     }
 
     @Override
@@ -224,20 +249,17 @@ final class PartitionLog
 
     @Override
     public AppendResult appendAsLeader(ByteBuffer batch, int leaderEpoch) {
-        AppendResult refusal = refuseUnlessWritable();
-        return refusal == null ? appender.asLeader(batch, leaderEpoch) : refusal;
+        boolean writable =
+                loops.view().wrap(batch, batch.position()).isControl() ? isWritableInReserve() : isWritable();
+        return writable ? appender.asLeader(batch, leaderEpoch) : refusal();
     }
 
     @Override
     public AppendResult appendAsFollower(ByteBuffer batches) {
-        AppendResult refusal = refuseUnlessWritable();
-        return refusal == null ? appender.asFollower(batches) : refusal;
+        return isWritableInReserve() ? appender.asFollower(batches) : refusal();
     }
 
-    private AppendResult refuseUnlessWritable() {
-        if (isWritable()) {
-            return null;
-        }
+    private AppendResult refusal() {
         if (phase == Phase.OPEN && !broken) {
             return AppendResult.refused(
                     ErrorCode.DISK_FULL,
@@ -268,6 +290,7 @@ final class PartitionLog
     public void onWritten(ByteBuffer batches, long baseOffset) {
         ActiveSegment active = state.active;
         active.noteWritten(state.endOffset);
+        loops.context().space().onAppended(batches.remaining());
         state.tail.add(batches, baseOffset, state.endOffset);
         durability.written(active);
         aborted.spill(TransactionIndex.PAGE_ENTRIES);
@@ -327,7 +350,11 @@ final class PartitionLog
 
     @Override
     public boolean mayJournal() {
-        return phase != Phase.CUTTING && phase != Phase.FAILED && phase != Phase.CLOSED;
+        // The journal's files could grow by the whole reserve.
+        return phase != Phase.CUTTING
+                && phase != Phase.FAILED
+                && phase != Phase.CLOSED
+                && !loops.context().space().isFull();
     }
 
     @Override
@@ -523,7 +550,7 @@ final class PartitionLog
         if (phase == Phase.OPEN && closing != null) {
             close(closing);
         }
-        if (isWritable()) {
+        if (isWritableInReserve()) {
             listener.onWritable();
         }
     }
@@ -557,12 +584,12 @@ final class PartitionLog
     }
 
     /** The disk became full, or has room again. */
-    void onSpace(boolean full, String detail) {
+    void onSpace() {
         if (phase == Phase.FAILED || phase == Phase.CLOSED) {
             return;
         }
-        listener.onDiskFull(full, detail);
-        if (!full && isWritable()) {
+        listener.onDiskFull(isFull(), loops.context().space().detail());
+        if (isWritableInReserve()) {
             listener.onWritable();
         }
     }
@@ -630,9 +657,9 @@ final class PartitionLog
 
     @Override
     public void advanceStartOffset(long offset) {
-        long target = Math.min(offset, state.endOffset);
+        long target = Math.max(state.startOffset, Math.min(offset, state.endOffset));
         boolean ended = phase == Phase.FAILED || phase == Phase.CLOSED || phase == Phase.CLOSING;
-        if (target <= state.startOffset || ended) {
+        if (ended || (target == state.startOffset && !state.hasSegmentBelowStart())) {
             return;
         }
         if (isUnsettled()) {
@@ -640,13 +667,21 @@ final class PartitionLog
             return;
         }
         List<Segment> dropped = state.beginAt(target);
-        markDirty();
+        loops.note(positions());
         if (!dropped.isEmpty()) {
-            loops.note(positions());
             loops.flushRecords();
             jobs.deleteSegments(dropped);
         }
+        loops.whenDurable(() -> onStartDurable(target));
         listener.onStartOffset();
+    }
+
+    private void onStartDurable(long offset) {
+        long durable = Math.min(offset, state.startOffset);
+        if (durable > state.durableStartOffset && phase != Phase.FAILED && phase != Phase.CLOSED) {
+            state.durableStartOffset = durable;
+            listener.onDurableStart();
+        }
     }
 
     @Override

@@ -71,7 +71,7 @@ final class SegmentRoller {
             return true;
         }
         if (next == null && (due || sizeAfter > config.segmentBytes() / 4L * 3)) {
-            requestNext(nowMs);
+            requestNext(nowMs, false);
         }
         return sizeAfter <= SEGMENT_BYTES_MAX;
     }
@@ -84,17 +84,17 @@ final class SegmentRoller {
     /** Rolls now, or as soon as it is asked again with a successor at hand. */
     void rollWhenReady(long nowMs) {
         if (next == null) {
-            requestNext(nowMs);
+            requestNext(nowMs, true);
         } else {
             roll(nowMs);
         }
     }
 
     /** Not while the active segment is itself still called {@code LogFiles#NEXT}: its successor would take its place. */
-    private void requestNext(long nowMs) {
+    private void requestNext(long nowMs, boolean freesSpace) {
         if (!nextRequested && state.active.isNamed() && Math.abs(nowMs - nextRefusedMs) >= DiskJobs.RETRY_MS) {
             nextRequested = true;
-            jobs.createNext();
+            jobs.createNext(freesSpace);
         }
     }
 

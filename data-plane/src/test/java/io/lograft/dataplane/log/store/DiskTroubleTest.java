@@ -354,4 +354,39 @@ class DiskTroubleTest {
             assertEquals(101, again.log.endOffset(), "seed " + seed);
         }
     }
+
+    @Test
+    void aFastProducerIsStoppedBeforeItHasUsedUpTheReserve() {
+        LogFixture fixture = new LogFixture(1);
+        fixture.disk.faults().capacity(10 << 20);
+        fixture.reserveBytes = 5 << 20;
+        fixture.start();
+        OpenLog log = fixture.writable();
+
+        while (log.append(0, Batches.sized(100_000)).error() == ErrorCode.NONE) {
+            fixture.scheduler.runFor(5);
+        }
+
+        assertTrue(fixture.disk.usedBytes() < 6 << 20, fixture.disk.usedBytes() + " bytes");
+    }
+
+    @Test
+    void deletingAllRecordsFreesTheOnlySegmentOfADiskWithoutFreeSpace() {
+        LogFixture fixture = new LogFixture(1);
+        fixture.reserveFileBytes = 256 << 10;
+        fixture.start();
+        OpenLog log = fixture.writable();
+        log.appended(0, Batches.sized(500_000));
+        log.synced().on(() -> log.log.noteHighWatermark(1));
+        fixture.scheduler.runFor(2_000);
+        fixture.disk.faults().capacity(fixture.disk.usedBytes());
+
+        log.on(() -> log.log.advanceStartOffset(1));
+        fixture.scheduler.runFor(4 * LoopLogs.RETENTION_MS);
+
+        assertTrue(fixture.disk.usedBytes() < 300_000, fixture.disk.usedBytes() + " bytes");
+        fixture.powerCutAndStart();
+        assertEquals(LogStore.Health.GOOD, fixture.store.health(LogFixture.ID));
+        assertEquals(1, fixture.open().log.startOffset());
+    }
 }

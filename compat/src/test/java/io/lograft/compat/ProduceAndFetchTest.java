@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -131,16 +131,20 @@ class ProduceAndFetchTest {
     }
 
     @Test
-    void theJavaClientMustStartAtSequenceZero() throws IOException {
+    void aProduceResponseHasTheLogStartOffset() throws IOException {
         create(1, Map.of());
-        client.call(
-                new ApiVersionsRequestData()
-                        .setClientSoftwareName("apache-kafka-java")
-                        .setClientSoftwareVersion("4"),
-                3,
-                ApiMessage.class);
-        assertEquals(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, outcome(sequence(1)));
-        assertEquals(Errors.NONE, outcome(sequence(0)));
+        outcome(Requests.record(1));
+        outcome(Requests.record(1));
+        var deletion = new DeleteRecordsRequestData().setTimeoutMs(30_000);
+        deletion.topics()
+                .add(new DeleteRecordsRequestData.DeleteRecordsTopic()
+                        .setName(topic)
+                        .setPartitions(List.of(new DeleteRecordsRequestData.DeleteRecordsPartition().setOffset(1))));
+        client.call(deletion, 2, ApiMessage.class);
+
+        client.send(produce(0, Requests.record(1)), VERSION);
+
+        assertEquals(1, result().logStartOffset());
     }
 
     @Test

@@ -220,6 +220,11 @@ public final class ProduceQueue {
         }
 
         @Override
+        public void onLogStartOffset(long offset) {
+            reply.onLogStartOffset(offset);
+        }
+
+        @Override
         public void onAppended(long baseOffset) {
             charge.release();
             request.answered(ErrorCode.NONE);

@@ -111,7 +111,6 @@ final class PartitionOperations implements Operations {
                 version,
                 side -> Requests.produce(topic, side.topicId(topic), partition, records)
                         .setAcks(acks),
-                "logStartOffset",
                 "batchIndexErrorMessage");
     }
 
@@ -175,7 +174,6 @@ final class PartitionOperations implements Operations {
             pair.same(
                     version(KafkaApi.PRODUCE),
                     side -> Requests.produce(topic, side.topicId(topic), 0, batch),
-                    "logStartOffset",
                     "logAppendTimeMs");
         }
         produce(

@@ -167,10 +167,7 @@ final class TransactionOperations implements Operations {
     private void produce(int partition, String value) throws Exception {
         int version = version2 ? 12 + random.nextInt(2) : 3 + random.nextInt(9);
         pair.same(
-                ApiKeys.PRODUCE,
-                version,
-                name + " " + value + " with errors " + idError + ", " + epochError,
-                side -> {
+                ApiKeys.PRODUCE, version, name + " " + value + " with errors " + idError + ", " + epochError, side -> {
                     List<Object> key = List.of(side, id(side), epoch(side), partition);
                     var records = MemoryRecords.withTransactionalRecords(
                             Compression.NONE,
@@ -191,8 +188,7 @@ final class TransactionOperations implements Operations {
                             .get(0);
                     sequences.merge(key, result.errorCode() == 0 ? 1 : 0, Integer::sum);
                     return result;
-                },
-                "logStartOffset");
+                });
     }
 
     private void commitOffset(int partition, long offset) throws Exception {

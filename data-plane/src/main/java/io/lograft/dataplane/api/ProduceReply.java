@@ -23,6 +23,9 @@ public interface ProduceReply {
     /** Before the outcome: the batch has been checked and converted, and holds this many bytes from now on. */
     default void onValidated(int storedBytes) {}
 
+    /** Precedes the outcome if the batch reaches the leader's log. */
+    default void onLogStartOffset(long offset) {}
+
     /** The batch is refused because of some of its records. */
     default void onInvalidRecords(InvalidRecords invalid, LeaderHint leader) {
         onError(ErrorCode.INVALID_BATCH, invalid.message(), leader);

@@ -2,6 +2,7 @@ package io.lograft.dataplane.log;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.proto.batch.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -146,6 +147,9 @@ public interface ReplicaLog {
 
     /** The sequence state of idempotent producers; read-only. */
     ProducerStates producers();
+
+    /** Restores the state of an evicted producer from the headers of its last batches in this log, oldest first. */
+    default void restoreProducer(List<RecordBatch> headers) {}
 
     /** Final flush and checkpoint; {@code done} on the loop. The log is unusable afterwards. */
     void close(Runnable done);

@@ -34,6 +34,7 @@ final class LeaderAppends {
     private final LongConsumer onAppended;
     private final AdmissionQueue queue;
     private final TransactionGate gate;
+    private final EvictionGate evicted;
     private final Waiters forPosition = new Waiters();
     private final Waiters forHighWatermark = new Waiters();
     private long highWatermark;
@@ -60,15 +61,21 @@ final class LeaderAppends {
         this.gauges = gauges;
         this.onAppended = onAppended;
         this.queue = new AdmissionQueue(context.admissionBudget());
-        this.gate = new TransactionGate(context.loop(), log, this::append, this::answer);
+        this.evicted = new EvictionGate(context, log, this::append, this::answer);
+        this.gate = new TransactionGate(context.loop(), log, evicted::admit, this::answer);
     }
 
     boolean hasUnacknowledged() {
-        return !queue.isEmpty() || !gate.isEmpty() || !forPosition.isEmpty() || !forHighWatermark.isEmpty();
+        return !queue.isEmpty()
+                || !gate.isEmpty()
+                || !evicted.isEmpty()
+                || !forPosition.isEmpty()
+                || !forHighWatermark.isEmpty();
     }
 
     /** Takes a produce whose leader epoch is right; {@code missing} in-sync replicas refuse it. */
     void produce(Acks acks, int missing, long timeoutMs, ByteBuffer batch, LogConfig config, ProduceReply reply) {
+        reply.onLogStartOffset(log.startOffset());
         if (missing > 0) {
             refuse(reply, ErrorCode.NOT_ENOUGH_REPLICAS, missingMessage(missing));
             return;
@@ -145,6 +152,7 @@ final class LeaderAppends {
             answer(produce, earlier);
         } else if (intact
                 && (!queue.isEmpty()
+                        || !evicted.isEmpty()
                         || gate.holds(RecordBatch.of(produce.batch()).producerId()))) {
             refuse(produce.reply(), ErrorCode.THROTTLED, "an earlier attempt of the batch may still be queued; retry");
         } else if (invalid != null) {
@@ -191,6 +199,7 @@ final class LeaderAppends {
         LeaderHint hint = context.hint(log.id());
         queue.drain().forEach(produce -> produce.reply().onError(code, message, hint));
         gate.drain().forEach(produce -> produce.reply().onError(code, message, hint));
+        evicted.drain().forEach(produce -> produce.reply().onError(code, message, hint));
         forPosition.failAll(code, message, hint);
         forHighWatermark.failAll(code, message, hint);
     }

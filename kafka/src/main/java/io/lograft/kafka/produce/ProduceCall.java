@@ -8,6 +8,7 @@ import io.lograft.dataplane.api.Acks;
 import io.lograft.dataplane.api.InvalidRecords;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.ProduceReply;
+import io.lograft.kafka.produce.FirstSequences.Start;
 import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.PartitionErrors;
@@ -28,6 +29,7 @@ import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceRespo
 import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.jspecify.annotations.Nullable;
 
 /** One produce request, answered when all its batches are. Owned by the connection's loop. */
 final class ProduceCall {
@@ -105,18 +107,13 @@ final class ProduceCall {
         ClusterImage image = request.image();
         ByteBuffer bytes = data.records() instanceof MemoryRecords records ? records.buffer() : ByteBuffer.allocate(0);
         FirstSequences.Key key = new FirstSequences.Key(name, data.index());
+        TopicRef.Partition partition = name.find(image, data.index());
         // Also for a topic that this node has not heard of yet: the next batch must not overtake this one.
-        boolean mayStart = RecordBatch.isComplete(bytes, 0)
-                && session.sequences()
-                        .mayStart(
-                                key,
-                                RecordBatch.of(bytes),
-                                request.loop().clock().monotonicMs());
+        Start start = RecordBatch.isComplete(bytes, 0) ? mayStart(key, RecordBatch.of(bytes), partition) : Start.NO;
         if (transactionDenied) {
             result.setErrorCode(request.error(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED));
             return;
         }
-        TopicRef.Partition partition = name.find(image, data.index());
         if (partition == null) {
 
             result.setErrorCode(request.error(name.missing(request, RequestKind.PRODUCE)));
@@ -147,11 +144,22 @@ final class ProduceCall {
             return;
         }
         RecordBatch batch = RecordBatch.of(bytes.duplicate());
-        if (mayStart) {
+        if (start == Start.YES) {
             batch.markStarting();
         }
         batches.add(new ProduceQueue.Batch(
-                partition.id(), partition.leaderEpoch(-1), bytes, new Outcome(key, batch, result)));
+                partition.id(), partition.leaderEpoch(-1), bytes, new Outcome(key, batch, start, result)));
+    }
+
+    private Start mayStart(FirstSequences.Key key, RecordBatch batch, TopicRef.@Nullable Partition partition) {
+        boolean mayOvertake = request.connection().isJavaClient() && partition != null && partition.leaderEpoch(-1) > 0;
+        Start start = session.sequences()
+                .mayStart(key, batch, mayOvertake, request.loop().clock().monotonicMs());
+        // From this version on every transaction starts at sequence 0 (KIP-890), so a higher one means that records are
+        // missing.
+        return batch.isTransactional() && request.version() >= FIRST_IMPLICIT_ADD_VERSION && batch.baseSequence() != 0
+                ? Start.NO
+                : start;
     }
 
     private void addHint(PartitionProduceResponse result, LeaderHint leader) {
@@ -187,12 +195,21 @@ final class ProduceCall {
     private final class Outcome implements ProduceReply {
         private final FirstSequences.Key key;
         private final RecordBatch batch;
+        private final Start start;
         private final PartitionProduceResponse result;
 
-        Outcome(FirstSequences.Key key, RecordBatch batch, PartitionProduceResponse result) {
+        private long logStartOffset = -1;
+
+        Outcome(FirstSequences.Key key, RecordBatch batch, Start start, PartitionProduceResponse result) {
             this.key = key;
             this.batch = batch;
+            this.start = start;
             this.result = result;
+        }
+
+        @Override
+        public void onLogStartOffset(long offset) {
+            logStartOffset = offset;
         }
 
         @Override
@@ -200,6 +217,7 @@ final class ProduceCall {
             request.loop().run(() -> {
                 session.sequences().onAcknowledged(key, batch);
                 result.setBaseOffset(baseOffset)
+                        .setLogStartOffset(logStartOffset)
                         .setLogAppendTimeMs(batch.isLogAppendTime() ? batch.maxTimestamp() : -1);
                 onResult();
             });
@@ -209,7 +227,9 @@ final class ProduceCall {
         public void onInvalidRecords(InvalidRecords invalid, LeaderHint leader) {
             request.loop().run(() -> {
                 Errors error = invalid.badTimestamp() ? Errors.INVALID_TIMESTAMP : Errors.INVALID_RECORD;
-                result.setErrorCode(request.error(error)).setErrorMessage(invalid.message());
+                result.setErrorCode(request.error(error))
+                        .setLogStartOffset(logStartOffset)
+                        .setErrorMessage(invalid.message());
                 addRecordErrors(result, invalid.indexes());
                 onResult();
             });
@@ -217,6 +237,14 @@ final class ProduceCall {
 
         @Override
         public void onError(ErrorCode code, String message, LeaderHint leader) {
+            if (code == ErrorCode.OUT_OF_ORDER_SEQUENCE && start == Start.WHEN_RETRIED) {
+                onError(
+                        ErrorCode.THROTTLED,
+                        "the partition does not know the batch before sequence " + batch.baseSequence()
+                                + ", which may be in flight to a former leader; retry",
+                        leader);
+                return;
+            }
             request.loop().run(() -> {
                 Errors error = PartitionErrors.ofProduce(code, request.version());
                 // Clients retry CORRUPT_MESSAGE, which cannot help if the producer itself wrote bad records.
@@ -225,6 +253,7 @@ final class ProduceCall {
                 }
                 // A text would tell a denied topic from one that does not exist.
                 result.setErrorCode(request.error(error))
+                        .setLogStartOffset(logStartOffset)
                         .setErrorMessage(code == ErrorCode.NOT_ALLOWED ? null : message);
                 if (code == ErrorCode.NOT_LEADER
                         && leader.leader() == request.connection().nodeId()) {

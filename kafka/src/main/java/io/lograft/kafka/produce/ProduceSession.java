@@ -23,7 +23,7 @@ final class ProduceSession implements ConnectionState {
     ProduceSession(ClientConnection connection) {
         this.connection = connection;
         this.queue = connection.broker().partitions().newProduceQueue(connection.loop(), this::updateIntake);
-        this.sequences = new FirstSequences(connection.broker().memory().connections(), connection.isJavaClient());
+        this.sequences = new FirstSequences(connection.broker().memory().connections());
         this.groups = new RequestGroups(connection.loop());
     }
 

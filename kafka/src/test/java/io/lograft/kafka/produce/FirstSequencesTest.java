@@ -13,7 +13,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 
 class FirstSequencesTest {
-    private final FirstSequences sequences = new FirstSequences(new InFlightBudget(1 << 20), false);
+    private final FirstSequences sequences = new FirstSequences(new InFlightBudget(1 << 20));
 
     @Test
     void aBatchThatIsNeverRetriedHereStopsBlockingLaterOnes() {
@@ -27,6 +27,7 @@ class FirstSequencesTest {
         ByteBuffer batch = MemoryRecords.withIdempotentRecords(
                         Compression.NONE, 5, (short) 0, sequence, new SimpleRecord(new byte[1]))
                 .buffer();
-        return sequences.mayStart(new FirstSequences.Key(TopicRef.named("t"), 0), RecordBatch.of(batch), nowMs);
+        return sequences.mayStart(new FirstSequences.Key(TopicRef.named("t"), 0), RecordBatch.of(batch), false, nowMs)
+                == FirstSequences.Start.YES;
     }
 }

@@ -215,7 +215,7 @@ public final class RecordBatch {
 
     /**
      * Lets a leader that has no state of this producer, for whatever reason, start it with this batch, as Kafka does. If the state was
-     * evicted, a retry is then written twice. Uses the base offset, which the leader overwrites.
+     * evicted, the leader first searches its log for the batch. Uses the base offset, which the leader overwrites.
      */
     public void markStarting() {
         buffer.putLong(start + BatchLayout.BASE_OFFSET, STARTING_BASE_OFFSET);

@@ -1,8 +1,10 @@
 package io.lograft.dataplane.log.producer;
 
+import io.lograft.dataplane.log.OffsetRange;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ids of producers whose state one log dropped before it expired, as a bounded list of ranges. The ranges may include
@@ -18,11 +20,18 @@ final class EvictedProducers {
     /** Ascending and disjoint. */
     private final List<Range> ranges = new ArrayList<>(0);
 
-    /** Ids from {@code first} to {@code last}, inclusive, and the time of their latest write. */
-    record Range(long first, long last, long lastSeenMs) {
+    /**
+     * Ids from {@code first} to {@code last}, inclusive, and the time of their latest write.
+     *
+     * @param batches where the batches lie that were remembered of them; not stored in snapshots
+     */
+    record Range(long first, long last, long lastSeenMs, OffsetRange batches) {
         Range union(Range other) {
             return new Range(
-                    Math.min(first, other.first), Math.max(last, other.last), Math.max(lastSeenMs, other.lastSeenMs));
+                    Math.min(first, other.first),
+                    Math.max(last, other.last),
+                    Math.max(lastSeenMs, other.lastSeenMs),
+                    batches.union(other.batches));
         }
     }
 
@@ -43,7 +52,17 @@ final class EvictedProducers {
     }
 
     boolean mayContain(long producerId) {
-        return ranges.stream().anyMatch(range -> range.first() <= producerId && producerId <= range.last());
+        return batchesOf(producerId) != null;
+    }
+
+    @Nullable
+    OffsetRange batchesOf(long producerId) {
+        for (Range range : ranges) {
+            if (range.first() <= producerId && producerId <= range.last()) {
+                return range.batches();
+            }
+        }
+        return null;
     }
 
     void expire(long beforeMs) {

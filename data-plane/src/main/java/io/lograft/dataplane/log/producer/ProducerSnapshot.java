@@ -1,5 +1,6 @@
 package io.lograft.dataplane.log.producer;
 
+import io.lograft.dataplane.log.OffsetRange;
 import io.lograft.dataplane.log.disk.CorruptFileException;
 import io.lograft.dataplane.log.disk.FileFormat;
 import io.lograft.dataplane.log.transaction.TransactionIndex;
@@ -74,7 +75,8 @@ public final class ProducerSnapshot {
             producers.insert(get(source, file));
         }
         while (source.remaining() >= RANGE_BYTES) {
-            producers.noteEvicted(new EvictedProducers.Range(source.getLong(), source.getLong(), source.getLong()));
+            producers.noteEvicted(new EvictedProducers.Range(
+                    source.getLong(), source.getLong(), source.getLong(), new OffsetRange(0, offset)));
         }
         return producers;
     }

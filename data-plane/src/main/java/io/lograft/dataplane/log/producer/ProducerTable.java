@@ -2,6 +2,7 @@ package io.lograft.dataplane.log.producer;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.dataplane.log.AppendResult;
+import io.lograft.dataplane.log.OffsetRange;
 import io.lograft.dataplane.log.ProducerStates;
 import io.lograft.dataplane.log.transaction.TransactionIndex;
 import io.lograft.proto.batch.EmptyBatch;
@@ -128,6 +129,11 @@ public final class ProducerTable implements ProducerStates {
             return batch.baseSequence() == 0 ? null : outOfOrder(batch, 0);
         }
         return checkSequence(entry, batch);
+    }
+
+    @Override
+    public synchronized OffsetRange evictedBatches(long producerId) {
+        return find(producerId) == null ? evicted.batchesOf(producerId) : null;
     }
 
     /** Accepting any sequence, as Kafka does, would let a batch overtake an earlier one that was refused. */
@@ -291,7 +297,13 @@ public final class ProducerTable implements ProducerStates {
                 .thenComparingLong(ProducerEntry::rank)
                 .thenComparingLong(ProducerEntry::newestOffset));
         for (ProducerEntry entry : entries.subList(0, count)) {
-            noteEvicted(new EvictedProducers.Range(entry.producerId, entry.producerId, entry.lastSeenMs));
+            noteEvicted(new EvictedProducers.Range(
+                    entry.producerId,
+                    entry.producerId,
+                    entry.lastSeenMs,
+                    entry.batches() == 0
+                            ? OffsetRange.EMPTY
+                            : new OffsetRange(entry.offset(0), entry.newestOffset() + 1)));
         }
         keepOnly(entries.subList(count, entries.size()));
         return count;

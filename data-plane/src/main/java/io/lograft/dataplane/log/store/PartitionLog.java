@@ -16,6 +16,7 @@ import io.lograft.dataplane.log.recovery.RecoveredLog;
 import io.lograft.dataplane.log.segment.ActiveSegment;
 import io.lograft.dataplane.log.segment.Segment;
 import io.lograft.dataplane.log.transaction.TransactionIndex;
+import io.lograft.proto.batch.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -428,6 +429,12 @@ final class PartitionLog
     @Override
     public ProducerStates producers() {
         return state.producers;
+    }
+
+    @Override
+    public void restoreProducer(List<RecordBatch> headers) {
+        headers.forEach(header -> state.producers.update(header, loops.nowMs()));
+        loops.context().producers().enforce(loops.context().readers());
     }
 
     // ---------------------------------------------------------------------------------------------- cutting

@@ -14,7 +14,6 @@ import io.lograft.broker.admin.SecurityCalls;
 import io.lograft.broker.group.GroupApi;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.metadata.Barrier;
-import io.lograft.broker.metadata.ImageHints;
 import io.lograft.broker.metadata.InternalTopicCreation;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.metadata.TopicCreation;
@@ -75,7 +74,7 @@ public final class BrokerApi {
         InternalTopicCreation internalTopics =
                 new InternalTopicCreation(cluster.controller(), barrier, cluster.expectedBrokers());
         this.transactions = new TransactionApi(dataPlane, view, cluster.net(), internalTopics, producerIds);
-        this.partitions = new PartitionApi(chain, dataPlane, new ImageHints(view::image), transactions);
+        this.partitions = new PartitionApi(chain, dataPlane, view, barrier, transactions);
         dataPlane.transactions().start(transactions, cluster.transactionLimits());
         AdminCalls admin = new AdminCalls(
                 cluster.controller(),

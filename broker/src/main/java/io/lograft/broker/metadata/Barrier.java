@@ -10,6 +10,7 @@ import io.lograft.proto.internal.v1.ControlRequest;
 import io.lograft.proto.internal.v1.ControlResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -39,6 +40,15 @@ public final class Barrier {
 
     /** As above, with the caller's time limit. On the loop. Concurrent callers share one request to the controller. */
     public void pass(long timeoutMs, EventLoop loop, Runnable then) {
+        enqueue(timeoutMs, loop, current -> then.run());
+    }
+
+    /** As {@link #pass}, and tells the task whether the image is current. */
+    public void confirm(EventLoop loop, Consumer<Boolean> then) {
+        enqueue(TIMEOUT_MS, loop, then);
+    }
+
+    private void enqueue(long timeoutMs, EventLoop loop, Consumer<Boolean> then) {
         Waiter waiter = new Waiter(loop, timeoutMs, then);
         synchronized (this) {
             next.add(waiter);
@@ -58,8 +68,8 @@ public final class Barrier {
             running = !waiters.isEmpty();
         }
         if (!waiters.isEmpty()) {
-            pass(BarrierRequest.getDefaultInstance(), loop, passed -> {
-                waiters.forEach(waiter -> waiter.loop.run(waiter::end));
+            pass(BarrierRequest.getDefaultInstance(), loop, (passed, current) -> {
+                waiters.forEach(waiter -> waiter.loop.run(() -> waiter.end(current)));
                 sendNext(loop);
             });
         }
@@ -67,22 +77,26 @@ public final class Barrier {
 
     /** As {@link #pass}, and gives the task what only the controller knows; an empty answer if it cannot be asked. */
     public void describe(EventLoop loop, Consumer<BarrierResponse> then) {
-        pass(BarrierRequest.newBuilder().setDescribe(true).build(), loop, then);
+        pass(BarrierRequest.newBuilder().setDescribe(true).build(), loop, (passed, current) -> then.accept(passed));
     }
 
-    private void pass(BarrierRequest barrier, EventLoop loop, Consumer<BarrierResponse> then) {
+    private void pass(BarrierRequest barrier, EventLoop loop, BiConsumer<BarrierResponse, Boolean> then) {
         long deadlineMs = loop.clock().monotonicMs() + TIMEOUT_MS;
         ControlRequest request = ControlRequest.newBuilder().setBarrier(barrier).build();
         controller.ask(request, TIMEOUT_MS, loop, new ControlHandler() {
             @Override
             public void onReply(ControlResponse reply) {
                 long left = Math.max(1, deadlineMs - loop.clock().monotonicMs());
-                view.await(reply.getMetadataVersion(), left, loop, reached -> then.accept(reply.getBarrier()));
+                view.await(
+                        reply.getMetadataVersion(),
+                        left,
+                        loop,
+                        reached -> then.accept(reply.getBarrier(), reached && !reply.hasError()));
             }
 
             @Override
             public void onFailure(ErrorCode code, String message) {
-                then.accept(BarrierResponse.getDefaultInstance());
+                then.accept(BarrierResponse.getDefaultInstance(), false);
             }
         });
     }
@@ -96,19 +110,19 @@ public final class Barrier {
     private static final class Waiter {
         private final EventLoop loop;
         private final Timer timer;
-        private Runnable task;
+        private Consumer<Boolean> task;
 
-        Waiter(EventLoop loop, long timeoutMs, Runnable task) {
+        Waiter(EventLoop loop, long timeoutMs, Consumer<Boolean> task) {
             this.loop = loop;
             this.task = task;
-            this.timer = loop.schedule(timeoutMs, this::end);
+            this.timer = loop.schedule(timeoutMs, () -> end(false));
         }
 
-        void end() {
-            Runnable once = task;
-            task = () -> {};
+        void end(boolean current) {
+            Consumer<Boolean> once = task;
+            task = again -> {};
             timer.cancel();
-            once.run();
+            once.accept(current);
         }
     }
 }

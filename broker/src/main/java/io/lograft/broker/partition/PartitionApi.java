@@ -2,7 +2,9 @@ package io.lograft.broker.partition;
 
 import io.lograft.base.EventLoop;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.ImageHints;
+import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Call;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Refusal;
@@ -23,14 +25,19 @@ import java.util.List;
 public final class PartitionApi {
     private final RequestChain chain;
     private final DataPlane dataPlane;
+    private final MetadataView view;
+    private final Barrier barrier;
     private final ImageHints hints;
     private final TransactionPeers peers;
 
-    public PartitionApi(RequestChain chain, DataPlane dataPlane, ImageHints hints, TransactionPeers peers) {
+    public PartitionApi(
+            RequestChain chain, DataPlane dataPlane, MetadataView view, Barrier barrier, TransactionPeers peers) {
+        this.view = view;
+        this.barrier = barrier;
         this.peers = peers;
         this.chain = chain;
         this.dataPlane = dataPlane;
-        this.hints = hints;
+        this.hints = new ImageHints(view::image);
     }
 
     /** The rows of the table of calls. Partitions are authorized, and fail, one by one. */
@@ -70,9 +77,24 @@ public final class PartitionApi {
     public FetchSubscription subscribe(
             Request fetch, TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch, boolean readCommitted) {
         Refusal refusal = fetch.refusal(id);
-        return refusal == null
-                ? dataPlane.subscribe(id, leaderEpoch, offset, lastEpoch, readCommitted)
-                : new Refused(refusal, fetch.loop());
+        if (refusal != null) {
+            return new Refused(refusal, fetch.loop());
+        }
+        FetchSubscription source = dataPlane.subscribe(id, leaderEpoch, offset, lastEpoch, readCommitted);
+        // With the epoch of the last record, the data plane itself recognizes an offset from a later leader.
+        return lastEpoch >= 0
+                ? source
+                : new ConfirmedSubscription(
+                        source,
+                        offset,
+                        fetch.loop(),
+                        then -> barrier.confirm(
+                                fetch.loop(), current -> then.accept(current && hasLeaderEpoch(id, leaderEpoch))));
+    }
+
+    private boolean hasLeaderEpoch(TopicIdPartition id, int leaderEpoch) {
+        var partition = view.image().partition(id);
+        return partition != null && partition.leaderEpoch() == leaderEpoch;
     }
 
     /** The partition's leader, with its address on the caller's listener. */

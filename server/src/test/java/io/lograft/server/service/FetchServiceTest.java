@@ -11,14 +11,18 @@ import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.api.FetchSubscription;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.internal.v1.ControlResponse;
 import io.lograft.proto.v1.FetchData;
 import io.lograft.proto.v1.FetchRequest;
 import io.lograft.proto.v1.FetchResponse;
 import io.lograft.proto.v1.Subscribe;
+import io.lograft.server.FakeController;
+import io.lograft.server.TestImages;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +31,7 @@ class FetchServiceTest {
     private static final int MIB = 1 << 20;
 
     private final ServiceBench bench = new ServiceBench();
+    private final TestImages images = new TestImages();
     private final NodeMemory memory = new NodeMemory(MIB, 16 * MIB, MIB, MIB);
 
     @Test
@@ -138,6 +143,49 @@ class FetchServiceTest {
         assertEquals(ErrorCode.OFFSET_OUT_OF_RANGE.number(), end.getError().getCodeValue());
         assertEquals(100, end.getLogStartOffset());
         assertEquals(250, end.getHighWatermark());
+    }
+
+    @Test
+    void anOffsetBeyondTheLogIsOutOfRangeOnceTheControllerHasConfirmedTheLeader() {
+        assertEquals(
+                ErrorCode.OFFSET_OUT_OF_RANGE,
+                readBeyondTheLog(barrier -> barrier.reply(version(images.image().version()))));
+    }
+
+    @Test
+    void aLeaderWithStaleMetadataDoesNotResetAConsumer() {
+        assertEquals(ErrorCode.NOT_LEADER, readBeyondTheLog(barrier -> {
+            var elected = images.step(TestImages.leader(ServiceBench.TOPIC, 0, 2, 2));
+            barrier.reply(version(elected.to().version()));
+            bench.intake.schedule(20, () -> bench.view.publish(elected));
+        }));
+    }
+
+    @Test
+    void aLeaderThatCannotReachTheControllerDoesNotResetAConsumer() {
+        assertEquals(ErrorCode.NOT_LEADER, readBeyondTheLog(barrier -> barrier.fail(ErrorCode.NO_CONTROLLER, "none")));
+    }
+
+    private ErrorCode readBeyondTheLog(Consumer<FakeController.Asked> controller) {
+        var created = images.step(
+                TestImages.broker(1, "a"),
+                TestImages.broker(2, "b"),
+                TestImages.topic(ServiceBench.TOPIC, "t"),
+                TestImages.partitions(ServiceBench.TOPIC, 1, 1, 2));
+        bench.intake.execute(() -> bench.view.publish(created));
+        ServiceBench.Conversation<FetchRequest, FetchResponse> client = open();
+        client.say(subscribe(MIB, 1, 0, 300));
+        bench.onNode(() -> bench.dataPlane.end(
+                partition(0),
+                new FetchSubscription.End(ErrorCode.OFFSET_OUT_OF_RANGE, "beyond", LeaderHint.UNKNOWN, -1, 100, 250)));
+        assertEquals(List.of(), client.heard);
+        controller.accept(bench.controller.last());
+        bench.settle();
+        return Messages.code(client.heard.get(0).getData(0).getError());
+    }
+
+    private static ControlResponse version(long version) {
+        return ControlResponse.newBuilder().setMetadataVersion(version).build();
     }
 
     @Test

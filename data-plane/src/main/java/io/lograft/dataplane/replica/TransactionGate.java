@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -27,6 +29,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class TransactionGate {
+    private static final Logger LOG = LogManager.getLogger(TransactionGate.class);
     private static final int OPEN_MAX = 10_000;
 
     /** The batches of one producer, the first of which is being verified. */
@@ -168,9 +171,38 @@ final class TransactionGate {
         } else if (isRepeated(marker)) {
             // The first copy may not be replicated yet.
             answer.accept(produce, AppendResult.duplicateOf(log.endOffset() - 1, log.endOffset()));
+        } else if (marker.getCommit() && isOpenBefore(marker)) {
+            append.accept(asAbort(produce, marker));
         } else {
             append.accept(produce);
         }
+    }
+
+    /** Whether the log lost the marker of an older epoch. It has refused the producer's batches since. */
+    private boolean isOpenBefore(Marker marker) {
+        int open = openEpoch(marker.getProducerId());
+        return open >= 0 && open < marker.getProducerEpoch();
+    }
+
+    /** The committed transaction has no records here, and the outcome of the open one is not known. */
+    private PendingProduce asAbort(PendingProduce produce, Marker marker) {
+        LOG.warn(
+                "{}: the marker of producer {} for epoch {} was lost; its records are aborted",
+                log.id(),
+                marker.getProducerId(),
+                openEpoch(marker.getProducerId()));
+        RecordBatch commit = RecordBatch.of(produce.batch());
+        return new PendingProduce(
+                produce.acks(),
+                produce.deadlineMs(),
+                TransactionMarker.of(
+                        commit.producerId(),
+                        commit.producerEpoch(),
+                        false,
+                        marker.getTransactionNumber(),
+                        commit.maxTimestamp()),
+                produce.reply(),
+                marker);
     }
 
     /** Also covers a deposed coordinator: it sends only committed decisions, which its successor has sent too. */

@@ -34,7 +34,9 @@ public record GroupTransactions(PSortedMap<Long, Open> open, PSortedMap<Long, En
         return open.isEmpty()
                 ? PartitionSet.EMPTY
                 : PartitionSet.of(open.values().stream()
-                        .flatMap(one -> one.offsets().keySet().stream())
+                        .flatMap(one -> one.offsets().entrySet().stream())
+                        .filter(offset -> !offset.getValue().getSuperseded())
+                        .map(Map.Entry::getKey)
                         .toList());
     }
 

@@ -4,6 +4,7 @@ import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
 import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.GroupOffset;
+import io.lograft.dataplane.api.group.TransactionRef;
 import io.lograft.dataplane.coordinator.Operation;
 import io.lograft.dataplane.coordinator.StateRecord;
 import io.lograft.dataplane.group.image.GroupImage;
@@ -40,6 +41,13 @@ public record DeleteGroup(String group) implements Operation<GroupsImage, Outcom
                 return records;
             }
             records.add(GroupRecords.noOffset(name, offset.id()));
+        }
+        for (var open : group.transactions().open().entrySet()) {
+            if (records.size() == GroupLimits.scaled(ForgetTopic.OFFSETS_MAX, name)) {
+                return records;
+            }
+            records.add(GroupRecords.transaction(
+                    name, new TransactionRef(open.getKey(), open.getValue().number()), List.of()));
         }
         records.add(GroupRecords.noGroup(name));
         return records;

@@ -35,8 +35,9 @@ public record DeleteOffsets(String group, PartitionSet partitions, TopicCatalog 
                         stillRead(member, read.iterator().next()));
             }
         }
+        PartitionSet pending = before.transactions().unstable();
         List<StateRecord> records = partitions.stream()
-                .filter(id -> before.offsets().get(id) != null)
+                .filter(id -> before.offsets().get(id) != null || pending.contains(id))
                 .map(id -> GroupRecords.noOffset(group, id))
                 .toList();
         return new Decision<>(records, Outcome.DONE);

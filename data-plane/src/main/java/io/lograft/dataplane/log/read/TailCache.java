@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class TailCache {
     private final long budgetBytes;
     private final AtomicLong usedBytes = new AtomicLong();
+    private final AbortedPageCache abortedPages;
     private final ConcurrentMap<EventLoop, TailShard> shards = new ConcurrentHashMap<>();
 
     /**
@@ -20,9 +21,21 @@ public final class TailCache {
      */
     public TailCache(long budgetBytes) {
         this.budgetBytes = budgetBytes;
+        this.abortedPages = new AbortedPageCache(budgetBytes / 4, this::onPagesCharged);
     }
 
-    /** Bytes that cached batches take now, overhead included. */
+    /** Takes up to a quarter of the budget. */
+    public AbortedPageCache abortedPages() {
+        return abortedPages;
+    }
+
+    private void onPagesCharged(long bytes) {
+        if (add(bytes) > budgetBytes && bytes > 0) {
+            shards.values().forEach(TailShard::askToTrim);
+        }
+    }
+
+    /** Bytes that cached batches and pages of aborted transactions take now, overhead included. */
     public long usedBytes() {
         return usedBytes.get();
     }
@@ -37,7 +50,7 @@ public final class TailCache {
 
     /** What one loop may hold when others want theirs. */
     long shareBytes() {
-        return budgetBytes / Math.max(1, shards.size());
+        return (budgetBytes - abortedPages.usedBytes()) / Math.max(1, shards.size());
     }
 
     long add(long bytes) {

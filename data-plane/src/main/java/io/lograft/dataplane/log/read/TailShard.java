@@ -49,6 +49,10 @@ public final class TailShard {
         this.stretchBeganNs = loop.clock().monotonicNs();
     }
 
+    public AbortedPageCache abortedPages() {
+        return cache.abortedPages();
+    }
+
     boolean isEnabled() {
         return cache.budgetBytes() > 0;
     }

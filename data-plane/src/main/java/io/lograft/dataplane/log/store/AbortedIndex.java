@@ -3,6 +3,7 @@ package io.lograft.dataplane.log.store;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.dataplane.log.ReplicaLog;
+import io.lograft.dataplane.log.read.AbortedPageCache;
 import io.lograft.dataplane.log.transaction.AbortedPage;
 import io.lograft.dataplane.log.transaction.AbortedRange;
 import io.lograft.dataplane.log.transaction.AbortedTransaction;
@@ -12,11 +13,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -40,15 +43,20 @@ final class AbortedIndex {
     private final Map<AbortedPage, List<AbortedTransaction>> unwritten = new HashMap<>();
     private final Map<AbortedPage, List<Consumer<Optional<List<AbortedTransaction>>>>> loading = new HashMap<>();
     /** Pages that were rebuilt from the log start offset on, and so must not be written. */
-    private final Map<AbortedPage, List<AbortedTransaction>> partial = new HashMap<>();
+    private final Set<AbortedPage> partial = new HashSet<>();
 
-    private TransactionIndex.@Nullable Sealed lastLoaded;
+    /** Stands for this log in the node's cache, which must not keep a closed log reachable. */
+    private final Object owner = new Object();
+
+    private final AbortedPageCache cache;
+    private @Nullable AbortedPage lastLoaded;
 
     AbortedIndex(LogState state, LoopLogs loops, LogJobs jobs, LogReader.Host log) {
         this.state = state;
         this.loops = loops;
         this.jobs = jobs;
         this.log = log;
+        this.cache = loops.tailShard().abortedPages();
     }
 
     /** Moves the recent aborts to a file if there are at least this many. */
@@ -66,7 +74,7 @@ final class AbortedIndex {
 
     /** Frees memory and files. Goes by the first segment, because the log start offset can fall back in a crash. */
     void trim() {
-        lastLoaded = null;
+        dropLastLoaded();
         long goneBelow = Math.max(
                 state.cleanedTo,
                 state.sealed.isEmpty()
@@ -74,14 +82,22 @@ final class AbortedIndex {
                         : state.sealed.get(0).baseOffset());
         if (state.producers.transactions().dropBelow(goneBelow)) {
             jobs.deleteAbortedBelow(goneBelow);
-            partial.clear();
+            forget();
         }
         spill(IDLE_ENTRIES);
     }
 
     /** After a truncation or reset. */
     void forget() {
+        partial.forEach(page -> cache.remove(owner, page));
         partial.clear();
+        dropLastLoaded();
+    }
+
+    private void dropLastLoaded() {
+        if (lastLoaded != null && !partial.contains(lastLoaded)) {
+            cache.remove(owner, lastLoaded);
+        }
         lastLoaded = null;
     }
 
@@ -109,10 +125,7 @@ final class AbortedIndex {
     private void collect(Iterator<AbortedPage> pages, AbortedRange range, Consumer<Optional<AbortedRange>> then) {
         while (pages.hasNext()) {
             AbortedPage page = pages.next();
-            List<AbortedTransaction> held =
-                    lastLoaded != null && lastLoaded.page().equals(page)
-                            ? lastLoaded.entries()
-                            : unwritten.getOrDefault(page, partial.get(page));
+            List<AbortedTransaction> held = unwritten.getOrDefault(page, cache.get(owner, page));
             if (held == null) {
                 load(
                         page,
@@ -148,7 +161,11 @@ final class AbortedIndex {
     }
 
     private void onLoaded(AbortedPage page, Optional<List<AbortedTransaction>> entries) {
-        entries.ifPresent(found -> lastLoaded = new TransactionIndex.Sealed(page, found));
+        entries.ifPresent(found -> {
+            dropLastLoaded();
+            lastLoaded = page;
+            cache.put(owner, page, found);
+        });
         Objects.requireNonNull(loading.remove(page)).forEach(waiter -> waiter.accept(entries));
     }
 
@@ -176,7 +193,7 @@ final class AbortedIndex {
                 if (complete) {
                     write(new TransactionIndex.Sealed(page, scanned.recent()));
                 } else {
-                    partial.put(page, scanned.recent());
+                    partial.add(page);
                 }
                 onLoaded(page, Optional.of(scanned.recent()));
             }

@@ -105,6 +105,30 @@ final class TransactionalLogTest {
     }
 
     @Test
+    void loadedAbortsAreChargedToTheTailCacheAndKeepItsBound() {
+        fixture.tailBytes = 1 << 20;
+        List<LogFixture.OpenLog> logs = new ArrayList<>();
+        for (int partition = 0; partition < 3; partition++) {
+            sequences.clear();
+            log = fixture.open(new TopicIdPartition(LogFixture.ID.topicId(), partition), LogFixture.CONFIG)
+                    .writable();
+            for (int i = 0; i < TransactionIndex.PAGE_ENTRIES; i++) {
+                write(1, "a=" + i);
+                end(1, false);
+            }
+            logs.add(log.synced());
+        }
+        logs.forEach(LogFixture.OpenLog::closed);
+        fixture.stopAndStart();
+
+        for (LogFixture.OpenLog closed : logs) {
+            assertEquals(List.of(), committed(fixture.open(closed.log.id(), LogFixture.CONFIG)));
+            long used = fixture.tailCache.usedBytes();
+            assertTrue(used > 100_000 && used <= fixture.tailBytes / 4, used + " bytes");
+        }
+    }
+
+    @Test
     void compactionKeepsTheCommittedValueAndStopsAtAnOpenTransaction() {
         open(COMPACTED);
         write(1, "a=old");

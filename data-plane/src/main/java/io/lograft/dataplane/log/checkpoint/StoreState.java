@@ -22,6 +22,9 @@ import java.nio.file.Path;
 public record StoreState(Phase phase, String bootId, long checkpointSequence, String detail, JournalStart journal) {
     public static final String FILE = "store.state";
 
+    /** Exists while the journal is on, so that it can be replayed if {@link #FILE} is damaged. */
+    public static final String COPY_FILE = "journal.state";
+
     /** With a journal. Releases that cannot replay one refuse this version. */
     private static final int JOURNAL_VERSION = 2;
 
@@ -44,6 +47,12 @@ public record StoreState(Phase phase, String bootId, long checkpointSequence, St
     }
 
     public void write(Disk disk, Path directory) throws IOException {
+        // The copy must never name entries that are obsolete: replaying them could undo a truncation.
+        if (journal == null) {
+            disk.delete(directory.resolve(COPY_FILE));
+        } else if (phase == Phase.RUNNING) {
+            WholeFile.replace(disk, directory.resolve(COPY_FILE), encode());
+        }
         WholeFile.replace(disk, directory.resolve(FILE), encode());
         disk.syncDirectory(directory);
     }
@@ -52,6 +61,18 @@ public record StoreState(Phase phase, String bootId, long checkpointSequence, St
     public static StoreState read(Disk disk, Path directory) throws IOException {
         Path path = directory.resolve(FILE);
         return disk.exists(path) ? decode(WholeFile.read(disk, path, MAX_BYTES), path) : null;
+    }
+
+    /** The journal's start according to the copy; null if there is no readable one. */
+    public static JournalStart readJournalCopy(Disk disk, Path directory) throws IOException {
+        Path path = directory.resolve(COPY_FILE);
+        try {
+            return disk.exists(path)
+                    ? decode(WholeFile.read(disk, path, MAX_BYTES), path).journal()
+                    : null;
+        } catch (CorruptFileException damaged) {
+            return null;
+        }
     }
 
     private ByteBuffer encode() {

@@ -8,33 +8,21 @@ import io.lograft.dataplane.log.disk.FileFormat;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
-/** The live entries of a journal's files, by segment, without their batches. */
+/** The live entries of a journal's files, by segment, without their batches. Takes 12 to 18 bytes for each entry. */
 public final class JournalContents {
     private static final int CHUNK_BYTES = 1 << 20;
 
+    private final List<DiskFile> files;
     private final JournalStart start;
-    private final TreeMap<Long, List<Entry>> groups = new TreeMap<>();
     private final Map<TopicIdPartition, Map<SegmentId, List<Extent>>> partitions = new LinkedHashMap<>();
-
-    /** Entries share these, so that a full journal of tiny batches takes less heap than its files' size. */
-    private final Map<TopicIdPartition, TopicIdPartition> ids = new HashMap<>();
-
-    private final Map<SegmentId, SegmentId> segments = new HashMap<>();
-
-    /** A removal has neither segment nor extent. */
-    private record Entry(
-            TopicIdPartition id,
-            @Nullable SegmentId segment,
-            @Nullable Extent extent) {}
+    private long nextGroup;
+    private boolean gap;
 
     /** A segment. The UUID tells it from another that has replaced it. */
     public record SegmentId(long baseOffset, UUID uuid) {}
@@ -46,13 +34,30 @@ public final class JournalContents {
         }
     }
 
+    /** A live group: its number, its place in its file, and its bytes without the checksum. */
+    private record Group(long number, long at, ByteBuffer bytes) {}
+
     /** Reads the files, which must stay open as long as extents are read. */
     public JournalContents(List<DiskFile> files, JournalStart start) throws IOException {
+        this.files = files;
         this.start = start;
+        this.nextGroup = start.firstGroup();
+        // The live groups of a file ascend, and all of them precede or follow those of the other file.
+        Map<DiskFile, Long> firstGroups = new LinkedHashMap<>();
         for (DiskFile file : files) {
-            findGroups(file);
+            visitGroups(file, group -> {
+                firstGroups.put(file, group.number());
+                return false;
+            });
         }
-        groups.values().forEach(entries -> entries.forEach(this::apply));
+        for (var first : firstGroups.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .toList()) {
+            visitGroups(first.getKey(), group -> {
+                apply(first.getKey(), group);
+                return true;
+            });
+        }
     }
 
     /** Each segment's extents, oldest first. */
@@ -62,10 +67,11 @@ public final class JournalContents {
 
     /** Whether a group is missing before the last. That is damage, because only the last one can be torn. */
     public boolean hasGap() {
-        return !groups.isEmpty() && groups.lastKey() - start.firstGroup() >= groups.size();
+        return gap;
     }
 
-    private void findGroups(DiskFile file) throws IOException {
+    /** Until the visitor returns false. */
+    private void visitGroups(DiskFile file, Predicate<Group> visitor) throws IOException {
         long size = file.size();
         for (long from = 0; from < size; from += CHUNK_BYTES) {
             ByteBuffer chunk = read(file, from, (int) Math.min(CHUNK_BYTES, size - from));
@@ -80,44 +86,35 @@ public final class JournalContents {
                     ByteBuffer group =
                             at + length <= chunk.limit() ? chunk.slice(at, length) : read(file, from + at, length);
                     int end = length - Integer.BYTES;
-                    if (group.getInt(end) == FileFormat.crc(group, 0, end)) {
-                        groups.put(number, entries(group.limit(end), file, from + at));
+                    if (group.getInt(end) == FileFormat.crc(group, 0, end)
+                            && !visitor.test(new Group(number, from + at, group.limit(end)))) {
+                        return;
                     }
                 }
             }
         }
     }
 
-    private List<Entry> entries(ByteBuffer group, DiskFile file, long groupAt) {
-        List<Entry> entries = new ArrayList<>(1);
-        group.position(JournalFormat.HEADER_BYTES);
-        while (group.hasRemaining()) {
-            byte kind = group.get();
-            TopicIdPartition id = ids.computeIfAbsent(
-                    new TopicIdPartition(new TopicId(group.getLong(), group.getLong()), group.getInt()),
-                    first -> first);
+    private void apply(DiskFile file, Group group) {
+        gap |= group.number() > nextGroup;
+        nextGroup = Math.max(nextGroup, group.number() + 1);
+        ByteBuffer entries = group.bytes().position(JournalFormat.HEADER_BYTES);
+        while (entries.hasRemaining()) {
+            byte kind = entries.get();
+            TopicIdPartition id =
+                    new TopicIdPartition(new TopicId(entries.getLong(), entries.getLong()), entries.getInt());
             if (kind == JournalFormat.REMOVAL) {
-                entries.add(new Entry(id, null, null));
+                partitions.remove(id);
                 continue;
             }
-            SegmentId segment = segments.computeIfAbsent(
-                    new SegmentId(group.getLong(), new UUID(group.getLong(), group.getLong())), first -> first);
-            int position = group.getInt();
-            int length = group.getInt();
-            entries.add(new Entry(id, segment, new Extent(file, groupAt + group.position(), length, position)));
-            group.position(group.position() + length);
-        }
-        return entries;
-    }
-
-    private void apply(Entry entry) {
-        if (entry.segment() == null || entry.extent() == null) {
-            partitions.remove(entry.id());
-        } else {
+            SegmentId segment = new SegmentId(entries.getLong(), new UUID(entries.getLong(), entries.getLong()));
+            int position = entries.getInt();
+            int length = entries.getInt();
             partitions
-                    .computeIfAbsent(entry.id(), first -> new LinkedHashMap<>())
-                    .computeIfAbsent(entry.segment(), first -> new ArrayList<>())
-                    .add(entry.extent());
+                    .computeIfAbsent(id, first -> new LinkedHashMap<>())
+                    .computeIfAbsent(segment, first -> new PackedExtents(files))
+                    .add(new Extent(file, group.at() + entries.position(), length, position));
+            entries.position(entries.position() + length);
         }
     }
 

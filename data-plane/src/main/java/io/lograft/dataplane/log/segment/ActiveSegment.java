@@ -33,6 +33,8 @@ public final class ActiveSegment {
     /** Everything before this position is synced, here or in the journal. */
     private int durableBytes;
 
+    private boolean journaled;
+
     public ActiveSegment(DiskFile file, UUID uuid, long createdMs, long baseOffset, SegmentIndex index, boolean named) {
         this.file = file;
         this.uuid = uuid;
@@ -130,6 +132,15 @@ public final class ActiveSegment {
 
     public void noteDurable(int position) {
         durableBytes = Math.max(durableBytes, position);
+    }
+
+    /** Whether the file has bytes that were made durable through the journal since its last sync. */
+    public boolean isJournaled() {
+        return journaled;
+    }
+
+    public void setJournaled(boolean now) {
+        journaled = now;
     }
 
     public long writtenEnd() {

@@ -12,6 +12,7 @@ import io.lograft.dataplane.log.LogHealth;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.log.checkpoint.CheckpointLog;
 import io.lograft.dataplane.log.checkpoint.CheckpointRecord;
+import io.lograft.dataplane.log.checkpoint.JournalStart;
 import io.lograft.dataplane.log.checkpoint.PartitionCheckpoint;
 import io.lograft.dataplane.log.checkpoint.StoreState;
 import io.lograft.dataplane.log.disk.CorruptFileException;
@@ -97,26 +98,25 @@ final class DiskRecovery {
 
     /** The state that is written next has no journal, so the segments must be complete before. Returns damage, or null. */
     private String replayJournal(StoreState last, Map<TopicIdPartition, String> present) throws IOException {
-        if (last == null) {
-            return disk.exists(directory.resolve(JournalFormat.FILES.get(0)))
-                    ? directory.resolve(StoreState.FILE) + " is gone, so the journal cannot be replayed"
-                    : null;
-        }
-        if (last.journal() == null) {
-            return null;
+        String stateLost = last == null && disk.exists(directory.resolve(JournalFormat.FILES.get(0)))
+                ? directory.resolve(StoreState.FILE) + " is gone; it might have said that the disk failed"
+                : null;
+        JournalStart start = last == null ? StoreState.readJournalCopy(disk, directory) : last.journal();
+        if (start == null) {
+            return stateLost;
         }
         Map<TopicIdPartition, LogFiles> logs = new HashMap<>();
         present.forEach((id, name) -> logs.put(id, new LogFiles(disk, clock, rng, directory.resolve(name), id)));
         AtomicReference<String> damage = new AtomicReference<>();
         try {
-            reserve.using(() -> damage.set(JournalReplay.run(disk, directory, last.journal(), logs)));
+            reserve.using(() -> damage.set(JournalReplay.run(disk, directory, start, logs)));
         } catch (NoSpaceException full) {
             throw new NoSpaceException(
                     "the journal in " + directory + " cannot be replayed: " + full.getMessage()
                             + "; free as much space as the journal files take, and start again",
                     full);
         }
-        return damage.get();
+        return stateLost != null ? stateLost : damage.get();
     }
 
     /** How the last run ended; null if that is not known, with {@link #stateDamage} set if it should be. */

@@ -91,7 +91,7 @@ final class FileDurability implements Durability {
     /** What was written and is not durable, and the sync that makes it so. */
     private final class Syncs implements DueSyncs.Sync, JournalRequest.Answer {
         private final Runnable force = this::force;
-        private final Runnable finish = this::finish;
+        private final Runnable finish = () -> finish(false);
 
         /** Segments with bytes that may not be durable, oldest first. */
         private final List<ActiveSegment> unsynced = new ArrayList<>(1);
@@ -170,7 +170,7 @@ final class FileDurability implements Durability {
         public void onJournaled(long offset, int position) {
             forcedEnds[0] = offset;
             forcedBytes[0] = position;
-            finish();
+            finish(true);
         }
 
         @Override
@@ -196,12 +196,13 @@ final class FileDurability implements Durability {
             loop.execute(finish);
         }
 
-        private void finish() {
+        private void finish(boolean journaled) {
             inFlight = false;
             long durable = forcedEnds[forcingCount - 1];
             for (int i = 0; i < forcingCount; i++) {
                 ActiveSegment segment = forcing[i];
                 forcing[i] = null;
+                segment.setJournaled(journaled);
                 if (failure == null) {
                     segment.noteDurable(forcedBytes[i]);
                 }

@@ -463,8 +463,34 @@ final class LogJobs {
         }
     }
 
+    /**
+     * Syncs journaled bytes first. The journal syncs them before it is trimmed, but the kernel may forget a write-back error of a file
+     * that nobody has open.
+     */
     void closeFile(ActiveSegment segment) {
-        jobs.submitEvenIfFailed("closing a segment", () -> segment.file().close());
+        boolean journaled = segment.isJournaled();
+        jobs.submitEvenIfFailed("closing a segment", () -> {
+            if (!journaled || context.outcome().isFailed()) {
+                segment.file().close();
+            }
+        });
+        if (journaled) {
+            jobs.submitAsync(
+                    id(),
+                    "syncing a segment",
+                    done -> context.flushers().execute(() -> {
+                        syncAndClose(segment);
+                        done.run();
+                    }));
+        }
+    }
+
+    private void syncAndClose(ActiveSegment segment) {
+        try (DiskFile file = segment.file()) {
+            context.journal().sync(file::force);
+        } catch (IOException failed) {
+            diskFailed("syncing " + files.directory(), failed);
+        }
     }
 
     /** From any thread. */

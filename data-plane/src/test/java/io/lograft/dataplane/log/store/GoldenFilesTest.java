@@ -8,6 +8,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.golden.GoldenFile;
 import io.lograft.base.sim.SimDisk;
+import io.lograft.base.sim.UnsyncedFate;
 import io.lograft.dataplane.log.AppendResult;
 import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.LogHealth;
@@ -52,6 +53,8 @@ class GoldenFilesTest {
             "f531153aa8329f35647c6c5bbdf77707568fbd1875d00b4406634a231a402b87",
             "v1-encodings",
             "214c6d8dab2ea6031286017e3da8b6347987b6e3759e346cc400a150f346137f",
+            "v1-journal",
+            "ad2661fa5883bfe698f84775ed69047490726b7d758c6753636a5afe9b3041b4",
             "v1-killed",
             "dddfae13b99e4c3abcc49caf7124e917a5b268ff23563fd74ca678f19c89bf12");
     private static final int UNKNOWN_VERSION = 3;
@@ -105,6 +108,34 @@ class GoldenFilesTest {
         assertTrue(table.containsKey("key 2"));
         assertEquals(null, table.get("key 2"));
         assertTrue(empty > 0);
+    }
+
+    @Test
+    void replaysAVersion1JournalAfterAPowerCut() throws Exception {
+        LogFixture fixture = golden("v1-journal", journaled()).started(4);
+
+        assertEquals(List.of("kept", "after the removal"), fixture.open().values());
+        assertEquals(LogStore.Health.GOOD, fixture.store.health(LogFixture.ID));
+    }
+
+    /** Appends and a removal. The last append is only in the journal. */
+    private static DirectoryImage journaled() throws IOException {
+        LogFixture fixture = new LogFixture(1);
+        fixture.journalFileBytes = 2_048;
+        fixture.start();
+        OpenLog log = fixture.writable();
+        fixture.scheduler.runFor(100);
+        for (String value : List.of("kept", "truncated, and longer than the record that replaces it")) {
+            log.appended(1, Batches.of(value));
+            log.synced();
+        }
+        log.truncated(1);
+        log.appended(2, Batches.of("after the removal"));
+        log.synced();
+        fixture.disk.unsyncedFate(UnsyncedFate.DROPPED);
+        fixture.node.crash();
+        fixture.node.restart();
+        return DirectoryImage.of(fixture);
     }
 
     private static void checkContents(OpenLog log, int from) {

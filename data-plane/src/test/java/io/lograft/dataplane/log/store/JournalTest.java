@@ -228,6 +228,42 @@ final class JournalTest {
     }
 
     @Test
+    void replaysWhenTheStateFileIsDamaged() throws IOException {
+        appendToAll(start(1, 1 << 20), "a");
+        fixture.disk.flipBit(LogFixture.DIRECTORY.resolve(StoreState.FILE), 8 * 20);
+
+        for (OpenLog log : loseUnsyncedData()) {
+            assertEquals(List.of("a"), log.values());
+            assertEquals(LogStore.Health.LOSSY, log.log.health().state());
+        }
+    }
+
+    @Test
+    void aDamagedStateFileDoesNotRevertToTheJournalOfAnEarlierRun() throws IOException {
+        appendToAll(start(1, 1 << 20), "truncated");
+        fixture.journalFileBytes = 0;
+        OpenLog log = loseUnsyncedData().get(0);
+        log.truncated(0);
+        appendToAll(List.of(log), "kept");
+        fixture.disk.flipBit(LogFixture.DIRECTORY.resolve(StoreState.FILE), 8 * 20);
+
+        assertEquals(List.of("kept"), loseUnsyncedData().get(0).values());
+    }
+
+    /** The kernel may forget a write-back error of a file that nobody has open. */
+    @Test
+    void aSegmentWithJournaledBytesIsSyncedBeforeItsFileIsClosed() {
+        OpenLog log = start(1, 1 << 20).get(0);
+        appendToAll(List.of(log), "a");
+        fixture.disk.faults().failForces(path -> path.toString().endsWith(".log"));
+
+        log.closed();
+        fixture.scheduler.runFor(1_000);
+
+        assertEquals(1, fixture.diskFailures.size());
+    }
+
+    @Test
     void replaysOnAFullDiskWithTheReserve() {
         fixture = new LogFixture(1);
         fixture.journalFileBytes = 1 << 20;

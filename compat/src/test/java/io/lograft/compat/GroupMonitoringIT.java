@@ -4,16 +4,21 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.client.ConsumerConfig;
 import io.lograft.junit.LograftCluster;
 import io.lograft.junit.LograftTest;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Test;
@@ -52,6 +57,36 @@ class GroupMonitoringIT {
                     assertEquals(5, MetricsPage.sum(port, "lograft_group_lag_records{group=\"" + group));
                 });
             }
+        }
+    }
+
+    @Test
+    void classicDescribeGroupsShowsGrpcMembers(LograftCluster cluster) throws Exception {
+        try (var member = cluster.client().consumer(ConsumerConfig.of(Map.of(ConsumerConfig.GROUP_ID, "grpc")));
+                WireClient tool = new WireClient(cluster.bootstrapServers())) {
+            member.subscribe(List.of("orders"));
+            var describe = new DescribeGroupsRequestData().setGroups(List.of("grpc"));
+            var group = await().pollInSameThread()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(
+                            () -> {
+                                member.poll(Duration.ofMillis(100));
+                                return tool.call(describe, 5, DescribeGroupsResponseData.class)
+                                        .groups()
+                                        .get(0);
+                            },
+                            found -> found.groupState().equals("Stable"));
+
+            assertEquals("consumer", group.protocolType());
+            var described = group.members().get(0);
+            assertEquals(
+                    List.of("orders"),
+                    ConsumerProtocol.deserializeSubscription(ByteBuffer.wrap(described.memberMetadata()))
+                            .topics());
+            assertEquals(
+                    List.of(new TopicPartition("orders", 0)),
+                    ConsumerProtocol.deserializeAssignment(ByteBuffer.wrap(described.memberAssignment()))
+                            .partitions());
         }
     }
 

@@ -30,7 +30,10 @@ import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Lists and describes groups. As in Kafka, each of the two describe APIs finds only groups of its own type. */
+/**
+ * Lists and describes groups. As in Kafka, each of the two describe APIs finds only groups of its own type. DescribeGroups also finds
+ * groups with gRPC members, whose owners did not choose a protocol that older tools cannot see.
+ */
 final class DescribeHandlers {
     private DescribeHandlers() {}
 
@@ -93,6 +96,7 @@ final class DescribeHandlers {
                     .setErrorMessage(request.version() < 6 ? null : answer.message());
         }
         boolean stable = group.phase() == GroupPhase.STABLE;
+        ClassicView view = new ClassicView(group, request.image());
         VisibleTopics visible = request.broker().groups().visibleTo(request.caller());
         for (GroupDescription.Member member : group.members()) {
             MemberStart start = member.start();
@@ -104,14 +108,15 @@ final class DescribeHandlers {
             // The bytes name topics, and only the member's own code can rewrite them.
             boolean shown = visible.includesAllOf(member);
             if (shown && stable) {
-                described.setMemberMetadata(member.metadata().toByteArray());
+                described.setMemberMetadata(view.subscription(member));
             }
             if (shown && group.phase() != GroupPhase.COMPLETING_REBALANCE) {
-                described.setMemberAssignment(member.assignment().toByteArray());
+                described.setMemberAssignment(view.assignment(member));
             }
             entry.members().add(described);
         }
-        return entry.setGroupState(state(group.phase()))
+        boolean rebalancing = group.phase() == GroupPhase.ASSIGNING || group.phase() == GroupPhase.RECONCILING;
+        return entry.setGroupState(state(rebalancing ? GroupPhase.PREPARING_REBALANCE : group.phase()))
                 .setProtocolType(group.protocolType())
                 .setProtocolData(stable ? group.assignor() : "");
     }
@@ -195,11 +200,15 @@ final class DescribeHandlers {
             String id, GroupType type, KafkaRequest request) {
         return CoordinatorCalls.describe(request, id).thenApply(answer -> {
             GroupDescription group = answer.value();
-            return group == null || group.type() == type
+            return group == null || group.type() == type || hasGrpcMember(group)
                     ? answer
                     : GroupAnswer.refused(
                             ErrorCode.UNKNOWN_GROUP, "group '" + id + "' is not a " + name(type) + " group");
         });
+    }
+
+    private static boolean hasGrpcMember(GroupDescription group) {
+        return group.members().stream().anyMatch(member -> member.protocol() == MemberProtocol.GRPC);
     }
 
     private static String name(GroupType type) {

@@ -29,6 +29,13 @@ class FullDiskIT {
 
     @Test
     void groupsAndTransactionsWorkAndCanBeDeleted(LograftCluster cluster) throws Exception {
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> cluster.admin()
+                        .describeStorage(1)
+                        .join()
+                        .directories()
+                        .get(0)
+                        .full());
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers", cluster.bootstrapServers(), "group.id", "billing", "enable.auto.commit", false);
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());

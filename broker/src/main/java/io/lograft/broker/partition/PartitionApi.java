@@ -1,5 +1,6 @@
 package io.lograft.broker.partition;
 
+import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.metadata.Barrier;
@@ -15,11 +16,15 @@ import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.FetchSubscription;
 import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.api.group.GroupDescription;
+import io.lograft.dataplane.api.group.GroupReply;
 import io.lograft.dataplane.api.transaction.TransactionPeers;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.InitProducerResponse;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Produce, fetch and offset requests for the partitions that this node leads. Thread-safe. */
 public final class PartitionApi {
@@ -95,6 +100,24 @@ public final class PartitionApi {
     private boolean hasLeaderEpoch(TopicIdPartition id, int leaderEpoch) {
         var partition = view.image().partition(id);
         return partition != null && partition.leaderEpoch() == leaderEpoch;
+    }
+
+    /**
+     * The current state of a group whose records the caller has just read from the offsets topic; the right to read that topic covers it.
+     * Answers on the loop, with nothing if the group is gone or this node does not coordinate it now.
+     */
+    public void describeStoredGroup(String group, EventLoop loop, Consumer<Optional<GroupDescription>> reply) {
+        dataPlane.groups().describe(group, new GroupReply<>() {
+            @Override
+            public void onReply(GroupDescription found) {
+                loop.execute(() -> reply.accept(Optional.of(found)));
+            }
+
+            @Override
+            public void onError(ErrorCode error, String message, LeaderHint coordinator) {
+                loop.execute(() -> reply.accept(Optional.empty()));
+            }
+        });
     }
 
     /** The partition's leader, with its address on the caller's listener. */

@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
-import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -190,14 +189,8 @@ final class FetchCall {
     private void read(SessionPartition partition, int allowance, int memoryBytes, MemoryPool.Reservation memory) {
         ClusterImage image = request.image();
         TopicRef.Partition found = partition.key.topic().find(image, partition.key.index());
-        if (found == null || TopicRef.isInternal(found.topic().name())) {
-            // The internal topic has another format than Kafka's, which tools would misread.
-            result.fail(
-                    partition,
-                    found == null
-                            ? partition.key.topic().missing(request, RequestKind.FETCH)
-                            : Errors.TOPIC_AUTHORIZATION_FAILED,
-                    LeaderHint.UNKNOWN);
+        if (found == null) {
+            result.fail(partition, partition.key.topic().missing(request, RequestKind.FETCH), LeaderHint.UNKNOWN);
             memory.release();
             due = true;
             alone = false;
@@ -216,7 +209,14 @@ final class FetchCall {
         reads++;
         promisedBytes += memoryBytes;
         partition.read = new PartitionRead(partition, source, request.loop(), memory, session.waker(partition));
-        partition.read.start(allowance, memoryBytes, new Reading(partition, found.id(), memoryBytes));
+        Reading reading = new Reading(partition, found.id(), memoryBytes);
+        String topic = found.topic().name();
+        partition.read.start(
+                allowance,
+                memoryBytes,
+                TopicRef.isInternal(topic)
+                        ? new InternalRead(request, topic, offset, allowance, response, reading)
+                        : reading);
     }
 
     private void finish() {

@@ -1,0 +1,114 @@
+package io.lograft.kafka.fetch;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.lograft.base.ErrorCode;
+import io.lograft.broker.memory.MemoryPool;
+import io.lograft.dataplane.api.FetchSubscription;
+import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.api.group.GroupDescription;
+import io.lograft.kafka.internal.InternalBatches;
+import io.lograft.kafka.internal.OffsetsTopic;
+import io.lograft.kafka.internal.RecordTranslation;
+import io.lograft.kafka.internal.TransactionsTopic;
+import io.lograft.kafka.request.KafkaRequest;
+import io.lograft.metadata.op.InternalTopics;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+
+/**
+ * Passes on a read of an internal topic in Kafka's format. Runs on the connection's loop.
+ *
+ * @param allowance the translation is cut at this size, or at that of the stored batches if they are larger
+ * @param response done if the connection has closed
+ */
+record InternalRead(
+        KafkaRequest request,
+        String topic,
+        long offset,
+        int allowance,
+        Future<?> response,
+        PartitionRead.Outcome receiver)
+        implements PartitionRead.Outcome {
+    private static final int DESCRIBED_GROUPS_MAX = 32;
+
+    @Override
+    public void onBatches(List<ByteBuffer> read, long nextOffset, MemoryPool.Reservation memory) {
+        InternalBatches batches = new InternalBatches(read, offset, nextOffset);
+        int bytesMax = Math.max(
+                allowance, read.stream().mapToInt(ByteBuffer::remaining).sum());
+        if (topic.equals(InternalTopics.TRANSACTION_STATE)) {
+            deliver(batches, new TransactionsTopic(request.image()), bytesMax, memory);
+            return;
+        }
+        Map<String, GroupDescription> groups = new HashMap<>();
+        try {
+            describe(
+                    batches.groupsToDescribe(DESCRIBED_GROUPS_MAX).iterator(),
+                    groups,
+                    () -> deliver(batches, new OffsetsTopic(request.image(), groups), bytesMax, memory));
+        } catch (InvalidProtocolBufferException unreadable) {
+            fail(unreadable, memory);
+        }
+    }
+
+    private void describe(Iterator<String> names, Map<String, GroupDescription> groups, Runnable then) {
+        if (!names.hasNext()) {
+            then.run();
+            return;
+        }
+        request.broker().partitions().describeStoredGroup(names.next(), request.loop(), found -> {
+            found.ifPresent(group -> groups.put(group.group(), group));
+            describe(names, groups, then);
+        });
+    }
+
+    private void deliver(
+            InternalBatches batches, RecordTranslation translation, int bytesMax, MemoryPool.Reservation memory) {
+        if (response.isDone()) {
+            memory.release();
+            return;
+        }
+        InternalBatches.Translated translated;
+        try {
+            translated = batches.translate(translation, bytesMax);
+        } catch (InvalidProtocolBufferException unreadable) {
+            fail(unreadable, memory);
+            return;
+        }
+        int bytes = translated.batches().remaining();
+        if (memory.tryGrowTo(bytes)) {
+            receiver.onBatches(List.of(translated.batches()), translated.nextOffset(), memory);
+        } else {
+            memory.release();
+            receiver.onRefused(bytes);
+        }
+    }
+
+    private void fail(InvalidProtocolBufferException unreadable, MemoryPool.Reservation memory) {
+        memory.release();
+        onEnd(new FetchSubscription.End(
+                ErrorCode.STORAGE_ERROR,
+                "a record of " + topic + " cannot be read: " + unreadable.getMessage(),
+                LeaderHint.UNKNOWN,
+                -1));
+    }
+
+    @Override
+    public void onRefused(int neededBytes) {
+        receiver.onRefused(neededBytes);
+    }
+
+    @Override
+    public void onParked() {
+        receiver.onParked();
+    }
+
+    @Override
+    public void onEnd(FetchSubscription.End end) {
+        receiver.onEnd(end);
+    }
+}

@@ -325,7 +325,8 @@ final class Invariants {
                     id,
                     "epoch " + partition.leaderEpoch() + " is led by " + other + " and by " + leader);
         }
-        // Where the node hears late of its election, another was elected since, and may have committed more.
+        cleanup.onNewLeader(id, partition.leaderEpoch(), partition.log().startOffset());
+// Where the node hears late of its election, another was elected since, and may have committed more.
         requireFirst(log.batchesBefore(partition.leaderEpoch()), node, partition, log);
     }
 

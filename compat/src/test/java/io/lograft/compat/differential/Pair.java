@@ -1,6 +1,5 @@
 package io.lograft.compat.differential;
 
-import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import io.lograft.kafka.wire.KafkaApi;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Message;
@@ -84,9 +84,10 @@ final class Pair {
 
     private static String render(Object value, Side side, Set<String> ignored) throws IllegalAccessException {
         List<String> parts = new ArrayList<>();
-if (value instanceof PartitionProduceResponse refused && refused.errorCode() != 0) {
-// Which errors come with the log start offset depends on the order of a broker's checks.
-refused.setLogStartOffset(-1); }
+        if (value instanceof PartitionProduceResponse refused && refused.errorCode() != 0) {
+            // Which errors come with the log start offset depends on the order of a broker's checks.
+            refused.setLogStartOffset(-1);
+        }
         if (value instanceof Message) {
             for (Field field : value.getClass().getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers())

@@ -25,14 +25,14 @@ final class CleanupInvariants {
     private final Function<TopicIdPartition, CommittedLog> logs;
     private final Map<TopicIdPartition, Long> deletionsRequested = new HashMap<>();
     private final Map<TopicIdPartition, Integer> newestEpochs = new HashMap<>();
-private final Map<TopicIdPartition, Confirmed> deletionsConfirmed = new HashMap<>();
-private final RecordCursor cursor = new RecordCursor();
+    private final Map<TopicIdPartition, Confirmed> deletionsConfirmed = new HashMap<>();
+    private final RecordCursor cursor = new RecordCursor();
     private int scansRunning;
 
     /** A deletion, and the newest leader epoch that had begun when it was confirmed. */
-private record Confirmed(long beforeOffset, int leaderEpoch) {}
+    private record Confirmed(long beforeOffset, int leaderEpoch) {}
 
-CleanupInvariants(SimulatedCluster cluster, Function<TopicIdPartition, CommittedLog> logs) {
+    CleanupInvariants(SimulatedCluster cluster, Function<TopicIdPartition, CommittedLog> logs) {
         this.cluster = cluster;
         this.logs = logs;
     }
@@ -43,14 +43,24 @@ CleanupInvariants(SimulatedCluster cluster, Function<TopicIdPartition, Committed
 
     void onDeletionConfirmed(TopicIdPartition id, long beforeOffset) {
         if (logs.apply(id).startOffset() < beforeOffset) {
-            throw violated("CleanupCompletes", id, "deletion below " + beforeOffset + " was confirmed and not done"); }
-deletionsConfirmed.merge(id, new Confirmed(beforeOffset, newestEpochs.getOrDefault(id, 0)), (earlier, later) -> later.beforeOffset() > earlier.beforeOffset() ? later : earlier); }
+            throw violated("CleanupCompletes", id, "deletion below " + beforeOffset + " was confirmed and not done");
+        }
+        deletionsConfirmed.merge(
+                id,
+                new Confirmed(beforeOffset, newestEpochs.getOrDefault(id, 0)),
+                (earlier, later) -> later.beforeOffset() > earlier.beforeOffset() ? later : earlier);
+    }
 
-void onNewLeader(TopicIdPartition id, int leaderEpoch, long startOffset) {
-newestEpochs.merge(id, leaderEpoch, Math::max);
-Confirmed deletion = deletionsConfirmed.get(id);
-if (deletion != null && leaderEpoch > deletion.leaderEpoch() && startOffset < deletion.beforeOffset()) {
-throw violated("DeletedNeverReturns", id, "the leader of epoch " + leaderEpoch + " starts at " + startOffset + " after " + deletion); } }
+    void onNewLeader(TopicIdPartition id, int leaderEpoch, long startOffset) {
+        newestEpochs.merge(id, leaderEpoch, Math::max);
+        Confirmed deletion = deletionsConfirmed.get(id);
+        if (deletion != null && leaderEpoch > deletion.leaderEpoch() && startOffset < deletion.beforeOffset()) {
+            throw violated(
+                    "DeletedNeverReturns",
+                    id,
+                    "the leader of epoch " + leaderEpoch + " starts at " + startOffset + " after " + deletion);
+        }
+    }
 
     /** Every record below a replica's start offset is committed, and has expired or was to be deleted. */
     void onStartOffset(TopicIdPartition id, long startOffset) {

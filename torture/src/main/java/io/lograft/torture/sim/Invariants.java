@@ -326,7 +326,7 @@ final class Invariants {
                     "epoch " + partition.leaderEpoch() + " is led by " + other + " and by " + leader);
         }
         cleanup.onNewLeader(id, partition.leaderEpoch(), partition.log().startOffset());
-// Where the node hears late of its election, another was elected since, and may have committed more.
+        // Where the node hears late of its election, another was elected since, and may have committed more.
         requireFirst(log.batchesBefore(partition.leaderEpoch()), node, partition, log);
     }
 

@@ -116,7 +116,7 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
     private void rollNewest(long nowMs) {
         if (host.isIdle()) {
             host.prepare();
-        } else {
+        } else if (host.isOpen()) {
             roller.rollWhenReady(nowMs);
         }
     }

@@ -12,26 +12,31 @@ import io.lograft.proto.v1.ActiveProducer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The idempotent producers that wrote to one log. An open-addressed table by producer id, made when the first producer
  * comes. Only the partition's loop changes entries; {@link ProducerBudget} evicts them from any thread. A producer with an open
  * transaction is never dropped; its coordinator charges it to the transaction budget instead.
  */
+@NullMarked
 public final class ProducerTable implements ProducerStates {
 
     /** Above this many, the half with the lowest rank is evicted. */
     static final int MAX_PRODUCERS = 100_000;
 
     private static final int INITIAL_SLOTS = 8;
+    private static final ProducerEntry[] NO_SLOTS = {};
 
     private final EvictedProducers evicted = new EvictedProducers();
     private final TransactionIndex transactions = new TransactionIndex();
     private AtomicLong counter = new AtomicLong();
-    private ProducerEntry[] slots;
+    private ProducerEntry[] slots = NO_SLOTS;
     private int size;
     private int inTransaction;
     private boolean forgetful;
@@ -61,7 +66,7 @@ public final class ProducerTable implements ProducerStates {
     }
 
     @Override
-    public synchronized ActiveProducer stateOf(long producerId) {
+    public synchronized @Nullable ActiveProducer stateOf(long producerId) {
         ProducerEntry entry = find(producerId);
         if (entry == null) {
             return null;
@@ -85,7 +90,7 @@ public final class ProducerTable implements ProducerStates {
                         transactions.open().keySet().stream(),
                         others.stream().map(entry -> entry.producerId).sorted())
                 .limit(countMax)
-                .map(this::stateOf)
+                .map(id -> Objects.requireNonNull(stateOf(id)))
                 .toList();
     }
 
@@ -102,7 +107,7 @@ public final class ProducerTable implements ProducerStates {
     }
 
     @Override
-    public synchronized AppendResult check(RecordBatch batch) {
+    public synchronized @Nullable AppendResult check(RecordBatch batch) {
         if (!batch.hasProducerId() || batch.isControl()) {
             return null;
         }
@@ -132,12 +137,12 @@ public final class ProducerTable implements ProducerStates {
     }
 
     @Override
-    public synchronized OffsetRange evictedBatches(long producerId) {
+    public synchronized @Nullable OffsetRange evictedBatches(long producerId) {
         return find(producerId) == null ? evicted.batchesOf(producerId) : null;
     }
 
     /** Accepting any sequence, as Kafka does, would let a batch overtake an earlier one that was refused. */
-    private AppendResult checkUnknown(RecordBatch batch) {
+    private @Nullable AppendResult checkUnknown(RecordBatch batch) {
         if (evicted.mayContain(batch.producerId())) {
             return AppendResult.refused(
                     ErrorCode.OUT_OF_ORDER_SEQUENCE,
@@ -148,7 +153,7 @@ public final class ProducerTable implements ProducerStates {
         return batch.baseSequence() == 0 || (forgetful && batch.isResuming()) ? null : outOfOrder(batch, 0);
     }
 
-    private static AppendResult checkSequence(ProducerEntry entry, RecordBatch batch) {
+    private static @Nullable AppendResult checkSequence(ProducerEntry entry, RecordBatch batch) {
         if (batch.baseSequence() == entry.nextSequence()) {
             return null;
         }
@@ -188,7 +193,7 @@ public final class ProducerTable implements ProducerStates {
         if (!batch.hasProducerId()) {
             forgetful |= EmptyBatch.is(batch);
             if (EmptyBatch.endsTransactions(batch)) {
-                transactions.open().keySet().forEach(id -> setTransaction(find(id), -1));
+                transactions.open().keySet().forEach(id -> setTransaction(Objects.requireNonNull(find(id)), -1));
                 transactions.update(batch, nowMs);
             }
             return;
@@ -233,7 +238,7 @@ public final class ProducerTable implements ProducerStates {
         if (size >= MAX_PRODUCERS) {
             evict(size / 2);
         }
-        if (slots == null) {
+        if (slots.length == 0) {
             slots = new ProducerEntry[INITIAL_SLOTS];
         } else if (2 * (size + 1) > slots.length) {
             rebuild(all(), 2 * slots.length);
@@ -265,11 +270,9 @@ public final class ProducerTable implements ProducerStates {
 
     public synchronized List<ProducerEntry> all() {
         List<ProducerEntry> entries = new ArrayList<>(size + 1);
-        if (slots != null) {
-            for (ProducerEntry entry : slots) {
-                if (entry != null) {
-                    entries.add(entry);
-                }
+        for (ProducerEntry entry : slots) {
+            if (entry != null) {
+                entries.add(entry);
             }
         }
         return entries;
@@ -337,8 +340,8 @@ public final class ProducerTable implements ProducerStates {
         slots[at] = entry;
     }
 
-    private ProducerEntry find(long producerId) {
-        if (slots == null) {
+    private @Nullable ProducerEntry find(long producerId) {
+        if (slots.length == 0) {
             return null;
         }
         int at = slotOf(producerId, slots.length);

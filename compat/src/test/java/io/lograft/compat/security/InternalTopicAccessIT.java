@@ -1,0 +1,42 @@
+package io.lograft.compat.security;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.lograft.compat.Requests;
+import io.lograft.compat.WireClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class InternalTopicAccessIT {
+    @Test
+    void readingTheOffsetsTopicNeedsReadOnIt(@TempDir Path directory) throws Exception {
+        try (SecureCluster cluster = new SecureCluster(1, directory);
+                WireClient admin = new WireClient(cluster.nodes.bootstrapServers(), cluster.withCertificate("admin"));
+                WireClient monitor =
+                        new WireClient(cluster.nodes.bootstrapServers(), cluster.withCertificate("monitor"))) {
+            admin.call(new FindCoordinatorRequestData().setKey("billing"), 3, ApiMessage.class);
+            await().atMost(Duration.ofMinutes(1)).until(() -> fetch(admin) == Errors.NONE);
+
+            cluster.grant("monitor", "Describe topic __consumer_offsets", "Read group billing");
+            assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED, fetch(monitor));
+
+            cluster.grant("monitor", "Read topic __consumer_offsets");
+            await().atMost(Duration.ofMinutes(1)).until(() -> fetch(monitor) == Errors.NONE);
+        }
+    }
+
+    private static Errors fetch(WireClient client) throws IOException {
+        var response = client.call(
+                Requests.fetch("__consumer_offsets", Uuid.ZERO_UUID, Requests.at(0, 0)), 12, FetchResponseData.class);
+        return Errors.forCode(response.responses().get(0).partitions().get(0).errorCode());
+    }
+}

@@ -38,7 +38,7 @@ public final class ReplicationOptions {
             "disk.reserve.bytes",
             OptionTypes.bytes(0, 1L << 40),
             "128MiB",
-            "A disk with less free space than this rejects writes until space is freed.");
+            "A disk with less free space than this rejects producers until space is freed.");
 
     public static final Option<Long> DISK_STALL_TIMEOUT = fixed(
             "disk.stall.timeout.ms",

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * same user, to renew a token (KIP-368). Owned by the connection's loop.
  */
 public final class SaslSession implements ConnectionState {
-    private static final long LOGIN_TIMEOUT_MS = 30_000;
+    private static final long LOGIN_TIMEOUT_MS = 60_000;
     private static final int MESSAGE_BYTES_MAX = 4 << 10;
     private static final int TOKEN_BYTES_MAX = 64 << 10;
 

@@ -23,6 +23,7 @@ import io.lograft.client.grpc.GrpcStreams;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.client.grpc.NettyLoops;
 import io.lograft.client.grpc.Peers;
+import io.lograft.server.security.PortTls;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandler;
@@ -178,7 +179,7 @@ public final class GrpcServer implements NetServer {
                 .maxInboundMetadataSize(GrpcLimits.METADATA_BYTES_MAX)
                 .maxConcurrentCallsPerConnection(limits.callsPerConnectionMax())
                 .maxRstFramesPerWindow(RESETS_PER_CALL * limits.callsPerConnectionMax(), RESETS_WINDOW_S)
-                .handshakeTimeout(HANDSHAKE_TIMEOUT_S, TimeUnit.SECONDS)
+                .handshakeTimeout(guard == null ? HANDSHAKE_TIMEOUT_S : PortTls.HANDSHAKE_TIMEOUT_S, TimeUnit.SECONDS)
                 .maxConnectionIdle(limits.connectionIdleMaxMs(), TimeUnit.MILLISECONDS)
                 .permitKeepAliveTime(KEEP_ALIVE_PERMITTED_S, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)

@@ -12,6 +12,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
@@ -21,6 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
@@ -30,8 +32,10 @@ import org.jspecify.annotations.Nullable;
 
 /** TLS on one port. It looks at a connection's first byte, so that it can take plaintext too, or tell a plaintext client why not. Thread-safe. */
 public final class PortTls {
+    /** All clients of a node connect at once after its restart, and the last waits for the handshakes of the others. */
+    public static final int HANDSHAKE_TIMEOUT_S = 60;
+
     private static final Logger LOG = LogManager.getLogger(PortTls.class);
-    private static final int HANDSHAKE_TIMEOUT_MS = 30_000;
     private static final String GRPC = "h2";
 
     /** What a port serves. */
@@ -99,8 +103,19 @@ public final class PortTls {
         // Kafka's clients offer no protocol. An empty choice goes on without one.
         engine.setHandshakeApplicationProtocolSelector(
                 (own, offered) -> kind != Kind.HTTP && offered.contains(GRPC) ? GRPC : "");
-        SslHandler handler = new SslHandler(engine, step -> runHandshakeStep(channel, step));
-        handler.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT_MS);
+        AtomicBoolean begun = new AtomicBoolean();
+        SslHandler handler = new SslHandler(engine, step -> runHandshakeStep(channel, step, begun.getAndSet(true))) {
+            /** Kafka's clients would take an alert during the handshake for a final refusal. */
+            @Override
+            public void close(ChannelHandlerContext context, ChannelPromise promise) throws Exception {
+                if (handshakeFuture().isDone()) {
+                    super.close(context, promise);
+                } else {
+                    var unused = context.close(promise);
+                }
+            }
+        };
+        handler.setHandshakeTimeout(HANDSHAKE_TIMEOUT_S, TimeUnit.SECONDS);
         var unused = handler.handshakeFuture().addListener(done -> {
             if (done.isSuccess()) {
                 closeAtExpiry(channel, Certificates.ofPeer(engine.getSession()));
@@ -112,14 +127,18 @@ public final class PortTls {
         return handler;
     }
 
-    /** Under overload a connection is closed without a TLS alert, which Kafka's clients would take for a final refusal. */
-    private void runHandshakeStep(Channel channel, Runnable step) {
+    /**
+     * Handshakes that have begun go first; otherwise none of a crowd would finish before the last had begun. Under overload a
+     * connection is closed without an alert, so that its client retries.
+     */
+    private void runHandshakeStep(Channel channel, Runnable step, boolean begun) {
+        Runnable task = () -> {
+            if (channel.isActive()) {
+                step.run();
+            }
+        };
         try {
-            handshakes.execute(() -> {
-                if (channel.isActive()) {
-                    step.run();
-                }
-            });
+            handshakes.execute(begun ? new BoundedWorkers.Continuation(task) : task);
         } catch (RejectedExecutionException full) {
             refused(channel, "too many handshakes are waiting; the client can retry");
             channel.eventLoop().execute(() -> drop(channel));

@@ -2,7 +2,6 @@ package io.lograft.compat;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.junit.LograftCluster;
@@ -70,6 +69,7 @@ class InternalTopicsIT {
 
         assertPrints(
                 OFFSETS,
+                "billing",
                 "OffsetsMessageFormatter",
                 key,
                 "\"offset\":41,\"leaderEpoch\":-1,\"metadata\":\"note\"",
@@ -77,12 +77,14 @@ class InternalTopicsIT {
                 key + "null");
         assertPrints(
                 OFFSETS,
+                "billing",
                 "GroupMetadataMessageFormatter",
                 "\"protocolType\":\"consumer\"",
                 "\"members\":[]",
                 "\"group\":\"billing\"}},\"value\":null");
         assertPrints(
                 "__transaction_state",
+                "copy",
                 "TransactionLogMessageFormatter",
                 "\"transactionalId\":\"copy\"",
                 "\"transactionStatus\":2,\"transactionPartitions\":[{\"topic\":\"orders\",\"partitionIds\":[0]}");
@@ -94,7 +96,12 @@ class InternalTopicsIT {
             member.subscribe(List.of("orders"));
             pollUntil(member, records -> !member.assignment().isEmpty());
 
-            assertPrints(OFFSETS, "GroupMetadataMessageFormatter", "\"protocol\":\"range\"", "\"clientId\":\"till-7\"");
+            assertPrints(
+                    OFFSETS,
+                    "live",
+                    "GroupMetadataMessageFormatter",
+                    "\"protocol\":\"range\"",
+                    "\"clientId\":\"till-7\"");
         }
     }
 
@@ -157,7 +164,14 @@ class InternalTopicsIT {
         }
     }
 
-    private void assertPrints(String topic, String formatter, String... parts) throws Exception {
+    /** Reads the partition of a group or transactional ID. The tool joins no group, which would add records. */
+    private void assertPrints(String topic, String owner, String formatter, String... parts) throws Exception {
+        var records = readAll(topic);
+        int partition = records.stream()
+                .filter(record -> record.key().contains(owner))
+                .findFirst()
+                .orElseThrow()
+                .partition();
         String output = Programs.run(
                 scratch,
                 "",
@@ -167,9 +181,14 @@ class InternalTopicsIT {
                 servers,
                 "--topic",
                 topic,
-                "--from-beginning",
+                "--partition",
+                Integer.toString(partition),
+                "--offset",
+                "earliest",
                 "--max-messages",
-                Integer.toString(count(topic)),
+                Long.toString(records.stream()
+                        .filter(record -> record.partition() == partition)
+                        .count()),
                 "--formatter",
                 "org.apache.kafka.tools.consumer." + formatter);
         for (String part : parts) {
@@ -177,16 +196,14 @@ class InternalTopicsIT {
         }
     }
 
-    private int count(String topic) {
+    private List<ConsumerRecord<String, String>> readAll(String topic) {
         try (var consumer = consumer(Map.of())) {
             consumer.assign(consumer.partitionsFor(topic).stream()
                     .map(info -> new TopicPartition(topic, info.partition()))
                     .toList());
             var ends = consumer.endOffsets(consumer.assignment());
-            var records = pollUntil(
+            return pollUntil(
                     consumer, read -> ends.keySet().stream().allMatch(one -> consumer.position(one) >= ends.get(one)));
-            assertFalse(records.isEmpty());
-            return records.size();
         }
     }
 

@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
-# Fails if the .proto files break what the last commit promised: those that were changed and not committed against the
-# last commit, and the last commit against the one before it. The public API must stay compatible also for those who
+# Fails if the .proto files break a commit in .ci/releases. The public API must stay compatible also for those who
 # compile against it (buf's category FILE); what nodes tell each other and keep on disk must stay readable (WIRE).
 # Where there is nothing to compare with, says why and succeeds. Needs git, and buf from `npm ci`.
 set -euo pipefail
@@ -26,29 +25,19 @@ skip() {
 }
 
 command -v git >/dev/null || skip "there is no git on the PATH"
-git rev-parse --git-dir >/dev/null 2>&1 || skip "this is no git repository, so there is no last commit"
-git rev-parse --quiet --verify HEAD >/dev/null || skip "nothing is committed yet"
+git rev-parse --git-dir >/dev/null 2>&1 || skip "this is no git repository, so it has no releases"
 
-if ! git diff --quiet HEAD -- "$protos" || [ -n "$(git ls-files --others --exclude-standard -- "$protos")" ]; then
-  base=HEAD
-elif git rev-parse --quiet --verify HEAD^ >/dev/null; then
-  base=HEAD^
-elif [ "$(git rev-parse --is-shallow-repository)" = true ]; then
-  skip "the clone is shallow and ends at the last commit; clone with a depth of 2 or more"
-else
-  skip "the last commit is the first one"
-fi
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+for release in $(<../.ci/releases); do
+  git rev-parse --quiet --verify "$release^{commit}" >/dev/null || skip "the clone lacks the release $release; run: git fetch --unshallow"
+  mkdir "$work/$release"
+  git archive "$release" -- "$protos" | tar -x -C "$work/$release"
 
-before=$(mktemp -d)
-trap 'rm -rf "$before"' EXIT
-if [ -z "$(git ls-tree -r --name-only "$base" -- "$protos")" ]; then
-  skip "$(git rev-parse --short "$base") has no .proto files"
-fi
-git archive "$base" -- "$protos" | tar -x -C "$before"
-
-echo "proto: checking for changes that break $(git log -1 --format='%h (%s)' "$base")"
-for rule in "FILE internal metadata group" "WIRE v1"; do
-  # shellcheck disable=SC2086 # the words of a rule are arguments
-  config=$(rules $rule)
-  "$buf" breaking --config "$config" --against "$before" --against-config "$config"
+  echo "proto: checking for changes that break the release $release"
+  for rule in "FILE internal metadata group" "WIRE v1"; do
+    # shellcheck disable=SC2086 # the words of a rule are arguments
+    config=$(rules $rule)
+    "$buf" breaking --config "$config" --against "$work/$release" --against-config "$config"
+  done
 done

@@ -1,5 +1,6 @@
 package io.lograft.distribution;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -10,7 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The released version's data opens whole, its client works, and a rollback is possible. */
+/** The data of each release opens whole, its client works, and a rollback is possible. */
 final class ReleasedVersionIT {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final String WRITE = """
@@ -27,15 +28,37 @@ final class ReleasedVersionIT {
         for topic in %s; do $cli consume $topic --from-beginning --exit-at-end --format json-each-row | sort; done
         """;
 
+    private static final String WRITE_SERVICES = """
+        cd ~
+        echo a-long-secret | $cli user create ann --password-stdin --save-config ann.properties
+        $cli acl grant --user ann --topic lines --operation read
+        $cli topic create lines --partitions 1
+        echo one >lines.txt
+        printf '%s\\n' name=lines connector.class=FileStreamSource file=$HOME/lines.txt topic=lines \\
+          value.converter=org.apache.kafka.connect.storage.StringConverter >source.properties
+        $cli connect create source.properties
+        $cli sql -e "CREATE STREAM clicks (page INT) WITH (partitions = 1); INSERT INTO clicks VALUES (1); INSERT INTO clicks VALUES (1);
+          SET 'auto.offset.reset' = 'earliest'; CREATE TABLE counts AS SELECT page, COUNT(*) AS n FROM clicks GROUP BY page;"
+        """;
+
+    private static final String CONTINUE_SERVICES = """
+        echo two >>~/lines.txt
+        $cli sql -e "INSERT INTO clicks VALUES (1);"
+        """;
+
+    private static final String COUNT = "$cli sql --output json -e 'SELECT n FROM counts WHERE page = 1;'";
+
+    /** As a user who needs her password and her ACL. */
+    private static final String READ_LINES =
+            "$cli consume lines --from-beginning --exit-at-end --isolation-level read_committed --command-config ~/ann.properties";
+
     @TempDir
     private Path directory;
 
     @Test
     void anUpgradeAndARollbackLoseNothing() throws IOException, InterruptedException {
-        String released = System.getenv("LOGRAFT_RELEASED");
-        assumeTrue(released != null, "set LOGRAFT_RELEASED to the output of torture/release 5837bb7");
         Shell shell = new Shell(directory);
-        String old = "cli='" + released + "/bin/lograft'\n";
+        String old = release(shell, "5837bb7");
         String current = "cli=$LOGRAFT\n";
         String readAll = READ.formatted("plain gzip keyed trimmed");
         try {
@@ -69,6 +92,64 @@ final class ReleasedVersionIT {
         } finally {
             shell.wipe(shell.home().resolve(".lograft/local"));
         }
+    }
+
+    @Test
+    void everyKindOfStateSurvivesACrashOfTheSecondRelease() throws Exception {
+        Shell shell = new Shell(directory);
+        String old = release(shell, "4ae0a58");
+        String current = "cli=$LOGRAFT\n";
+        Path local = shell.home().resolve(".lograft/local");
+        int port = FreePorts.base(1);
+        try {
+            output(
+                    shell,
+                    old + "$cli up --secure --nodes 1 --with connect,sql --base-port " + port + "\n" + WRITE_SERVICES);
+            awaitOutput(shell, old + COUNT, "{\"n\":2}\n");
+            awaitOutput(shell, old + READ_LINES, "one\n");
+            String acls = output(shell, old + "$cli acl list");
+            try (KafkaState kafka = new KafkaState(local, port)) {
+                kafka.write();
+                kafka.writeIntoTheJournal();
+                shell.endNodes(local);
+                kafka.loseSegmentWrites();
+
+                output(shell, current + "$cli up --with connect,sql");
+                kafka.assertWhole();
+                kafka.commitOpenTransaction();
+                assertEquals(acls, output(shell, current + "$cli acl list"));
+                output(shell, current + CONTINUE_SERVICES);
+                awaitOutput(shell, current + COUNT, "{\"n\":3}\n");
+                awaitOutput(shell, old + READ_LINES, "one\ntwo\n");
+
+                output(shell, current + "$cli down\n" + old + "$cli up");
+                kafka.assertWhole();
+
+                output(shell, old + "$cli down\n" + current + "$cli up\n$cli feature upgrade");
+                kafka.assertWhole();
+                assertEquals("one\ntwo\n", output(shell, old + READ_LINES));
+            }
+        } finally {
+            shell.wipe(local);
+        }
+    }
+
+    /** The start of a script in which {@code $cli} is the launcher of this commit. */
+    private static String release(Shell shell, String commit) throws IOException, InterruptedException {
+        assumeTrue(
+                System.getenv("LOGRAFT_RELEASES") != null,
+                "set LOGRAFT_RELEASES=required to build and test the releases");
+        // The release was built with the user's Maven repository, not with this test's empty home.
+        String build = "HOME='" + System.getProperty("user.home") + "' torture/release " + commit;
+        return "cli='"
+                + shell.bash(build, LIMIT.multipliedBy(3)).expect(0).out().strip() + "/bin/lograft'\n";
+    }
+
+    private static void awaitOutput(Shell shell, String script, String expected) {
+        await().atMost(LIMIT)
+                .pollInSameThread()
+                .untilAsserted(
+                        () -> assertEquals(expected, shell.bash(script, LIMIT).out()));
     }
 
     private static String output(Shell shell, String script) throws IOException, InterruptedException {

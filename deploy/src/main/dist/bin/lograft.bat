@@ -63,7 +63,7 @@ set "node_heap=-XX:MaxRAMPercentage=30 -XX:ErgoHeapSizeLimit=8g"
 if "%command%"=="server" goto server
 if "%command%"=="service" goto service
 if "%command%"=="perf" goto perf
-set "heap=-Xms32m -Xmx192m -Xmn20m"
+set "heap=-Xms32m -Xmx768m -Xmn20m"
 set options=-XX:TieredStopAtLevel=1
 set options=%options% -XX:-UsePerfData
 set options=%options% -Dio.netty.processId=1

@@ -146,7 +146,7 @@ class AdminIT {
     void listsAreEditedAndReplacingKeepsOnlyLograftsOwnSettings() throws Exception {
         create("edited", Map.of("flush", "async", "max.message.bytes", "20000000"), 1);
         ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, "edited");
-        assertEquals("8388608", value(topic, "max.message.bytes"));
+        assertEquals("20000000", value(topic, "max.message.bytes"));
         alter(topic, OpType.APPEND, "cleanup.policy", "compact");
         assertEquals("delete,compact", value(topic, "cleanup.policy"));
         alter(topic, OpType.SUBTRACT, "cleanup.policy", "delete");

@@ -12,6 +12,7 @@ import io.lograft.kafka.KafkaFrontEnd;
 import io.lograft.kafka.wire.Frame;
 import io.lograft.kafka.wire.KafkaApi;
 import io.lograft.proto.batch.BatchLayout;
+import io.lograft.proto.batch.BatchSizes;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
@@ -100,7 +101,7 @@ class BadInputTest {
         for (byte[] frame : List.of(
                 length(-1),
                 length(0),
-                length(Frame.BYTES_MAX + 1),
+                length(Frame.bytesMax(BatchSizes.BYTES_MAX) + 1),
                 arrayBomb.array(),
                 WireClient.frame(new VoteRequestData(), 0, 1))) {
             try (WireClient client = connect()) {

@@ -27,6 +27,7 @@ import io.lograft.dataplane.link.LeaderLink;
 import io.lograft.dataplane.link.Pace;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.replica.Counters;
+import io.lograft.dataplane.replica.LargePushes;
 import io.lograft.dataplane.replica.Partition;
 import io.lograft.dataplane.replica.ReplicaContext;
 import io.lograft.dataplane.replica.Subscription;
@@ -58,6 +59,7 @@ public final class NodeDataPlane implements DataPlane {
     private final List<EventLoop> loops;
     private final List<LoopReplicas> replicas;
     private final Counters counters = new Counters();
+    private final LargePushes largePushes = new LargePushes();
     private final NodeGroups groups;
     private final NodeTransactions transactions;
     private final Map<TopicIdPartition, Leadership> leaderships = new ConcurrentHashMap<>();
@@ -103,7 +105,14 @@ public final class NodeDataPlane implements DataPlane {
         List<LoopReplicas> perLoop = new ArrayList<>();
         for (int i = 0; i < this.loops.size(); i++) {
             ReplicaContext context = new ReplicaContext(
-                    options, this.loops.get(i), store, controller, lastControllerContactMs, this::leaderOf, counters);
+                    options,
+                    this.loops.get(i),
+                    store,
+                    controller,
+                    lastControllerContactMs,
+                    this::leaderOf,
+                    counters,
+                    largePushes);
             perLoop.add(new LoopReplicas(context, net, hosts, found.get(i)));
         }
         this.replicas = List.copyOf(perLoop);

@@ -20,6 +20,7 @@ import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.link.FollowerLink;
 import io.lograft.dataplane.replica.Counters;
+import io.lograft.dataplane.replica.LargePushes;
 import io.lograft.dataplane.replica.ReplicaContext;
 import io.lograft.proto.internal.v1.ReplicateResponse;
 import java.util.List;
@@ -50,7 +51,8 @@ class FollowerLinkTest {
                 new Silence(),
                 () -> loop.clock().monotonicMs(),
                 id -> LeaderHint.UNKNOWN,
-                new Counters());
+                new Counters(),
+                new LargePushes());
         link = new FollowerLink(context, net, OTHER);
     }
 

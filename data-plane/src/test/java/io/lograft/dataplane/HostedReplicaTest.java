@@ -22,6 +22,7 @@ import io.lograft.dataplane.coordinator.HostedReplica;
 import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.replica.Counters;
 import io.lograft.dataplane.replica.FollowerState;
+import io.lograft.dataplane.replica.LargePushes;
 import io.lograft.dataplane.replica.LeaderLine;
 import io.lograft.dataplane.replica.Offer;
 import io.lograft.dataplane.replica.ParkedOffers;
@@ -71,7 +72,8 @@ class HostedReplicaTest {
                 new Silence(),
                 () -> controllerIsHeard ? loop.clock().monotonicMs() : lastHeardMs,
                 id -> LeaderHint.UNKNOWN,
-                new Counters());
+                new Counters(),
+                new LargePushes());
         onLoop(() -> {
             partition = new Partition(context, this::open, id -> {}, new ParkedOffers(), state(1, 5));
             partition.listen(new HostedReplica<>(host, partition, context));

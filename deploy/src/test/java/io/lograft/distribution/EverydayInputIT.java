@@ -54,7 +54,7 @@ final class EverydayInputIT {
         assertEquals(
                 1,
                 log().lines()
-                        .filter(line -> line.contains("log.retention.hours"))
+                        .filter(line -> line.contains("log.retention.check.interval.ms"))
                         .count());
     }
 

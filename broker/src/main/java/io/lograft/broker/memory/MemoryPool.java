@@ -1,5 +1,6 @@
 package io.lograft.broker.memory;
 
+import io.lograft.proto.batch.BatchSizes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,6 +33,9 @@ public final class MemoryPool {
                 new TreeSet<>(Comparator.comparingLong(Waiter::finishTime).thenComparingLong(Waiter::arrival));
         long usedBytes;
         long stalledBytes;
+
+        /** Whether the latest grant was larger than any that a small heap allows. */
+        boolean oversized;
 
         /** The bytes that each waiter would have received if all were served at the same time. */
         long virtualTime;
@@ -202,13 +206,18 @@ public final class MemoryPool {
         private boolean fits(long totalBytes) {
             Lane lane = laneOf(totalBytes);
             long othersInLane = lane.usedBytes - (lane == laneOf(bytes) ? bytes : 0);
-            return (othersInLane == 0 && usedBytes - bytes <= limitBytes)
-                    || (othersInLane + totalBytes <= limitBytes - limitBytes / 4
-                            && usedBytes - bytes + totalBytes <= limitBytes);
+            long laneBytesMax = limitBytes - limitBytes / 4;
+            // One large reservation beyond its lane's share does not take the rest of the pool from small ones.
+            long others = usedBytes
+                    - bytes
+                    - (lane == small && large.oversized ? Math.max(0, large.usedBytes - laneBytesMax) : 0);
+            return (othersInLane == 0 && others <= limitBytes)
+                    || (othersInLane + totalBytes <= laneBytesMax && others + totalBytes <= limitBytes);
         }
 
         private void grant(long totalBytes) {
             laneOf(totalBytes).served(totalBytes - bytes);
+            laneOf(totalBytes).oversized = totalBytes > BatchSizes.BYTES_PORTABLE + BatchSizes.ENVELOPE_BYTES;
             resize(totalBytes);
         }
 

@@ -7,6 +7,7 @@ import io.lograft.proto.batch.BlockSizes;
 import io.lograft.proto.batch.Compression;
 import io.lograft.proto.batch.RecordBatch;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a request's reservation that one batch holds. Used by one thread at a time. */
@@ -44,8 +45,23 @@ final class BatchCharge {
                         .equalsIgnoreCase(target);
         return (block > KEPT_BLOCK_BYTES ? block : 0)
                 + (converts
-                        ? Integer.parseInt(topic.configs().getOrDefault("max.message.bytes", DEFAULT_MESSAGE_BYTES))
+                        ? (int) Math.min(
+                                convertedBytesMax(batch),
+                                Integer.parseInt(
+                                        topic.configs().getOrDefault("max.message.bytes", DEFAULT_MESSAGE_BYTES)))
                         : 0);
+    }
+
+    /** By the highest ratio that each codec's format can express, and the framing of the next codec. */
+    private static long convertedBytesMax(RecordBatch batch) {
+        long ratio = switch (Objects.requireNonNullElse(batch.compression(), Compression.NONE)) {
+            case NONE -> 1;
+            case SNAPPY -> 32;
+            case LZ4 -> 256;
+            case GZIP -> 1_032;
+            case ZSTD -> 32_768;
+        };
+        return ratio * batch.sizeInBytes() * 5 / 4 + BYTES_MIN;
     }
 
     long bytes() {

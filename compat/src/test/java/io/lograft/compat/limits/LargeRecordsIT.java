@@ -23,6 +23,7 @@ import io.lograft.proto.v1.PublishRequest;
 import io.lograft.proto.v1.PublishResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,6 +98,11 @@ class LargeRecordsIT {
                 3,
                 read("plain", record -> assertArrayEquals(value, record.value()))
                         .size());
+        Workspace commands = new Workspace(Files.createDirectory(directory.resolve("commands")));
+        String copy =
+                "./lograft consume plain -b %s --from-beginning --max-messages 1 | wc -c; head -c 60000000 /dev/zero | tr '\\0' x | ./lograft produce plain -b %1$s";
+        assertTrue(
+                commands.run(copy.formatted(nodes.bootstrapServers())).output().startsWith(value.length + 1 + "\n"));
         try (var consumer = new KafkaConsumer<>(
                 Map.of("bootstrap.servers", nodes.bootstrapServers(), "auto.offset.reset", "earliest"),
                 new ByteArrayDeserializer(),

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kafka clients with default settings, all on one address, make progress on a default node. {@code -Dlograft.consumers=2000} runs the
+ * Kafka clients, all on one address, make progress on a default node. {@code -Dlograft.consumers=2000} runs the
  * full size, with 500 producers.
  */
 class ManyClientsIT {
@@ -135,11 +135,13 @@ class ManyClientsIT {
         Map<String, Object> properties = new HashMap<>(common);
         String topic = "t" + id / GROUP_SIZE;
         properties.put("group.id", topic);
+        // Thousands of clients in one process could not send two fetch requests a second each.
+        properties.put("fetch.max.wait.ms", 5_000);
         var consumer = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer());
         try {
             consumer.subscribe(List.of(topic));
             while (!stopping) {
-                if (!consumer.poll(Duration.ofSeconds(2)).isEmpty()
+                if (!consumer.poll(Duration.ofSeconds(5)).isEmpty()
                         && consumer.assignment().size() == 1) {
                     consumed.add(id);
                 }
@@ -166,7 +168,7 @@ class ManyClientsIT {
                                 }
                             });
                 }
-            } while (!stopped.await(3, TimeUnit.SECONDS));
+            } while (!stopped.await(5, TimeUnit.SECONDS));
         } finally {
             producer.close(Duration.ZERO);
         }

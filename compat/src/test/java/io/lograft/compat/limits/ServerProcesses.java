@@ -36,7 +36,8 @@ final class ServerProcesses implements AutoCloseable {
                     "" + (port(i) + 2),
                     "http.port",
                     "" + (port(i) + 3)));
-            StringBuilder command = new StringBuilder("exec ./lograft server");
+            // In its own session the node gets its share of the processors, however many threads the clients have.
+            StringBuilder command = new StringBuilder("exec setsid ./lograft server");
             all.forEach((name, value) -> command.append(" --override '")
                     .append(name)
                     .append('=')

@@ -4,6 +4,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Timer;
 import io.lograft.dataplane.api.DataPlaneOptions;
+import io.lograft.dataplane.replica.LargePushes;
 import io.lograft.dataplane.replica.LinkLiveness;
 import io.lograft.dataplane.replica.Offer;
 import io.lograft.dataplane.replica.PushSource;
@@ -64,6 +65,10 @@ final class Outbox {
 
     EventLoop loop() {
         return loop;
+    }
+
+    LargePushes.Permit newPermit() {
+        return intake.context().largePushes().newPermit();
     }
 
     LinkLiveness liveness() {

@@ -3,6 +3,7 @@ package io.lograft.dataplane.link;
 import io.lograft.base.ErrorCode;
 import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.ReplicaLog;
+import io.lograft.dataplane.replica.LargePushes;
 import io.lograft.dataplane.replica.LinkLiveness;
 import io.lograft.dataplane.replica.Offer;
 import io.lograft.dataplane.replica.OfferAnswers;
@@ -36,7 +37,10 @@ final class PushChannel implements OfferAnswers, PushTarget {
 
     private record Sent(long endOffset, int bytes) {}
 
+    private static final long PERMIT_RETRY_MS = 20;
+
     private final Outbox outbox;
+    private final LargePushes.Permit permit;
     private final int number;
     private final long generation;
     private final ArrayDeque<Sent> sent = new ArrayDeque<>();
@@ -54,6 +58,7 @@ final class PushChannel implements OfferAnswers, PushTarget {
 
     PushChannel(Outbox outbox, int number, Offer offer) {
         this.outbox = outbox;
+        this.permit = outbox.newPermit();
         this.number = number;
         this.generation = offer.generation();
         this.nextOffset = offer.endOffset();
@@ -162,6 +167,9 @@ final class PushChannel implements OfferAnswers, PushTarget {
             released += sent.pollFirst().bytes();
         }
         unacknowledgedBytes -= released;
+        if (!reading) {
+            permit.settle(unacknowledgedBytes);
+        }
         if (blocked && unacknowledgedBytes < outbox.channelWindowBytes()) {
             blocked = false;
             dataAppended();
@@ -209,6 +217,7 @@ final class PushChannel implements OfferAnswers, PushTarget {
         step = Step.OVER;
         source = null;
         sent.clear();
+        permit.close();
         long released = unacknowledgedBytes;
         unacknowledgedBytes = 0;
         outbox.release(released);
@@ -268,6 +277,17 @@ final class PushChannel implements OfferAnswers, PushTarget {
         long from = Math.max(nextOffset, log.startOffset());
         log.read(from, log.endOffset(), outbox.readBytesMax(), new ReplicaLog.ReadCallback() {
             @Override
+            public boolean reserve(int bytes) {
+                return permit.admits(bytes);
+            }
+
+            @Override
+            public void onNoMemory() {
+                onRead(turn, 0);
+                outbox.loop().schedule(PERMIT_RETRY_MS, PushChannel.this::dataAppendedIfAny);
+            }
+
+            @Override
             public void onBatches(List<ByteBuffer> batches, long readTo) {
                 int bytes = 0;
                 for (ByteBuffer batch : batches) {
@@ -307,6 +327,7 @@ final class PushChannel implements OfferAnswers, PushTarget {
 
     private void onRead(ColdReads turn, int bytes) {
         reading = false;
+        permit.settle(unacknowledgedBytes + bytes);
         if (turn != null) {
             turn.done(bytes);
         }

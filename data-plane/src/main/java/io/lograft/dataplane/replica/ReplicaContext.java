@@ -22,6 +22,7 @@ public final class ReplicaContext {
     private final LongSupplier lastControllerContactMs;
     private final Function<TopicIdPartition, LeaderHint> hints;
     private final Counters counters;
+    private final LargePushes largePushes;
     private final AdmissionQueue.Budget admissionBudget;
     private final BatchValidator validator = new BatchValidator();
     private final RecordValidator recordValidator = new RecordValidator();
@@ -45,7 +46,9 @@ public final class ReplicaContext {
             ControllerCalls controller,
             LongSupplier lastControllerContactMs,
             Function<TopicIdPartition, LeaderHint> hints,
-            Counters counters) {
+            Counters counters,
+            LargePushes largePushes) {
+        this.largePushes = largePushes;
         this.options = options;
         this.loop = loop;
         this.store = store;
@@ -157,5 +160,10 @@ public final class ReplicaContext {
 
     public void setStopping() {
         stopping = true;
+    }
+
+    /** Shared by all loops of the node. */
+    public LargePushes largePushes() {
+        return largePushes;
     }
 }

@@ -44,7 +44,14 @@ class LeaderAppendsTest {
     void lead() {
         log.takeAppends();
         ReplicaContext context = new ReplicaContext(
-                OPTIONS, loop, log, new NoController(), () -> contactMs, id -> LeaderHint.UNKNOWN, new Counters());
+                OPTIONS,
+                loop,
+                log,
+                new NoController(),
+                () -> contactMs,
+                id -> LeaderHint.UNKNOWN,
+                new Counters(),
+                new LargePushes());
         appends = new LeaderAppends(context, log, 0, 0, new PartitionGauges(new Counters(), "t"), oldEndOffset -> {});
         hearFromController();
     }

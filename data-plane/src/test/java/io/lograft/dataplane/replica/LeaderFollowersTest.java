@@ -38,8 +38,8 @@ class LeaderFollowersTest {
     private final SimLoop loop = new SimNode(scheduler, "broker").newDataLoop("data");
     private final StuckLogs log = new StuckLogs(ID);
     private final Proposals proposals = new Proposals();
-    private final ReplicaContext context =
-            new ReplicaContext(OPTIONS, loop, log, proposals, () -> 0, id -> LeaderHint.UNKNOWN, new Counters());
+    private final ReplicaContext context = new ReplicaContext(
+            OPTIONS, loop, log, proposals, () -> 0, id -> LeaderHint.UNKNOWN, new Counters(), new LargePushes());
     private final LeaderFollowers followers = followers(0);
 
     /** While a replica could join and another proposal is under way, a timer waits for the end of its patience: 10 s. */

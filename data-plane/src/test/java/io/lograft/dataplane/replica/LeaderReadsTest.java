@@ -90,7 +90,8 @@ class LeaderReadsTest {
                 },
                 () -> contactMs,
                 id -> LeaderHint.UNKNOWN,
-                new Counters());
+                new Counters(),
+                new LargePushes());
         return new LeaderReads(context, log, EPOCH, 0, 10, new PartitionGauges(context.counters(), "t"));
     }
 

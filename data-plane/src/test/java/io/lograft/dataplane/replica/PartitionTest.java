@@ -44,7 +44,8 @@ class PartitionTest {
                 new NoController(),
                 () -> 0,
                 id -> LeaderHint.UNKNOWN,
-                new Counters());
+                new Counters(),
+                new LargePushes());
         PartitionState state = ledBy(1, 0);
         partition = new Partition(
                 context,

@@ -121,25 +121,19 @@ final class DescribeConfigsHandler implements KafkaHandler<DescribeConfigsReques
                 boolean inherited = target.type() == ConfigTarget.TOPIC && !entry.getIsSet();
                 config.synonyms()
                         .add(synonym(
-                                inherited ? brokerName(entry) : entry.getName(),
+                                inherited ? InheritedSettings.brokerKey(entry.getName()) : entry.getName(),
                                 config.value(),
                                 config.configSource()));
             }
             config.synonyms()
                     .add(synonym(
-                            target.type() == ConfigTarget.TOPIC ? brokerName(entry) : entry.getName(),
+                            target.type() == ConfigTarget.TOPIC
+                                    ? InheritedSettings.brokerKey(entry.getName())
+                                    : entry.getName(),
                             entry.getAbsent() ? null : ConfigValues.defaultValue(entry),
                             ConfigValues.DEFAULT));
         }
         return config;
-    }
-
-    private static String brokerName(ConfigEntry ofTopic) {
-        return InheritedSettings.SYNONYMS.stream()
-                .filter(synonym -> synonym.topicKey().equals(ofTopic.getName()))
-                .map(InheritedSettings.Synonym::brokerKey)
-                .findFirst()
-                .orElse(ofTopic.getName());
     }
 
     private static DescribeConfigsSynonym synonym(String name, @Nullable String value, byte source) {

@@ -28,7 +28,8 @@ public final class BatchSizes {
     public static String tooLargeForHeap(String key, long wanted, String node, long allowed) {
         // Some collectors report less than -Xmx.
         long heapMib = (wanted * (HEAP_BYTES_PER_BYTE + 2) >> 20) + 1;
-        return key + "=" + wanted + " is more than the " + allowed + " bytes that the heap of " + node
-                + " allows; use less, or start it with LOGRAFT_HEAP_OPTS=-Xmx" + heapMib + "m or more";
+        return key + "=" + wanted + " is more than the " + allowed + " bytes that the memory of " + node
+                + " allows; use less, or start it with LOGRAFT_HEAP_OPTS=-Xmx" + heapMib
+                + "m or more, and no lower MaxDirectMemorySize";
     }
 }

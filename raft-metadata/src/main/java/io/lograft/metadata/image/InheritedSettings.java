@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /**
@@ -92,6 +93,31 @@ public final class InheritedSettings {
             }
         }
         return defaults;
+    }
+
+    /** The broker setting that is the default of this topic setting, in the same unit; the name itself if there is none. */
+    public static String brokerKey(String topicKey) {
+        return SYNONYMS.stream()
+                .filter(synonym -> synonym.topicKey().equals(topicKey))
+                .map(Synonym::brokerKey)
+                .findFirst()
+                .orElse(topicKey);
+    }
+
+    /** What the file keys among these settings give for this option and its synonyms, in the finest unit; null if none is set. */
+    public static @Nullable String fileValue(Map<String, String> configs, String option) {
+        String topicKey = SYNONYMS.stream()
+                .filter(synonym -> synonym.brokerKey().equals(option))
+                .map(Synonym::topicKey)
+                .findFirst()
+                .orElse("");
+        for (Synonym synonym : SYNONYMS) {
+            String value = synonym.topicKey().equals(topicKey) ? configs.get(FILE_PREFIX + synonym.brokerKey()) : null;
+            if (value != null) {
+                return synonym.topicValue(value);
+            }
+        }
+        return configs.get(FILE_PREFIX + option);
     }
 
     /** The topic with these defaults under its own settings. */

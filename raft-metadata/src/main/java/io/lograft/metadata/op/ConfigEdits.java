@@ -59,6 +59,7 @@ final class ConfigEdits {
             resource.table().keys().stream()
                     .map(ConfigKey::name)
                     .filter(name -> !set.containsKey(name) && !KEPT_BY_REPLACE.contains(name))
+                    .filter(name -> !PublishOptions.guardsRecords(resource.configs(), name))
                     .forEach(resolved::addRemove);
         }
         return resolved.build();

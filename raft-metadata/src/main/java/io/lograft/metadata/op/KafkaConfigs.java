@@ -102,6 +102,9 @@ final class KafkaConfigs {
         return switch (name) {
             case TopicConfigs.MAX_MESSAGE_BYTES ->
                 Long.parseLong(value) > BatchSizes.BYTES_PORTABLE ? FeatureLevel.KAFKA_SETTINGS : 0;
+            case TopicConfigs.SEGMENT_BYTES -> Long.parseLong(value) > 1 << 30 ? FeatureLevel.KAFKA_SETTINGS : 0;
+            case "connections.max", "connections.per.ip.max" ->
+                Long.parseLong(value) > 1_000_000 ? FeatureLevel.KAFKA_SETTINGS : 0;
             case TopicConfigs.COMPRESSION_TYPE,
                     TopicConfigs.UNCLEAN_ELECTION,
                     ClusterConfigs.AUTO_CREATE_TOPICS,

@@ -2,6 +2,7 @@ package io.lograft.metadata.op;
 
 import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
+import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.InheritedSettings;
@@ -24,9 +25,12 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class PublishOptions {
-    /** The topic settings by which records are deleted. */
-    private static final Set<String> DELETING =
-            Set.of(TopicConfigs.RETENTION_MS, TopicConfigs.RETENTION_BYTES, TopicConfigs.CLEANUP_POLICY);
+    /** The topic settings by which records can be lost. */
+    private static final Set<String> DELETING = Set.of(
+            TopicConfigs.RETENTION_MS,
+            TopicConfigs.RETENTION_BYTES,
+            TopicConfigs.CLEANUP_POLICY,
+            TopicConfigs.UNCLEAN_ELECTION);
 
     private static final int HEAP_LIMITS_MAX = 16;
 
@@ -56,16 +60,28 @@ public final class PublishOptions {
         new TreeMap<>(request.getHeapLimitsMap())
                 .forEach((key, bytes) ->
                         change(own, image.brokerConfigs(broker), HeapLimits.PREFIX + key, bytes.toString()));
+        Map<String, String> file = new TreeMap<>();
         for (ConfigKey setting : DefaultConfigs.ofFiles()) {
             String key = InheritedSettings.FILE_PREFIX + setting.name();
-            String written = request.getSettingsMap().get(setting.name());
-            String value = written == null || setting.type().problem(written) != null ? null : written;
-            change(own, image.brokerConfigs(broker), key, value);
-            if (image.brokers().stream()
-                    .allMatch(other -> other.id() == broker
-                            || Objects.equals(
-                                    value, image.brokerConfigs(other.id()).get(key)))) {
-                change(agreed, image.clusterConfigs(), key, value);
+            String value = request.getSettingsMap().get(setting.name());
+            if (value != null && setting.type().problem(value) == null) {
+                file.put(key, value);
+            }
+            change(own, image.brokerConfigs(broker), key, file.get(key));
+        }
+        for (ConfigKey setting : DefaultConfigs.ofFiles()) {
+            String name = setting.name();
+            String wanted = InheritedSettings.fileValue(file, name);
+            if (!Objects.equals(wanted, InheritedSettings.fileValue(image.clusterConfigs(), name))
+                    && image.brokers().stream()
+                            .filter(other -> other.id() != broker && hasPublished(image, other))
+                            .allMatch(other -> Objects.equals(
+                                    wanted, InheritedSettings.fileValue(image.brokerConfigs(other.id()), name)))) {
+                change(
+                        agreed,
+                        image.clusterConfigs(),
+                        InheritedSettings.FILE_PREFIX + name,
+                        file.get(InheritedSettings.FILE_PREFIX + name));
             }
         }
         if (request.getUpgraded()) {
@@ -92,8 +108,15 @@ public final class PublishOptions {
                 .forEach(key -> change(
                         cluster,
                         image.clusterConfigs(),
-                        "log." + key,
+                        InheritedSettings.brokerKey(key),
                         TopicConfigs.TABLE.key(key).defaultValue()));
+    }
+
+    /** Whether removing this cluster setting would bring a value from the files into force that can lose records. */
+    static boolean guardsRecords(Map<String, String> clusterConfigs, String name) {
+        return DELETING.stream()
+                        .anyMatch(key -> InheritedSettings.brokerKey(key).equals(name))
+                && InheritedSettings.fileValue(clusterConfigs, name) != null;
     }
 
     private static void change(
@@ -105,23 +128,29 @@ public final class PublishOptions {
         }
     }
 
-    /** Why these published settings of a broker are not in force, one sentence each. Empty while another broker has yet to publish. */
-    public static List<String> withoutEffect(ClusterImage image, Map<String, String> settings) {
-        if (image.brokers().stream()
-                .anyMatch(broker ->
-                        !image.brokerConfigs(broker.id()).containsKey(HeapLimits.PREFIX + HeapLimits.BATCH_BYTES))) {
-            return List.of();
-        }
+    /** A broker that was lost before the upgrade never will. */
+    private static boolean hasPublished(ClusterImage image, BrokerImage broker) {
+        return image.brokerConfigs(broker.id()).containsKey(HeapLimits.PREFIX + HeapLimits.BATCH_BYTES);
+    }
+
+    /** Why the options that this broker has published are not in force, one sentence each. */
+    public static List<String> withoutEffect(ClusterImage image, int broker) {
+        Map<String, String> own = image.brokerConfigs(broker);
         List<String> reasons = new ArrayList<>();
         for (ConfigKey setting : DefaultConfigs.ofFiles()) {
             String name = setting.name();
-            String agreed = image.clusterConfigs().get(InheritedSettings.FILE_PREFIX + name);
+            String key = InheritedSettings.FILE_PREFIX + name;
             String overriding = overriding(image, name);
-            if (!Objects.equals(settings.get(name), agreed)) {
-                reasons.add("The brokers' options differ in " + name + ", so it stays at "
-                        + (agreed == null ? "its default" : agreed) + " until all have the same value.");
-            } else if (agreed != null && overriding != null) {
-                reasons.add("The cluster setting " + overriding + " overrides the option " + name + "=" + agreed
+            if (!Objects.equals(
+                    InheritedSettings.fileValue(own, name),
+                    InheritedSettings.fileValue(image.clusterConfigs(), name))) {
+                if (own.containsKey(key) || image.clusterConfigs().containsKey(key)) {
+                    reasons.add(
+                            "The brokers' options differ in " + name
+                                    + ", so the previous value stays until all registered brokers have the same; see: lograft config describe --cluster");
+                }
+            } else if (own.containsKey(key) && overriding != null) {
+                reasons.add("The cluster setting " + overriding + " overrides the option " + name + "=" + own.get(key)
                         + "; to apply the option, run: lograft config delete --cluster " + overriding);
             }
         }

@@ -72,7 +72,7 @@ public final class TopicConfigs {
                                     SEGMENT_BYTES,
                                     "1073741824",
                                     new ConfigType.Whole(1 << 20, Integer.MAX_VALUE, false),
-                                    "Roll a segment before it exceeds this many bytes."),
+                                    "Roll a segment before it exceeds this many bytes, or 1.75 GiB."),
                             new ConfigKey(
                                     SEGMENT_MS,
                                     WEEK_MS,

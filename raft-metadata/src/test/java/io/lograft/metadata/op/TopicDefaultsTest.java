@@ -29,6 +29,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class TopicDefaultsTest {
@@ -110,17 +111,18 @@ class TopicDefaultsTest {
     void aValueFromTheFilesAppliesOnceAllBrokersHaveIt() {
         cluster.createTopic("t", 1, 3);
         PublishOptionsRequest hour = options("log.retention.hours", "1");
+        IntStream.rangeClosed(1, 3)
+                .forEach(broker ->
+                        publish(broker, hour.toBuilder().clearSettings().build()));
         publish(1, hour);
         publish(2, hour);
         publish(3, options("log.retention.hours", "2"));
         assertEquals(604_800_000, retention("t"));
-        assertTrue(PublishOptions.withoutEffect(cluster.image(), hour.getSettingsMap())
-                .get(0)
-                .contains("differ in log.retention.hours"));
+        assertTrue(PublishOptions.withoutEffect(cluster.image(), 1).get(0).contains("differ in log.retention.hours"));
 
         publish(3, hour);
         assertEquals(3_600_000, retention("t"));
-        assertEquals(List.of(), PublishOptions.withoutEffect(cluster.image(), hour.getSettingsMap()));
+        assertEquals(List.of(), PublishOptions.withoutEffect(cluster.image(), 1));
         assertEquals(
                 "3600000",
                 describe(ConfigResource.newBuilder().setBroker(2), "log.retention.ms")
@@ -133,11 +135,28 @@ class TopicDefaultsTest {
     }
 
     @Test
+    void brokersAgreeOnTheValueWhateverItsUnit() {
+        cluster.createTopic("t", 1, 3);
+        // Broker 3 is lost, and never publishes.
+        publish(1, options("log.retention.hours", "720"));
+        publish(2, options("log.retention.hours", "720"));
+        publish(1, options("log.retention.ms", "2592000000"));
+        publish(2, options("log.retention.minutes", "50000"));
+        assertEquals(2_592_000_000L, retention("t"));
+
+        publish(1, options("log.retention.ms", "3000000000"));
+        assertEquals(3_000_000_000L, retention("t"));
+        assertEquals(List.of(), PublishOptions.records(cluster.image(), 2, options("log.retention.minutes", "50000")));
+    }
+
+    @Test
     void anUpgradeDeletesAndCompactsNothing() {
         cluster = new TestCluster(new FeatureLevel(8, "0.1.0")).withBrokers(1);
         cluster.createTopic("t", 1, 1);
         assertTrue(setForCluster("log.retention.ms", "1").contains("needs feature level 9"));
         assertTrue(alter(AlterConfigTest.set("t", Map.of("max.message.bytes", "9MiB")))
+                .contains("needs feature level 9"));
+        assertTrue(alter(AlterConfigTest.set("t", Map.of("segment.bytes", "2147483647")))
                 .contains("needs feature level 9"));
         cluster.apply(List.of(MetadataRecord.newBuilder()
                 .setConfig(ConfigRecord.newBuilder()
@@ -156,11 +175,20 @@ class TopicDefaultsTest {
         cluster.run(
                 Features::upgrade, new Features.Upgrade(UpgradeFeaturesRequest.getDefaultInstance(), List.of(node)));
         PublishOptionsRequest hour = options("log.retention.hours", "1");
-        publish(1, hour.toBuilder().setUpgraded(true).build());
+        publish(
+                1,
+                hour.toBuilder()
+                        .putSettings("unclean.leader.election.enable", "true")
+                        .setUpgraded(true)
+                        .build());
+        alter(AlterConfigTest.ofCluster("leader.replication.throttled.rate", "5000").toBuilder()
+                .setReplace(true)
+                .build());
 
         assertEquals(
-                Map.of("retention.ms", "604800000"), cluster.image().topic("t").configs());
-        assertTrue(PublishOptions.withoutEffect(cluster.image(), hour.getSettingsMap())
+                Map.of("retention.ms", "604800000", "unclean.leader.election.enable", "false"),
+                cluster.image().topic("t").configs());
+        assertTrue(PublishOptions.withoutEffect(cluster.image(), 1)
                 .get(0)
                 .endsWith("lograft config delete --cluster log.retention.ms"));
     }
@@ -178,7 +206,7 @@ class TopicDefaultsTest {
 
         assertEquals("", alter(AlterConfigTest.set("t", Map.of("max.message.bytes", "16MiB"))));
         assertTrue(alter(AlterConfigTest.set("t", Map.of("max.message.bytes", "32MiB")))
-                .endsWith("broker 2 allows; use less, or start it with LOGRAFT_HEAP_OPTS=-Xmx513m or more"));
+                .contains("broker 2 allows; use less, or start it with LOGRAFT_HEAP_OPTS=-Xmx513m or more"));
         assertTrue(setForCluster("message.max.bytes", "17MiB").contains("broker 2"));
         assertEquals("", setForCluster("in.flight.bytes.max", "80MiB"));
         assertTrue(setForCluster("in.flight.bytes.max", "81MiB").contains("broker 2 has room for"));

@@ -82,8 +82,7 @@ public final class OptionPublisher implements MetadataWatcher, ControlHandler {
         } else {
             upgraded = false;
             settled = true;
-            warn(Stream.concat(
-                            PublishOptions.withoutEffect(image, options.getSettingsMap()).stream(), beyondHeap(image))
+            warn(Stream.concat(PublishOptions.withoutEffect(image, brokerId).stream(), beyondHeap(image))
                     .toList());
         }
     }

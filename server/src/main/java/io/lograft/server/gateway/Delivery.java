@@ -5,6 +5,7 @@ import io.lograft.base.TopicPartition;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.client.core.ConsumerCore;
 import io.lograft.client.core.Fetched;
+import io.lograft.proto.batch.BatchSizes;
 import io.lograft.proto.v1.ReceivedRecord;
 import io.lograft.proto.v1.Records;
 import java.util.ArrayDeque;
@@ -277,12 +278,22 @@ final class Delivery {
     private void charge() {
         if (heldBytes < chargedBytes) {
             gateway.fetched().release(chargedBytes - heldBytes);
-        } else if (heldBytes > chargedBytes && !gateway.fetched().take(heldBytes - chargedBytes)) {
+        } else if (heldBytes > chargedBytes
+                && !gateway.fetched().take(heldBytes - chargedBytes)
+                && !holdsOneLargePiece()) {
             chargedBytes = heldBytes;
             suspend();
             return;
         }
         chargedBytes = heldBytes;
+    }
+
+    /** Such a piece may exceed a budget that others have not used up; dropped, it would be fetched again for every response. */
+    private boolean holdsOneLargePiece() {
+        return pieces.size() == 1
+                && heldBytes > BatchSizes.BYTES_PORTABLE
+                && gateway.fetched().bytesInFlight() - heldBytes
+                        < gateway.fetched().bytesMax();
     }
 
     private void suspend() {

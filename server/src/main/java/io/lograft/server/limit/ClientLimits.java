@@ -102,9 +102,16 @@ public final class ClientLimits {
                 option.name(),
                 reached,
                 () -> "refuses " + refused + " at " + option.name() + "=" + options.get(option),
-                option.dynamic()
-                        ? "lograft config set --cluster " + option.name() + "=VALUE   ("
-                                + option.type().range() + ")"
-                        : "raise " + option.name() + ", or " + MORE_HEAP);
+                remedy(option));
+    }
+
+    private static String remedy(Option<?> option) {
+        if (option.equals(GroupOptions.MEMBERS_MAX)) {
+            return "split the group, or raise " + option.name() + " if it is below its maximum ("
+                    + option.type().range() + ")";
+        }
+        return option.name().endsWith(".bytes.max")
+                ? MORE_HEAP + ", or with a higher " + option.name() + " in its option file"
+                : "lograft config set --cluster " + option.name() + "=VALUE";
     }
 }

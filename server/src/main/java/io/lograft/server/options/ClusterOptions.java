@@ -5,10 +5,13 @@ import io.lograft.metadata.op.DefaultConfigs;
 import io.lograft.metadata.op.HeapLimits;
 import io.lograft.proto.batch.BatchSizes;
 import io.lograft.proto.internal.v1.PublishOptionsRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Cluster settings that a broker's options can set, as in Kafka's {@code server.properties}. */
 @NullMarked
@@ -22,35 +25,53 @@ public final class ClusterOptions {
     private ClusterOptions() {}
 
     private static Option<String> option(ConfigKey key) {
-        OptionType<String> type = OptionTypes.of(key.typeName(), key.type().allowed(), "", text -> {
-            String value = key.canonical(text);
-            if (key.type().problem(value) != null) {
-                throw new IllegalArgumentException("is not valid");
-            }
-            return value;
-        });
+        OptionType<String> type = OptionTypes.of(key.typeName(), key.type().allowed(), "", key::canonical);
         return Option.fixed(
                 key.name(), type, key.defaultValue(), key.description() + " Must be the same on all brokers.");
     }
 
-    private static Map<String, String> written(NodeOptions options) {
+    private static Map<String, String> valid(NodeOptions options) {
         return ALL.stream()
-                .filter(option -> options.source(option).isPresent())
+                .filter(option -> options.source(option).isPresent() && problem(options, option) == null)
                 .collect(Collectors.toMap(Option::name, options::get));
     }
 
-    static void check(NodeOptions options, List<String> problems) {
-        long wanted = Long.parseLong(written(options).getOrDefault(DefaultConfigs.MESSAGE_MAX_BYTES, "0"));
-        int allowed = options.machine().batchBytesMax();
-        if (wanted > allowed) {
-            problems.add(BatchSizes.tooLargeForHeap(DefaultConfigs.MESSAGE_MAX_BYTES, wanted, "this node", allowed));
+    private static @Nullable String problem(NodeOptions options, Option<String> option) {
+        String value = options.get(option);
+        String invalid =
+                DefaultConfigs.ofFiles().get(ALL.indexOf(option)).type().problem(value);
+        if (invalid != null) {
+            return option.name() + "=" + value + " " + invalid;
         }
+        int allowed = options.machine().batchBytesMax();
+        return option.name().equals(DefaultConfigs.MESSAGE_MAX_BYTES) && Long.parseLong(value) > allowed
+                ? BatchSizes.tooLargeForHeap(option.name(), Long.parseLong(value), "this node", allowed)
+                : null;
+    }
+
+    /** The values that cannot be honoured. */
+    static List<String> problems(NodeOptions options) {
+        List<String> problems = new ArrayList<>();
+        for (Option<String> option : ALL) {
+            String problem = problem(options, option);
+            if (problem != null) {
+                problems.add(options.source(option).map(OptionSource::where).orElse("default") + ": " + problem);
+            }
+        }
+        return problems;
+    }
+
+    /** Earlier releases ignored these options, so they do not keep a node that has data from starting. */
+    static boolean hasData(NodeOptions options) {
+        return options.dataDirs().stream()
+                .map(directory -> directory.toFile().list())
+                .anyMatch(names -> names != null && Stream.of(names).anyMatch(name -> !name.equals("lost+found")));
     }
 
     /** What the controller must know of these options. */
     public static PublishOptionsRequest published(NodeOptions options) {
         PublishOptionsRequest.Builder request = PublishOptionsRequest.newBuilder()
-                .putAllSettings(written(options))
+                .putAllSettings(valid(options))
                 .putHeapLimits(HeapLimits.BATCH_BYTES, options.machine().batchBytesMax());
         long pools = options.memory().spareHeapBytes();
         for (Option<Long> pool : LiveOptions.POOLS) {

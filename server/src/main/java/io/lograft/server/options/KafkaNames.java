@@ -1,5 +1,6 @@
 package io.lograft.server.options;
 
+import io.lograft.base.text.Quantity;
 import io.lograft.base.text.Values;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +43,8 @@ final class KafkaNames {
                     + "|offsets\\.retention\\.check.+|fetch\\.max\\.bytes|connections\\.max\\.idle\\.ms"
                     + "|.+\\.purgatory\\..+");
 
+    private static final long OFFSETS_RETENTION_MINUTES_MAX = 3_650L * 24 * 60;
+
     private final Map<String, OptionSource> written;
     private final Map<String, OptionSource> options;
     private final List<String> withoutEffect = new ArrayList<>();
@@ -81,7 +84,7 @@ final class KafkaNames {
     private boolean translate(String key, OptionSource source) {
         switch (key) {
             case "log.dir", "log.dirs" -> directories(key, source);
-            case "offsets.retention.minutes" -> set("offsets.retention.ms", source.text() + "m", source);
+            case "offsets.retention.minutes" -> offsetsRetention(key, source);
             case "controller.quorum.voters", "controller.quorum.bootstrap.servers" -> quorum(key, source);
             default -> {
                 return simple(key, source);
@@ -182,6 +185,15 @@ final class KafkaNames {
         // An equal port is left to follow client.port, which may be overridden.
         if (bound.stream().noneMatch(own -> own.port() == listener.port())) {
             set("advertised.port", Integer.toString(listener.port()), source);
+        }
+    }
+
+    private void offsetsRetention(String key, OptionSource source) {
+        long minutes = Quantity.COUNT.tryParse(source.text()).orElse(0);
+        if (minutes < 1 || minutes > OFFSETS_RETENTION_MINUTES_MAX || written.containsKey("offsets.retention.ms")) {
+            withoutEffect.add(key);
+        } else {
+            set("offsets.retention.ms", minutes + "m", source);
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A node's options, checked one by one and against each other. Immutable. */
 public final class NodeOptions {
@@ -72,7 +73,7 @@ public final class NodeOptions {
         options.checkTimes(problems);
         if (options.isBroker()) {
             problems.addAll(options.memory.problems());
-            ClusterOptions.check(options, problems);
+            problems.addAll(ClusterOptions.hasData(options) ? List.of() : ClusterOptions.problems(options));
         }
         if (!problems.isEmpty()) {
             throw new OptionsException(problems);
@@ -192,7 +193,10 @@ public final class NodeOptions {
 
     /** Names the keys of a Kafka configuration that have no effect, if there are any. */
     public Optional<String> notice() {
-        return values.notice();
+        return Stream.concat(
+                        values.notice().stream(),
+                        ClusterOptions.problems(this).stream().map(problem -> "Ignored: " + problem + "."))
+                .reduce((first, next) -> first + " " + next);
     }
 
     public MemoryPlan memory() {

@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
  * and that offsets follow one another and epochs do not fall. Takes no more memory than the largest batch or 1 MiB.
  */
 public final class SegmentWalker {
-    /** Four times what {@code max.message.bytes} may be: a longer batch is a damaged length, and gets no memory. */
+    /** More than {@code max.message.bytes} may be: a longer batch is a damaged length, and gets no memory. */
     public static final int BATCH_BYTES_MAX = BatchSizes.BYTES_MAX + BatchSizes.ENVELOPE_BYTES;
 
     private static final int READ_BYTES = 1 << 20;

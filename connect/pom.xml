@@ -13,6 +13,8 @@
   <description>Apache Kafka Connect with Lograft's defaults, a plugin installer, and migration from Kafka.</description>
 
   <properties>
+    <!-- The version that Kafka Connect uses. -->
+    <jetty.version>12.0.34</jetty.version>
     <!-- Maven Resolver, configured from the user's Maven settings. -->
     <mima.version>2.4.36</mima.version>
     <!-- deploy packages it as services/connect. -->
@@ -119,8 +121,12 @@
     <dependency>
       <groupId>org.eclipse.jetty</groupId>
       <artifactId>jetty-server</artifactId>
-      <!-- The version that Kafka Connect uses. -->
-      <version>12.0.34</version>
+      <version>${jetty.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.jetty.ee10</groupId>
+      <artifactId>jetty-ee10-servlet</artifactId>
+      <version>${jetty.version}</version>
     </dependency>
     <dependency>
       <groupId>jakarta.ws.rs</groupId>

@@ -28,6 +28,7 @@ import io.lograft.security.tls.CertifiedKey;
 import io.lograft.security.tls.TlsFiles;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.URI;
@@ -333,7 +334,7 @@ final class SecureServicesIT {
     }
 
     private static String answerToPlaintext(int port) {
-        try (Socket socket = new Socket("127.0.0.1", port)) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(5_000);
             socket.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             int first = socket.getInputStream().read();

@@ -17,7 +17,6 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.grpc.netty.ProtocolNegotiationEvent;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
 import org.apache.ratis.thirdparty.io.netty.channel.Channel;
-import org.apache.ratis.thirdparty.io.netty.channel.ChannelFutureListener;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandler;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.ByteToMessageDecoder;
@@ -116,7 +115,7 @@ final class RaftTls implements InternalProtocolNegotiator.ProtocolNegotiator {
             if (done.isSuccess()) {
                 Runnable forget = node.tls().watchClient(handler.engine().getSession(), why -> {
                     LOG.warn("The Raft port closed a connection from {}: {}", channel.remoteAddress(), why);
-                    socket.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
+                    var unusedClose = socket.close();
                 });
                 var unusedListener = channel.closeFuture().addListener(closed -> forget.run());
             }

@@ -12,6 +12,7 @@ import io.lograft.security.tls.CertifiedKey;
 import io.lograft.server.EmbeddedNode;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -204,7 +205,7 @@ class KafkaSetUpTest {
     }
 
     private static boolean answersMetadataWithoutALogin(int port) throws IOException {
-        try (Socket socket = new Socket(HOST, port)) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout((int) PATIENCE.toMillis());
             socket.getOutputStream()
                     .write(HexFormat.of().parseHex("0000000e" + "0003" + "0000" + "00000001" + "ffff" + "00000000"));

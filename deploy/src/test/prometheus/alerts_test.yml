@@ -346,17 +346,17 @@ tests:
   # LograftLimitReached
   - interval: 1m
     input_series:
-      - series: 'lograft_limit_reached{instance="a:9095",job="lograft",limit="open.files"}'
+      - series: 'lograft_limit_reached{instance="a:9095",job="lograft",limit="open_files"}'
         values: '1x20'
     promql_expr_test:
       - expr: ALERTS{alertname="LograftLimitReached",alertstate="firing"}
         eval_time: 4m
         exp_samples:
-          - labels: 'ALERTS{alertname="LograftLimitReached",alertstate="firing",severity="warning",instance="a:9095",job="lograft",limit="open.files"}'
+          - labels: 'ALERTS{alertname="LograftLimitReached",alertstate="firing",severity="warning",instance="a:9095",job="lograft",limit="open_files"}'
             value: 1
   - interval: 1m
     input_series:
-      - series: 'lograft_limit_reached{instance="a:9095",job="lograft",limit="open.files"}'
+      - series: 'lograft_limit_reached{instance="a:9095",job="lograft",limit="open_files"}'
         values: '0 1 0x20'
     alert_rule_test:
       - alertname: LograftLimitReached

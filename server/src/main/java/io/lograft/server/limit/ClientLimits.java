@@ -65,13 +65,13 @@ public final class ClientLimits {
                         grows(() -> port.refusals(ConnectionLimit.MEMORY)),
                         connections),
                 new Limit(
-                        "open.files",
+                        "open_files",
                         grows(() -> port.refusals(ConnectionLimit.FILE_DESCRIPTORS)),
                         () -> "refuses new connections at its limit of open files, with " + port.connections()
                                 + " connections",
                         "raise the limit (ulimit -n, LimitNOFILE) and restart the node"),
                 new Limit(
-                        "request.memory",
+                        "request_memory",
                         grows(() -> port.memoryRejections() - port.refusals(ConnectionLimit.MEMORY)),
                         () -> "ends requests for lack of memory; its log names the pool and the clients",
                         MORE_HEAP));

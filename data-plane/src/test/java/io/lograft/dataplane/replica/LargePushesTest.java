@@ -14,7 +14,9 @@ class LargePushesTest {
         LargePushes.Permit first = node.newPermit();
         LargePushes.Permit second = node.newPermit();
         LargePushes.Permit third = node.newPermit();
-        assertTrue(first.admits(LARGE) && first.admits(LARGE) && second.admits(LARGE));
+        assertTrue(first.admits(LARGE));
+        assertTrue(first.admits(LARGE), "a read may ask again");
+        assertTrue(second.admits(LARGE));
         assertTrue(third.admits(1 << 20));
         first.settle(LARGE);
         assertFalse(third.admits(LARGE));

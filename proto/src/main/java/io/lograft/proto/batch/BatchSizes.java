@@ -27,7 +27,7 @@ public final class BatchSizes {
     /** The error text for a setting above {@link #forMemory}. */
     public static String tooLargeForHeap(String key, long wanted, String node, long allowed) {
         // Some collectors report less than -Xmx.
-        long heapMib = (wanted * (HEAP_BYTES_PER_BYTE + 2) >> 20) + 1;
+        long heapMib = ((wanted * (HEAP_BYTES_PER_BYTE + 2)) >> 20) + 1;
         return key + "=" + wanted + " is more than the " + allowed + " bytes that the memory of " + node
                 + " allows; use less, or start it with LOGRAFT_HEAP_OPTS=-Xmx" + heapMib
                 + "m or more, and no lower MaxDirectMemorySize";

@@ -113,6 +113,11 @@ public final class WitnessedLogs implements LogStore {
     }
 
     @Override
+    public void enableJournalCopy() {
+        real.enableJournalCopy();
+    }
+
+    @Override
     public void enableJournal(int fileBytes) {
         real.enableJournal(fileBytes);
     }

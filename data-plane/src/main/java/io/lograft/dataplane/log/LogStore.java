@@ -50,6 +50,9 @@ public interface LogStore {
     /** Lets small appends share syncs through journal files of this size. Only for a cluster whose feature level allows it. */
     default void enableJournal(int fileBytes) {}
 
+    /** Keeps a second copy of the journal's start. Only once no rollback is possible to a release that would leave it stale. */
+    default void enableJournalCopy() {}
+
     /** Renames the data of a replica that metadata does not know to stray; it is deleted a day later. */
     void setAside(TopicIdPartition id);
 

@@ -13,6 +13,7 @@ public final class JournalSwitch implements MetadataWatcher {
     private final LogStore logs;
     private final int fileBytes;
     private boolean enabled;
+    private boolean copying;
 
     public JournalSwitch(LogStore logs, int fileBytes) {
         this.logs = logs;
@@ -20,6 +21,10 @@ public final class JournalSwitch implements MetadataWatcher {
     }
 
     public void begin(ClusterImage image) {
+        if (!copying && image.level().number() >= FeatureLevel.JOURNAL_COPY) {
+            copying = true;
+            logs.enableJournalCopy();
+        }
         if (!enabled && image.level().number() >= FeatureLevel.JOURNAL) {
             enabled = true;
             logs.enableJournal(fileBytes);

@@ -122,6 +122,11 @@ final class DiskSet implements LogStore {
     }
 
     @Override
+    public void enableJournalCopy() {
+        disks.forEach(LogStore::enableJournalCopy);
+    }
+
+    @Override
     public void enableJournal(int fileBytes) {
         disks.forEach(disk -> disk.enableJournal(fileBytes));
     }

@@ -22,7 +22,7 @@ import java.nio.file.Path;
 public record StoreState(Phase phase, String bootId, long checkpointSequence, String detail, JournalStart journal) {
     public static final String FILE = "store.state";
 
-    /** Exists while the journal is on, so that it can be replayed if {@link #FILE} is damaged. */
+    /** From feature level 9, exists while the journal is on, so that it can be replayed if {@link #FILE} is damaged. */
     public static final String COPY_FILE = "journal.state";
 
     /** With a journal. Releases that cannot replay one refuse this version. */
@@ -50,11 +50,14 @@ public record StoreState(Phase phase, String bootId, long checkpointSequence, St
         // The copy must never name entries that are obsolete: replaying them could undo a truncation.
         if (journal == null) {
             disk.delete(directory.resolve(COPY_FILE));
-        } else if (phase == Phase.RUNNING) {
-            WholeFile.replace(disk, directory.resolve(COPY_FILE), encode());
         }
         WholeFile.replace(disk, directory.resolve(FILE), encode());
         disk.syncDirectory(directory);
+    }
+
+    /** Durable with the directory's next sync. Once there is a copy, it must precede each {@link #write} of a new journal start. */
+    public void writeCopy(Disk disk, Path directory) throws IOException {
+        WholeFile.replace(disk, directory.resolve(COPY_FILE), encode());
     }
 
     /** Null if the directory has none: it is new. */

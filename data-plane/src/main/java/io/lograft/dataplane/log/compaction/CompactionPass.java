@@ -2,6 +2,7 @@ package io.lograft.dataplane.log.compaction;
 
 import io.lograft.base.DiskFile;
 import io.lograft.dataplane.log.disk.CorruptFileException;
+import io.lograft.dataplane.log.disk.SpaceGuard;
 import io.lograft.dataplane.log.segment.Segment;
 import io.lograft.dataplane.log.segment.SegmentHeader;
 import io.lograft.dataplane.log.segment.SegmentWalker;
@@ -27,6 +28,7 @@ final class CompactionPass implements AutoCloseable {
     private static final int SMALL_RECORD_BYTES = 48;
 
     private final CompactionPlan plan;
+    private final SpaceGuard space;
     private final KeyOffsets keys;
     private final BoundedRecords bounded = new BoundedRecords();
     private final List<List<Segment>> groups = new ArrayList<>();
@@ -50,7 +52,8 @@ final class CompactionPass implements AutoCloseable {
         DONE
     }
 
-    CompactionPass(CompactionPlan plan, long memoryBytes) {
+    CompactionPass(CompactionPlan plan, long memoryBytes, SpaceGuard space) {
+        this.space = space;
         this.plan = plan;
         this.keys = new KeyOffsets(memoryBytes, plan.scanOnly() ? 0 : plan.dirtyBytes() / SMALL_RECORD_BYTES);
         this.mappedEnd = plan.cleanedTo();
@@ -237,7 +240,7 @@ final class CompactionPass implements AutoCloseable {
 
     private long copy() throws IOException {
         if (staged == null) {
-            staged = new StagedSegment(plan.files(), groups.get(group).get(0).baseOffset());
+            staged = new StagedSegment(plan.files(), groups.get(group).get(0).baseOffset(), space);
         }
         if (walker == null) {
             open(groups.get(group).get(segment));

@@ -8,6 +8,7 @@ import io.lograft.dataplane.log.compaction.CompactionPlan.Ending;
 import io.lograft.dataplane.log.disk.CorruptFileException;
 import io.lograft.dataplane.log.disk.DiskJobs;
 import io.lograft.dataplane.log.disk.Pace;
+import io.lograft.dataplane.log.disk.SpaceGuard;
 import io.lograft.dataplane.log.segment.Segment;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -27,12 +28,14 @@ public final class DiskCleaner {
     private CleanerOptions options;
     private final DiskJobs.Outcome outcome;
     private final ArrayDeque<CompactionPlan> waiting = new ArrayDeque<>();
+    private final SpaceGuard space;
     private final Pace pace;
     private final AtomicLong removedRecords = new AtomicLong();
     private CompactionPass pass;
     private boolean stopped;
 
-    public DiskCleaner(EventLoop loop, CleanerOptions options, DiskJobs.Outcome outcome) {
+    public DiskCleaner(EventLoop loop, CleanerOptions options, DiskJobs.Outcome outcome, SpaceGuard space) {
+        this.space = space;
         this.loop = loop;
         this.options = options;
         this.outcome = outcome;
@@ -81,7 +84,7 @@ public final class DiskCleaner {
 
     private void begin() {
         if (pass == null && !waiting.isEmpty()) {
-            pass = new CompactionPass(waiting.poll(), options.memoryBytes());
+            pass = new CompactionPass(waiting.poll(), options.memoryBytes(), space);
             loop.execute(this::step);
         }
     }

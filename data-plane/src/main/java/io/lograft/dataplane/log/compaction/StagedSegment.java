@@ -1,6 +1,7 @@
 package io.lograft.dataplane.log.compaction;
 
 import io.lograft.base.DiskFile;
+import io.lograft.dataplane.log.disk.SpaceGuard;
 import io.lograft.dataplane.log.segment.LogFiles;
 import io.lograft.dataplane.log.segment.Segment;
 import io.lograft.dataplane.log.segment.SegmentHeader;
@@ -18,6 +19,7 @@ final class StagedSegment {
     private static final int BUFFER_BYTES = 256 << 10;
 
     private final LogFiles files;
+    private final SpaceGuard space;
     private final long baseOffset;
     private final SegmentHeader header;
     private final DiskFile file;
@@ -25,7 +27,8 @@ final class StagedSegment {
     private final RecordBatch view = new RecordBatch();
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
 
-    StagedSegment(LogFiles files, long baseOffset) throws IOException {
+    StagedSegment(LogFiles files, long baseOffset, SpaceGuard space) throws IOException {
+        this.space = space;
         this.files = files;
         this.baseOffset = baseOffset;
         this.header = files.newHeader();
@@ -39,7 +42,7 @@ final class StagedSegment {
             flush();
         }
         if (batch.remaining() > buffer.remaining()) {
-            file.append(new ByteBuffer[] {batch}, 1);
+            write(batch);
         } else {
             buffer.put(batch);
         }
@@ -48,9 +51,14 @@ final class StagedSegment {
     private void flush() throws IOException {
         buffer.flip();
         if (buffer.hasRemaining()) {
-            file.append(new ByteBuffer[] {buffer}, 1);
+            write(buffer);
         }
         buffer.clear();
+    }
+
+    private void write(ByteBuffer bytes) throws IOException {
+        space.checkCompactionWrite(bytes.remaining(), sizeBytes());
+        file.append(new ByteBuffer[] {bytes}, 1);
     }
 
     long sizeBytes() {

@@ -2,6 +2,7 @@ package io.lograft.dataplane.log.disk;
 
 import io.lograft.base.Disk;
 import io.lograft.base.EventLoop;
+import io.lograft.base.NoSpaceException;
 import io.lograft.dataplane.log.DiskSpace;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import org.apache.logging.log4j.Logger;
  * Knows whether the disk has room. It is full below the reserve, without the file that is given up when there is no space at all
  * ({@link SpaceReserve}), or after a write that found no space; it has room again once a little more than the reserve is free and that
  * file is back. Groups and transactions may use the reserve until it is exhausted. Owned by the disk's I/O loop; {@link #isFull},
- * {@link #isExhausted} and {@link #onAppended} are for everybody.
+ * {@link #isExhausted}, {@link #onAppended} and {@link #checkCompactionWrite} are for everybody.
  */
 public final class SpaceGuard {
     private static final Logger LOG = LogManager.getLogger(SpaceGuard.class);
@@ -23,6 +24,9 @@ public final class SpaceGuard {
 
     /** The last part of the reserve is for the metadata log, which may share the disk, and for deletions. */
     private static final long FLOOR_BYTES_MAX = 8 << 20;
+
+    /** A compacted segment up to this size, such as one of an internal topic, may use more of the reserve. */
+    private static final long SMALL_SEGMENT_BYTES = 32 << 20;
 
     private final Disk disk;
     private final Path directory;
@@ -84,6 +88,26 @@ public final class SpaceGuard {
         long left = headroomBytes.addAndGet(-bytes);
         if (left < 0 && left + bytes >= 0) {
             io.execute(this::check);
+        }
+    }
+
+    /**
+     * Refuses a write of compaction that would leave too little of the reserve to groups and transactions. A tiny segment is always
+     * allowed, because compaction may be the only way to free space.
+     *
+     * @param segmentBytes size of the new segment after the write
+     */
+    public void checkCompactionWrite(int bytes, long segmentBytes) throws NoSpaceException {
+        if (reserveBytes == 0 || segmentBytes <= floorBytes / 4) {
+            return;
+        }
+        long keptBytes = segmentBytes <= SMALL_SEGMENT_BYTES ? 2 * floorBytes : reserveBytes / 2;
+        long usable = usable();
+        if (usable >= 0 && usable - bytes < keptBytes) {
+            throw new NoSpaceException(
+                    usable + " bytes are free, and " + keptBytes
+                            + " of disk.reserve.bytes are kept for groups and transactions; free space",
+                    null);
         }
     }
 

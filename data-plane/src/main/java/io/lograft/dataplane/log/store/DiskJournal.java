@@ -32,6 +32,8 @@ final class DiskJournal implements Journal.Host {
     private @Nullable JournalStart start;
 
     private boolean closed;
+    private volatile boolean requested;
+    private volatile boolean copying;
 
     DiskJournal(
             DiskLogsOptions options,
@@ -52,7 +54,20 @@ final class DiskJournal implements Journal.Host {
         this.stalls = stalls;
     }
 
+    /** Called by the thread that calls {@link #enable}. */
+    void enableCopy() {
+        copying = true;
+        if (requested) {
+            jobs.submit("copying the journal's start in " + options.directory(), () -> {
+                if (start != null && !closed) {
+                    save(start);
+                }
+            });
+        }
+    }
+
     void enable(long salt, int fileBytes) {
+        requested = true;
         jobs.submit("starting the journal of " + options.directory(), () -> {
             if (journal == null && !closed) {
                 JournalStart first = new JournalStart(salt, 0);
@@ -118,7 +133,12 @@ final class DiskJournal implements Journal.Host {
     private void save(JournalStart next) throws IOException {
         start = next;
         StoreState state = new StoreState(StoreState.Phase.RUNNING, options.bootId(), 0, "", next);
-        reserve.using(() -> state.write(disk, options.directory()));
+        reserve.using(() -> {
+            if (copying) {
+                state.writeCopy(disk, options.directory());
+            }
+            state.write(disk, options.directory());
+        });
     }
 
     @Override

@@ -167,7 +167,7 @@ public final class DiskLogs implements LogStore {
                 threads.readers(),
                 threads.repairer(),
                 events,
-                new DiskCleaner(threads.background(), options.cleaner(), events),
+                new DiskCleaner(threads.background(), options.cleaner(), events, space),
                 new DiskScrubber(threads.background(), options.cleaner().scrubBytesPerSecond()),
                 options.producers(),
                 options.upkeepIntervalMs(),
@@ -279,6 +279,11 @@ public final class DiskLogs implements LogStore {
             unusable.remove(id);
             done.run();
         });
+    }
+
+    @Override
+    public void enableJournalCopy() {
+        context.journal().enableCopy();
     }
 
     @Override

@@ -67,6 +67,30 @@ final class CompactionTest {
         fixture.scheduler.runFor(count * LoopLogs.RETENTION_MS + 10_000);
     }
 
+    @Test
+    void leavesPartOfTheReserveAndContinuesWhenTheResultFits() {
+        fixture.stop();
+        fixture.node.restart();
+        fixture.reserveBytes = 2 << 20;
+        fixture.start();
+        LogConfig.Compaction always = new LogConfig.Compaction(0, 0, Long.MAX_VALUE, 1);
+        LogFixture.OpenLog log = open(new LogConfig(1 << 20, 10_000_000, -1, -1, 1 << 20, false, true, false, always));
+        for (int i = 0; i < 14; i++) {
+            log.appended(1, one("key-" + Math.max(1, i), "x".repeat(100_000)));
+            fixture.scheduler.runFor(100);
+        }
+        log.synced().on(() -> log.log.noteHighWatermark(log.log.endOffset()));
+        // The result would fit the disk, but leave less than its last 256 KiB.
+        fixture.disk.faults().capacity(fixture.disk.usedBytes() + 1_100_000);
+        rounds(3);
+        assertEquals(0, fixture.store.upkeep().removedRecords());
+        assertTrue(log.log.hasReserve());
+
+        fixture.disk.faults().capacity(fixture.disk.usedBytes() + 1_800_000);
+        rounds(45);
+        assertEquals(1, fixture.store.upkeep().removedRecords());
+    }
+
     /** Each log is smaller than a step, and there are many. */
     @Test
     void keepsToItsRateWhereLogsAreSmall() {

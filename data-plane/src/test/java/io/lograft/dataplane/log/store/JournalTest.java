@@ -238,6 +238,21 @@ final class JournalTest {
         }
     }
 
+    /** A release without the copy would leave it stale after a rollback. */
+    @Test
+    void writesNoCopyOfItsStartUntilTheFeatureLevelAllowsIt() throws IOException {
+        fixture = new LogFixture(1);
+        fixture.journalFileBytes = 1 << 20;
+        fixture.journalCopy = false;
+        fixture.start();
+        appendToAll(openAll(), "a");
+        assertFalse(fixture.disk.exists(LogFixture.DIRECTORY.resolve(StoreState.COPY_FILE)));
+
+        fixture.store.enableJournalCopy();
+        fixture.scheduler.runFor(500);
+        assertEquals(savedStart(), StoreState.readJournalCopy(fixture.disk, LogFixture.DIRECTORY));
+    }
+
     @Test
     void aDamagedStateFileDoesNotRevertToTheJournalOfAnEarlierRun() throws IOException {
         appendToAll(start(1, 1 << 20), "truncated");

@@ -50,6 +50,8 @@ final class LogFixture {
     /** 0 for no journal. */
     int journalFileBytes;
 
+    boolean journalCopy = true;
+
     ProducerBudget producers;
     TailCache tailCache;
     DiskLogs store;
@@ -122,6 +124,9 @@ final class LogFixture {
                     node.rng("logs"),
                     (directory, reason) -> diskFailures.add(reason));
             if (journalFileBytes > 0) {
+                if (journalCopy) {
+                    store.enableJournalCopy();
+                }
                 store.enableJournal(journalFileBytes);
             }
         } catch (IOException e) {

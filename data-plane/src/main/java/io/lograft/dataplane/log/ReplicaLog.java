@@ -151,6 +151,11 @@ public interface ReplicaLog {
     /** Restores the state of an evicted producer from the headers of its last batches in this log, oldest first. */
     default void restoreProducer(List<RecordBatch> headers) {}
 
+    /** For how long after a producer's last write its retries are recognized. */
+    default long producerExpirationMs() {
+        return Long.MAX_VALUE;
+    }
+
     /** Final flush and checkpoint; {@code done} on the loop. The log is unusable afterwards. */
     void close(Runnable done);
 

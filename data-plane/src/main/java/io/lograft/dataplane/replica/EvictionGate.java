@@ -1,6 +1,7 @@
 package io.lograft.dataplane.replica;
 
 import io.lograft.base.ErrorCode;
+import io.lograft.base.Timer;
 import io.lograft.dataplane.log.AppendResult;
 import io.lograft.dataplane.log.OffsetRange;
 import io.lograft.dataplane.log.ReplicaLog;
@@ -15,15 +16,22 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a batch that would start the state of an evicted producer, until the log has been searched for it. Kafka's producers answer a
+ * Holds a Kafka batch of an evicted producer, until the log has been searched for it. Kafka's producers answer a
  * refusal by sending the batch again under a new epoch, so only the log can tell a retry from a new batch. Only that producer waits.
  * Owned by the partition's loop.
  */
 @NullMarked
 final class EvictionGate {
     private static final int READ_BYTES = 256 << 10;
+
+    /** For how long a search that outlasted its request keeps its result for the retry. */
+    private static final long RESULT_KEPT_MS = 30_000;
+
+    /** A batch that waits, and what takes it after the search. */
+    private record Held(PendingProduce produce, boolean appendTime, Consumer<PendingProduce> next) {}
 
     private final ReplicaContext context;
     private final ReplicaLog log;
@@ -44,46 +52,77 @@ final class EvictionGate {
     }
 
     boolean isEmpty() {
-        return searches.isEmpty();
+        return searches.isEmpty() || searches.values().stream().allMatch(search -> search.waiting.isEmpty());
     }
 
     /** Ends the searches, and removes the batches that wait. */
     List<PendingProduce> drain() {
         return List.copyOf(searches.values()).stream()
                 .flatMap(search -> search.end().stream())
+                .map(Held::produce)
                 .toList();
     }
 
     void admit(PendingProduce produce) {
+        admit(produce, RecordBatch.of(produce.batch()).isLogAppendTime(), append);
+    }
+
+    /**
+     * Passes the batch to {@code next} once the log's producer state can tell whether it is a retry.
+     *
+     * @param appendTime whether an earlier attempt would have been stored with the leader's time
+     */
+    void admit(PendingProduce produce, boolean appendTime, Consumer<PendingProduce> next) {
         RecordBatch batch = RecordBatch.of(produce.batch());
         // A producer with an open transaction is never evicted, so a transactional batch without state is no retry.
         if (batch.isTransactional()) {
-            append.accept(produce);
+            next.accept(produce);
             return;
         }
         Search running = searches.isEmpty() ? null : searches.get(batch.producerId());
+        if (running != null && (!running.waiting.isEmpty() || running.isFor(batch))) {
+            running.hold(new Held(produce, appendTime, next));
+            return;
+        }
+        if (running != null && !batch.isStarting()) {
+            answer.accept(produce, running.refusal(ErrorCode.THROTTLED, "an earlier batch must be retried first"));
+            return;
+        }
         if (running != null) {
-            running.waiting.add(produce);
-            return;
+            running.end();
         }
-        OffsetRange range = batch.isStarting() ? log.producers().evictedBatches(batch.producerId()) : null;
+        OffsetRange range = batch.isSearchable() ? log.producers().evictedBatches(batch.producerId()) : null;
         if (range == null) {
-            append.accept(produce);
+            next.accept(produce);
             return;
         }
-        Search search = new Search(batch, range);
-        search.waiting.add(produce);
+        Search search = new Search(header(batch), range);
         searches.put(batch.producerId(), search);
-        search.start();
+        search.hold(new Held(produce, appendTime, next));
+        search.start(appendTime);
+    }
+
+    /** A copy, because the buffers of requests and reads are reused. */
+    private static RecordBatch header(RecordBatch batch) {
+        return RecordBatch.of(ByteBuffer.allocate(BatchLayout.RECORDS)
+                .put(0, batch.buffer(), batch.position(), BatchLayout.RECORDS)
+                .putInt(BatchLayout.LENGTH, BatchLayout.RECORDS - BatchLayout.LENGTH_OVERHEAD));
     }
 
     /** A retry has the timestamps of the original, so for a new batch with the current time only the log's tail is read. */
     private final class Search implements ReplicaLog.TimestampCallback, ReplicaLog.ReadCallback {
         private final RecordBatch wanted;
         private final OffsetRange range;
-        private final List<PendingProduce> waiting = new ArrayList<>(2);
+
+        /** Empty after a timeout. Otherwise it begins with an attempt of the wanted batch. */
+        private final List<Held> waiting = new ArrayList<>(2);
+
         private final List<RecordBatch> lastHeaders = new ArrayList<>();
+        private @Nullable Timer timer;
+        private long deadlineMs;
+        private boolean skippedStart;
         private boolean found;
+        private boolean complete;
         private boolean ended;
         private int chargedBytes;
 
@@ -92,21 +131,51 @@ final class EvictionGate {
             this.range = range;
         }
 
-        void start() {
+        boolean isFor(RecordBatch batch) {
+            return batch.producerEpoch() == wanted.producerEpoch() && batch.baseSequence() == wanted.baseSequence();
+        }
+
+        void hold(Held held) {
+            waiting.add(held);
+            if (complete) {
+                release();
+            } else if (waiting.size() == 1 || held.produce().deadlineMs() < deadlineMs) {
+                deadlineMs = held.produce().deadlineMs();
+                schedule(Math.max(0, deadlineMs - context.nowMs()), this::onDeadline);
+            }
+        }
+
+        private void schedule(long delayMs, Runnable task) {
+            if (timer != null) {
+                timer.cancel();
+            }
+            timer = context.loop().schedule(delayMs, task);
+        }
+
+        /** All batches are refused together, so that their retries arrive in order. The search continues. */
+        private void onDeadline() {
+            AppendResult refusal = refusal(ErrorCode.TIMED_OUT, "the request's timeout passed");
+            takeWaiting().forEach(held -> answer.accept(held.produce(), refusal));
+        }
+
+        void start(boolean appendTime) {
             if (!context.admissionBudget().tryTake(READ_BYTES)) {
                 onError(ErrorCode.THROTTLED, "too many searches are running");
                 return;
             }
             chargedBytes = READ_BYTES;
-            if (wanted.isLogAppendTime() || wanted.maxTimestamp() < 0) {
+            long fromMs =
+                    appendTime ? context.loop().clock().wallMs() - log.producerExpirationMs() : wanted.maxTimestamp();
+            if (fromMs < 0) {
                 readFrom(range.start());
             } else {
-                log.offsetForTimestamp(wanted.maxTimestamp(), log.endOffset(), this);
+                log.offsetForTimestamp(fromMs, log.endOffset(), this);
             }
         }
 
         @Override
         public void onOffset(long offset, long timestampMs, int leaderEpoch) {
+            skippedStart = offset > range.start();
             readFrom(offset < 0 ? Long.MAX_VALUE : Math.max(offset, range.start()));
         }
 
@@ -119,13 +188,32 @@ final class EvictionGate {
                 log.read(from, log.endOffset(), READ_BYTES, this);
                 return;
             }
-            List<PendingProduce> held = end();
+            if (found && skippedStart && !wanted.isStarting()) {
+                // Earlier batches may be retried too, so the restored state must include them.
+                skippedStart = false;
+                lastHeaders.clear();
+                readFrom(range.start());
+                return;
+            }
+            complete = true;
             if (found && log.producers().epochOf(wanted.producerId()) < 0) {
                 log.restoreProducer(lastHeaders);
-            } else {
-                append.accept(held.remove(0));
             }
-            held.forEach(EvictionGate.this::admit);
+            if (found || !waiting.isEmpty()) {
+                release();
+            } else {
+                schedule(RESULT_KEPT_MS, this::end);
+            }
+        }
+
+        private void release() {
+            List<Held> held = end();
+            // A batch that was found is admitted again, because the restored state may have been evicted at once.
+            if (!found && !held.isEmpty()) {
+                Held first = held.remove(0);
+                first.next().accept(first.produce());
+            }
+            held.forEach(other -> admit(other.produce(), other.appendTime(), other.next()));
         }
 
         @Override
@@ -145,10 +233,8 @@ final class EvictionGate {
         }
 
         private void remember(RecordBatch batch) {
-            found |= batch.producerEpoch() == wanted.producerEpoch() && batch.baseSequence() == wanted.baseSequence();
-            lastHeaders.add(RecordBatch.of(ByteBuffer.allocate(BatchLayout.RECORDS)
-                    .put(0, batch.buffer(), batch.position(), BatchLayout.RECORDS)
-                    .putInt(BatchLayout.LENGTH, BatchLayout.RECORDS - BatchLayout.LENGTH_OVERHEAD)));
+            found |= isFor(batch);
+            lastHeaders.add(header(batch));
             if (lastHeaders.size() > ProducerEntry.BATCHES) {
                 lastHeaders.remove(0);
             }
@@ -156,23 +242,36 @@ final class EvictionGate {
 
         @Override
         public void onError(ErrorCode code, String message) {
-            AppendResult refusal = AppendResult.refused(
-                    ErrorCode.THROTTLED,
+            AppendResult refusal = refusal(ErrorCode.THROTTLED, message);
+            end().forEach(held -> answer.accept(held.produce(), refusal));
+        }
+
+        AppendResult refusal(ErrorCode code, String why) {
+            return AppendResult.refused(
+                    code,
                     "the state of producer " + wanted.producerId()
-                            + " was evicted, and the log could not be searched for its batch (" + message
+                            + " was evicted, and the search of the log for its batch did not finish (" + why
                             + "); retry, and consider raising producer.state.bytes.max");
-            end().forEach(produce -> answer.accept(produce, refusal));
+        }
+
+        private List<Held> takeWaiting() {
+            List<Held> taken = new ArrayList<>(waiting);
+            waiting.clear();
+            return taken;
         }
 
         /** Returns the batches that waited; none when repeated. */
-        List<PendingProduce> end() {
+        List<Held> end() {
             if (ended) {
                 return List.of();
             }
             ended = true;
+            if (timer != null) {
+                timer.cancel();
+            }
             searches.remove(wanted.producerId());
             context.admissionBudget().release(chargedBytes);
-            return waiting;
+            return takeWaiting();
         }
     }
 }

@@ -96,7 +96,7 @@ final class LeaderAppends {
             }
         }
         if (!check.good()) {
-            refuseUnlessWritten(new PendingProduce(acks, context.nowMs() + timeoutMs, batch, reply), check, invalid);
+            onInvalid(new PendingProduce(acks, context.nowMs() + timeoutMs, batch, reply), config, check, invalid);
             return;
         }
         reply.onValidated(stored.remaining());
@@ -143,17 +143,23 @@ final class LeaderAppends {
     }
 
     /** A retry gets its original offset, even if the clock or the topic's settings would refuse the batch by now. */
+    private void onInvalid(PendingProduce produce, LogConfig config, BatchCheck check, InvalidRecords invalid) {
+        if (context.validator().fromClient(produce.batch(), Integer.MAX_VALUE).good()) {
+            evicted.admit(
+                    produce,
+                    config.timestamps().logAppendTime(),
+                    searched -> refuseUnlessWritten(searched, check, invalid));
+        } else {
+            refuse(produce.reply(), check.error(), check.message());
+        }
+    }
+
     private void refuseUnlessWritten(PendingProduce produce, BatchCheck check, InvalidRecords invalid) {
-        boolean intact = context.validator()
-                .fromClient(produce.batch(), Integer.MAX_VALUE)
-                .good();
-        AppendResult earlier = intact ? log.producers().check(RecordBatch.of(produce.batch())) : null;
+        RecordBatch batch = RecordBatch.of(produce.batch());
+        AppendResult earlier = log.producers().check(batch);
         if (earlier != null) {
             answer(produce, earlier);
-        } else if (intact
-                && (!queue.isEmpty()
-                        || !evicted.isEmpty()
-                        || gate.holds(RecordBatch.of(produce.batch()).producerId()))) {
+        } else if (!queue.isEmpty() || gate.holds(batch.producerId())) {
             refuse(produce.reply(), ErrorCode.THROTTLED, "an earlier attempt of the batch may still be queued; retry");
         } else if (invalid != null) {
             produce.reply().onInvalidRecords(invalid, context.hint(log.id()));

@@ -16,11 +16,14 @@ import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.dataplane.log.AppendResult;
 import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.ProducerStates;
+import io.lograft.dataplane.log.producer.ProducerBudget;
+import io.lograft.dataplane.log.producer.ProducerTable;
 import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.batch.BatchLayout;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.v1.ActiveProducer;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,12 +41,13 @@ class LeaderAppendsTest {
     private final StuckLogs log = new StuckLogs(ID);
     private final List<String> answers = new ArrayList<>();
     private long contactMs;
+    private ReplicaContext context;
     private LeaderAppends appends;
 
     @BeforeEach
     void lead() {
         log.takeAppends();
-        ReplicaContext context = new ReplicaContext(
+        context = new ReplicaContext(
                 OPTIONS,
                 loop,
                 log,
@@ -109,6 +113,130 @@ class LeaderAppendsTest {
         assertEquals(List.of("OUT_OF_ORDER_SEQUENCE"), answers);
     }
 
+    @Test
+    void anEvictedBatchWithRisingTimestampsIsNotWrittenTwice() {
+        evictProducer();
+        log.findByTimestamp(2);
+        produce(starting(0), CONFIG);
+        finishRead(stored(0));
+        finishRead(stored(3));
+        assertEquals(List.of("offset 0"), answers);
+    }
+
+    @Test
+    void theSearchCoversTheLastRecordOfTheLastBatch() {
+        evictProducer();
+        log.findByTimestamp(5);
+        produce(starting(3), CONFIG);
+        finishRead(stored(3));
+        assertEquals(List.of("offset 3"), answers);
+    }
+
+    @Test
+    void aRetryThatMayNotStartTheStateIsFoundAndSoIsTheBatchBeforeIt() {
+        evictProducer();
+        log.findByTimestamp(5);
+        ByteBuffer retry = threeRecords(3);
+        RecordBatch.of(retry).markSearchable();
+        produce(retry, CONFIG);
+        finishRead(stored(3));
+        finishRead(stored(0));
+        finishRead(stored(3));
+        produce(starting(0), CONFIG);
+        assertEquals(List.of("offset 3", "offset 0"), answers);
+    }
+
+    @Test
+    void aNewBatchThatMayNotStartTheStateIsRefusedAfterTheSearch() {
+        evictProducer();
+        ByteBuffer later = threeRecords(9);
+        RecordBatch.of(later).markSearchable();
+        produce(later, CONFIG);
+        assertEquals(List.of("OUT_OF_ORDER_SEQUENCE"), answers);
+    }
+
+    @Test
+    void anEvictedBatchIsAcknowledgedAlthoughTheTopicWouldRefuseItNow() {
+        LogConfig compacted = new LogConfig(1 << 20, 1_000, -1, -1, 1 << 20, false, true, false);
+        evictProducer();
+        produce(starting(6), compacted);
+        log.findByTimestamp(5);
+        produce(starting(3), compacted);
+        finishRead(stored(3));
+        assertEquals(List.of("INVALID_BATCH", "offset 3"), answers);
+    }
+
+    @Test
+    void aSlowSearchTimesOutAndKeepsItsResultForTheRetry() {
+        evictProducer();
+        List<Long> lookups = log.findByTimestamp(5);
+        produce(starting(6), CONFIG);
+        scheduler.runFor(TIMEOUT_MS);
+        assertEquals(List.of("TIMED_OUT"), answers);
+
+        finishRead(stored(3));
+        hearFromController();
+        produce(starting(6), CONFIG);
+        assertEquals(List.of("TIMED_OUT", "offset 6"), answers);
+        assertEquals(1, lookups.size());
+    }
+
+    @Test
+    void withLogAppendTimeTheSearchStartsAtTheProducerExpiration() {
+        evictProducer();
+        scheduler.runFor(StuckLogs.PRODUCER_EXPIRATION_MS);
+        List<Long> lookups = log.findByTimestamp(-1);
+        long nowMs = loop.clock().wallMs();
+        ByteBuffer batch = starting(6);
+        RecordBatch.of(batch).setLogAppendTime(nowMs);
+        EvictionGate gate = new EvictionGate(context, log, produce -> answers.add("append"), (produce, result) -> {});
+        loop.execute(() -> gate.admit(new PendingProduce(Acks.ALL, context.nowMs() + TIMEOUT_MS, batch, null)));
+        scheduler.runFor(1);
+        assertEquals(List.of("append"), answers);
+        assertEquals(nowMs - StuckLogs.PRODUCER_EXPIRATION_MS, lookups.get(0), 1);
+    }
+
+    /** Producer 5 wrote offsets 0 to 5 in two batches, and is the only evicted one of its block of IDs. */
+    private void evictProducer() {
+        ProducerTable table = new ProducerTable();
+        table.update(RecordBatch.of(stored(0)), 0);
+        table.update(RecordBatch.of(stored(3)), 0);
+        BatchBuilder other = new BatchBuilder(256, 1 << 20);
+        other.tryAppend(0, null, new byte[1], List.of());
+        table.update(RecordBatch.of(other.build(9_000, (short) 0, 0)), 1_000_000);
+        ProducerBudget budget = new ProducerBudget(ProducerBudget.ENTRY_BYTES, Long.MAX_VALUE);
+        budget.track(Path.of("data"), ID, table);
+        assertEquals(-1, table.epochOf(5));
+        log.remember(table);
+        log.growTo(6);
+        loop.execute(() -> appends.onHighWatermark(7));
+    }
+
+    private static ByteBuffer threeRecords(int sequence) {
+        BatchBuilder batch = new BatchBuilder(256, 1 << 20);
+        for (int i = 0; i < 3; i++) {
+            batch.tryAppend(1_000L + sequence + i, null, new byte[1], List.of());
+        }
+        return batch.build(5, (short) 0, sequence);
+    }
+
+    private static ByteBuffer starting(int sequence) {
+        ByteBuffer batch = threeRecords(sequence);
+        RecordBatch.of(batch).markStarting();
+        return batch;
+    }
+
+    private static ByteBuffer stored(int sequence) {
+        ByteBuffer batch = threeRecords(sequence);
+        RecordBatch.of(batch).stamp(sequence, 0);
+        return batch;
+    }
+
+    private void finishRead(ByteBuffer batch) {
+        loop.execute(() -> log.finishRead(batch));
+        scheduler.runFor(1);
+    }
+
     private record Verdict(AppendResult result) implements ProducerStates {
         @Override
         public ActiveProducer stateOf(long producerId) {
@@ -154,6 +282,10 @@ class LeaderAppendsTest {
         batch.tryAppend(0, null, new byte[10], List.of());
         ByteBuffer built =
                 batch.build(BatchLayout.NO_PRODUCER_ID, BatchLayout.NO_PRODUCER_EPOCH, BatchLayout.NO_SEQUENCE);
+        produce(built, config);
+    }
+
+    private void produce(ByteBuffer built, LogConfig config) {
         loop.execute(() -> appends.produce(Acks.ALL, 0, TIMEOUT_MS, built, config, new ProduceReply() {
             @Override
             public void onAppended(long baseOffset) {

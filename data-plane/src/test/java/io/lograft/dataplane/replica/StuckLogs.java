@@ -11,7 +11,10 @@ import io.lograft.dataplane.log.LogSize;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.log.ProducerStates;
 import io.lograft.dataplane.log.ReplicaLog;
+import io.lograft.dataplane.log.producer.ProducerTable;
+import io.lograft.proto.batch.RecordBatch;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -22,7 +25,11 @@ import java.util.UUID;
  * wants it to. Refuses what a test has no use for.
  */
 final class StuckLogs implements LogStore, ReplicaLog {
+    static final long PRODUCER_EXPIRATION_MS = 60_000;
+
     private final TopicIdPartition id;
+    private final List<Long> lookups = new ArrayList<>();
+    private long offsetByTimestamp = -1;
     private Runnable cut;
     private boolean closed;
     private long endOffset;
@@ -50,6 +57,29 @@ final class StuckLogs implements LogStore, ReplicaLog {
         ReadCallback done = read;
         read = null;
         done.onBatches(List.of(), offset);
+    }
+
+    /** The read that is under way finds this batch. */
+    void finishRead(ByteBuffer batch) {
+        ReadCallback done = Objects.requireNonNull(read, "nothing is being read");
+        read = null;
+        done.onBatches(List.of(batch), RecordBatch.of(batch).nextOffset());
+    }
+
+    /** Every lookup by timestamp finds this offset. Returns the timestamps that are looked up. */
+    List<Long> findByTimestamp(long offset) {
+        offsetByTimestamp = offset;
+        return lookups;
+    }
+
+    @Override
+    public void restoreProducer(List<RecordBatch> headers) {
+        headers.forEach(header -> ((ProducerTable) producers).update(header, 0));
+    }
+
+    @Override
+    public long producerExpirationMs() {
+        return PRODUCER_EXPIRATION_MS;
     }
 
     boolean isCutting() {
@@ -183,7 +213,8 @@ final class StuckLogs implements LogStore, ReplicaLog {
 
     @Override
     public AppendResult appendAsLeader(ByteBuffer batch, int leaderEpoch) {
-        return AppendResult.appended(endOffset, ++endOffset);
+        AppendResult verdict = producers instanceof ProducerTable table ? table.check(RecordBatch.of(batch)) : null;
+        return verdict != null ? verdict : AppendResult.appended(endOffset, ++endOffset);
     }
 
     @Override
@@ -238,7 +269,8 @@ final class StuckLogs implements LogStore, ReplicaLog {
 
     @Override
     public void offsetForTimestamp(long timestampMs, long boundOffset, TimestampCallback callback) {
-        throw unused();
+        lookups.add(timestampMs);
+        callback.onOffset(offsetByTimestamp, timestampMs, 0);
     }
 
     @Override

@@ -146,6 +146,8 @@ final class ProduceCall {
         RecordBatch batch = RecordBatch.of(bytes.duplicate());
         if (start == Start.YES) {
             batch.markStarting();
+        } else if (batch.hasProducerId()) {
+            batch.markSearchable();
         }
         batches.add(new ProduceQueue.Batch(
                 partition.id(), partition.leaderEpoch(-1), bytes, new Outcome(key, batch, start, result)));

@@ -14,6 +14,7 @@ import java.util.zip.CRC32C;
 public final class RecordBatch {
     private static final long RESUMING_BASE_OFFSET = -2;
     private static final long STARTING_BASE_OFFSET = -3;
+    private static final long SEARCHABLE_BASE_OFFSET = -4;
 
     private final CRC32C crc = new CRC32C();
     private ByteBuffer buffer;
@@ -219,6 +220,16 @@ public final class RecordBatch {
      */
     public void markStarting() {
         buffer.putLong(start + BatchLayout.BASE_OFFSET, STARTING_BASE_OFFSET);
+    }
+
+    /** Asks for the search of {@link #markStarting}, but does not let the batch start the producer's state. */
+    public void markSearchable() {
+        buffer.putLong(start + BatchLayout.BASE_OFFSET, SEARCHABLE_BASE_OFFSET);
+    }
+
+    /** Whether {@link #markSearchable} or {@link #markStarting} was called. */
+    public boolean isSearchable() {
+        return baseOffset() == SEARCHABLE_BASE_OFFSET || isStarting();
     }
 
     /** Whether {@link #markStarting} was called. */

@@ -306,7 +306,8 @@ public final class ProducerTable implements ProducerStates {
                     entry.lastSeenMs,
                     entry.batches() == 0
                             ? OffsetRange.EMPTY
-                            : new OffsetRange(entry.offset(0), entry.newestOffset() + 1)));
+                            : new OffsetRange(
+                                    entry.offset(0), entry.newestOffset() + entry.delta(entry.batches() - 1) + 1)));
         }
         keepOnly(entries.subList(count, entries.size()));
         return count;

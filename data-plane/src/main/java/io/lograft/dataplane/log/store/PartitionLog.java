@@ -432,6 +432,11 @@ final class PartitionLog
     }
 
     @Override
+    public long producerExpirationMs() {
+        return loops.context().producers().expirationMs();
+    }
+
+    @Override
     public void restoreProducer(List<RecordBatch> headers) {
         headers.forEach(header -> state.producers.update(header, loops.nowMs()));
         loops.context().producers().enforce(loops.context().readers());

@@ -103,11 +103,11 @@ public final class PartitionApi {
     }
 
     /**
-     * The current state of a group whose records the caller has just read from the offsets topic; the right to read that topic covers it.
+     * The current members of a group whose records the caller has just read from the offsets topic; the right to read that topic covers it.
      * Answers on the loop, with nothing if the group is gone or this node does not coordinate it now.
      */
     public void describeStoredGroup(String group, EventLoop loop, Consumer<Optional<GroupDescription>> reply) {
-        dataPlane.groups().describe(group, new GroupReply<>() {
+        dataPlane.groups().describeMembers(group, new GroupReply<>() {
             @Override
             public void onReply(GroupDescription found) {
                 loop.execute(() -> reply.accept(Optional.of(found)));

@@ -61,7 +61,7 @@ final class GroupRequests {
         return all;
     }
 
-    void describe(String name, GroupReply<GroupDescription> reply) {
+    void describe(String name, boolean withOffsets, GroupReply<GroupDescription> reply) {
         GroupImage group = shard.committed().group(name);
         if (!group.exists()) {
             reply.onError(ErrorCode.UNKNOWN_GROUP, GroupErrors.unknownGroup(name), LeaderHint.UNKNOWN);
@@ -88,7 +88,7 @@ final class GroupRequests {
                 group.members().all().stream()
                         .map(member -> describe(group, member))
                         .toList(),
-                offsets(name, List.of())));
+                withOffsets ? offsets(name, List.of()) : List.of()));
     }
 
     /** The image holds a shared subscription once, but a response repeats it for every member. */

@@ -262,7 +262,12 @@ public final class NodeGroups implements GroupCoordinator, ShardHost<GroupsImage
 
     @Override
     public void describe(String group, GroupReply<GroupDescription> reply) {
-        ask(group, reply, shard -> shard.requests().describe(group, reply));
+        ask(group, reply, shard -> shard.requests().describe(group, true, reply));
+    }
+
+    @Override
+    public void describeMembers(String group, GroupReply<GroupDescription> reply) {
+        ask(group, reply, shard -> shard.requests().describe(group, false, reply));
     }
 
     @Override

@@ -1,9 +1,17 @@
 package io.lograft.dataplane.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.group.TransactionRef;
+import io.lograft.dataplane.coordinator.StateRecord;
+import io.lograft.dataplane.group.image.GroupStateMachine;
+import io.lograft.dataplane.group.image.GroupsImage;
+import io.lograft.dataplane.group.image.PartitionSet;
+import io.lograft.dataplane.group.op.DeleteOffsets;
+import io.lograft.dataplane.group.op.StageOffsets;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,10 +51,43 @@ class PendingOffsetsTest {
     }
 
     @Test
+    void theyStayDroppedAfterCompactionHasRemovedTheTombstone() {
+        GroupsImage replayed = world.image();
+        DeleteOffsets deletion = new DeleteOffsets("g", PartitionSet.of(List.of(partition)), world.topics);
+        for (StateRecord record : deletion.decide(replayed, 0).records()) {
+            if (record.value() != null) {
+                replayed = new GroupStateMachine().apply(replayed, record, 0);
+            }
+        }
+        assertEquals(List.of(), List.copyOf(replayed.group("g").transactions().unstable()));
+        assertFalse(replayed.group("g").transactions().isOver(LOST));
+    }
+
+    @Test
+    void aDeletionInAnotherTransactionDoesNotDropThemYet() {
+        GroupsImage image = world.image();
+        List<StateRecord> deletion = new DeleteOffsets("g", PartitionSet.of(List.of(partition)), world.topics)
+                .decide(image, 0)
+                .records();
+        StageOffsets staging = new StageOffsets("g", new TransactionRef(8, 1), deletion);
+        for (StateRecord record : staging.decide(image, 0).records()) {
+            image = new GroupStateMachine().apply(image, record, 0);
+        }
+        assertFalse(image.group("g").transactions().pending(LOST).get(partition).getSuperseded());
+    }
+
+    @Test
     void deletingTheGroupDropsThem() {
         world.groups.delete("g", talk.answer("delete"));
         talk.heard();
         assertEquals(0, world.image().group("g").transactions().open().size());
+    }
+
+    @Test
+    void aDescriptionOfTheMembersCopiesNoOffsets() {
+        world.groups.describeMembers("g", talk.answer("members"));
+        String heard = talk.heard().toString();
+        assertTrue(heard.contains("offsets=[]"), heard);
     }
 
     private List<TopicIdPartition> unstable() {

@@ -47,6 +47,11 @@ public interface GroupCoordinator {
     /** A group with members and offsets; {@code UNKNOWN_GROUP}. */
     void describe(String group, GroupReply<GroupDescription> reply);
 
+    /** Like {@link #describe}, but the offsets may be left out. */
+    default void describeMembers(String group, GroupReply<GroupDescription> reply) {
+        describe(group, reply);
+    }
+
     /** Forgets a group without members; {@code UNKNOWN_GROUP}, {@code GROUP_NOT_EMPTY}. */
     void delete(String group, GroupReply<Void> reply);
 

@@ -149,6 +149,34 @@ public final class GroupRecords {
                         .toByteArray());
     }
 
+    /**
+     * To accompany the deletion of these offsets: marks their pending ones as superseded. The tombstones imply that, but only until
+     * compaction removes them.
+     */
+    public static List<StateRecord> supersede(String group, GroupTransactions transactions, PartitionSet deleted) {
+        List<StateRecord> records = new ArrayList<>();
+        transactions.open().forEach((producerId, open) -> {
+            if (open.offsets().keySet().stream().anyMatch(deleted::contains)) {
+                List<PendingOffset> offsets = new ArrayList<>();
+                open.offsets()
+                        .forEach((id, offset) -> offsets.add(
+                                deleted.contains(id)
+                                        ? offset.toBuilder().setSuperseded(true).build()
+                                        : offset));
+                records.add(transaction(group, new TransactionRef(producerId, open.number()), offsets));
+            }
+        });
+        return records;
+    }
+
+    public static boolean isTransaction(StateRecord record) {
+        try {
+            return GroupRecordKey.parseFrom(record.key()).getKind() == GroupRecordKind.GROUP_RECORD_KIND_TRANSACTION;
+        } catch (InvalidProtocolBufferException foreign) {
+            throw new IllegalArgumentException("not a group record", foreign);
+        }
+    }
+
     public static StateRecord noTransaction(String group, long producerId) {
         return new StateRecord(transactionKey(group, producerId), null);
     }

@@ -52,11 +52,12 @@ public final class KafkaOffsets {
                         .filter(offset -> offset.offset() >= 0)
                         .toList(),
                 budget);
-        for (GroupOffset offset : request.offsets()) {
-            if (offset.offset() < 0 && group.offsets().get(offset.id()) != null) {
-                draft.add(GroupRecords.noOffset(draft.name(), offset.id()));
-            }
-        }
+        PartitionSet deleted = PartitionSet.of(request.offsets().stream()
+                .filter(offset -> offset.offset() < 0 && group.offsets().get(offset.id()) != null)
+                .map(GroupOffset::id)
+                .toList());
+        GroupRecords.supersede(draft.name(), group.transactions(), deleted).forEach(draft::add);
+        deleted.forEach(id -> draft.add(GroupRecords.noOffset(draft.name(), id)));
         checked.records().forEach(draft::add);
         if (!group.exists()) {
             draft.put(GroupRecord.newBuilder()

@@ -11,6 +11,7 @@ import io.lograft.dataplane.group.image.GroupImage;
 import io.lograft.dataplane.group.image.GroupRecords;
 import io.lograft.dataplane.group.image.GroupsImage;
 import io.lograft.dataplane.group.image.PartitionSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -36,10 +37,10 @@ public record DeleteOffsets(String group, PartitionSet partitions, TopicCatalog 
             }
         }
         PartitionSet pending = before.transactions().unstable();
-        List<StateRecord> records = partitions.stream()
+        List<StateRecord> records = new ArrayList<>(GroupRecords.supersede(group, before.transactions(), partitions));
+        partitions.stream()
                 .filter(id -> before.offsets().get(id) != null || pending.contains(id))
-                .map(id -> GroupRecords.noOffset(group, id))
-                .toList();
+                .forEach(id -> records.add(GroupRecords.noOffset(group, id)));
         return new Decision<>(records, Outcome.DONE);
     }
 

@@ -45,10 +45,11 @@ public record StageOffsets(String group, TransactionRef transaction, List<StateR
         List<StateRecord> records = new ArrayList<>();
         for (StateRecord record : commit) {
             PendingOffset offset = GroupRecords.pending(record, order);
-            if (offset == null) {
-                records.add(record);
-            } else {
+            if (offset != null) {
                 offsets.put(GroupTransactions.partitionOf(offset), offset);
+            } else if (!GroupRecords.isTransaction(record)) {
+                // A deletion that is only pending supersedes nothing yet.
+                records.add(record);
             }
         }
         long bytes = bytes(offsets)

@@ -88,6 +88,9 @@ final class LeaderFollowers {
 
     void onDeletion(long beforeOffset) {
         deletedBelow = Math.max(deletedBelow, beforeOffset);
+        long now = context.nowMs();
+        others.values().forEach(other -> other.awaitStart(deletedBelow, now));
+        armLagTimer(now);
     }
 
     /** Whether enough followers start at this offset or later, among them all that could be elected. */
@@ -324,7 +327,15 @@ final class LeaderFollowers {
     }
 
     private boolean mustLeave(ReplicaProgress replica, long now) {
-        return replica.unfit() || replica.paused() || (isBehind(replica) && now >= leaveDeadlineMs(replica));
+        return replica.unfit() || replica.paused() || now >= dueMs(replica);
+    }
+
+    /** When it must leave unless it confirms records or a deletion; {@link Long#MAX_VALUE} if it owes neither. */
+    private long dueMs(ReplicaProgress replica) {
+        return Math.min(
+                isBehind(replica) ? leaveDeadlineMs(replica) : Long.MAX_VALUE,
+                replica.deletionDeadlineMs(
+                        context.options().silentFollowerMs(), context.options().replicaLagTimeMaxMs()));
     }
 
     /** Members have everything below the high watermark, whatever they have said so far; who may join has it too. */
@@ -351,7 +362,7 @@ final class LeaderFollowers {
         long next = Long.MAX_VALUE;
         for (ReplicaProgress other : others.values()) {
             if (isr.isInMaximal(other.brokerId())) {
-                next = isBehind(other) && !other.unfit() ? Math.min(next, leaveDeadlineMs(other)) : next;
+                next = other.unfit() ? next : Math.min(next, dueMs(other));
             } else if (other.joinableSinceMs() != ReplicaProgress.UNKNOWN) {
                 long holdsUntil = other.joinableSinceMs() + context.options().replicaLagTimeMaxMs();
                 next = holdsUntil > now ? Math.min(next, holdsUntil) : next;
@@ -471,7 +482,11 @@ final class LeaderFollowers {
 
         @Override
         public void onStartOffset(long startOffset) {
+            boolean owed = replica.owesDeletion();
             replica.onStartOffset(startOffset);
+            if (owed) {
+                replica.awaitStart(deletedBelow, context.nowMs());
+            }
         }
 
         @Override

@@ -23,6 +23,11 @@ final class ReplicaProgress {
     private boolean paused;
     private long startOffset;
 
+    /** The oldest deletion that the replica has yet to confirm; {@link #UNKNOWN} if there is none. */
+    private long owedStartOffset = UNKNOWN;
+
+    private long owedSinceMs;
+
     private long caughtUpMs;
     private long behindSinceMs;
     private long markOffset;
@@ -98,6 +103,28 @@ final class ReplicaProgress {
 
     void onStartOffset(long offset) {
         startOffset = offset;
+        if (offset >= owedStartOffset) {
+            owedStartOffset = UNKNOWN;
+        }
+    }
+
+    /** A deletion waits for the replica to start at this offset. */
+    void awaitStart(long offset, long nowMs) {
+        if (!owesDeletion() && startOffset < offset) {
+            owedStartOffset = offset;
+            owedSinceMs = nowMs;
+        }
+    }
+
+    boolean owesDeletion() {
+        return owedStartOffset != UNKNOWN;
+    }
+
+    /** When the replica must leave the ISR unless it confirms the deletion; {@link Long#MAX_VALUE} if it owes none. */
+    long deletionDeadlineMs(long silentMs, long lagTimeMaxMs) {
+        return owesDeletion()
+                ? Math.min(Math.max(heardMs(), owedSinceMs) + silentMs, owedSinceMs + lagTimeMaxMs)
+                : Long.MAX_VALUE;
     }
 
     void markUnfit() {

@@ -81,6 +81,22 @@ class LeaderFollowersTest {
         assertEquals(List.of(LEADER), proposals.last());
     }
 
+    @Test
+    void aMemberThatDoesNotConfirmADeletionLeavesAnIdlePartition() {
+        onLoop(() -> {
+            followers.start();
+            offer(SILENT, new LinkLiveness(0));
+            PushSource confirming = offer(LEAVING, FOREVER);
+            followers.onDeletion(2);
+            confirming.onStartOffset(2);
+        });
+        scheduler.runFor(OPTIONS.silentFollowerMs() + 100);
+        assertEquals(List.of(LEADER, LEAVING), proposals.last());
+        onLoop(() -> proposals.accept(6));
+        scheduler.runFor(2 * OPTIONS.replicaLagTimeMaxMs());
+        assertEquals(1, proposals.proposed.size());
+    }
+
     /** With an empty disk, or an old copy of its own. */
     @Test
     void aMemberThatComesBackWithoutWhatIsCommittedLeavesAndRejoinsOnceItHasIt() {

@@ -112,7 +112,7 @@ groups:
           severity: critical
         annotations:
           summary: "A disk of node {{ $labels.instance }} takes no more records"
-          description: "Free space is below disk.reserve.bytes. Partitions that the node leads refuse writes."
+          description: "Free space is below disk.reserve.bytes. Partitions that the node leads refuse producers."
           runbook: docs/runbooks/LograftDiskFull.md
 
       - alert: LograftDiskNearlyFull

@@ -150,7 +150,7 @@ public enum ErrorCode {
             29,
             true,
             false,
-            "the disk has less free space than disk.reserve.bytes, so writes are rejected",
+            "the disk has less free space than disk.reserve.bytes, so producers are refused",
             "free disk space or reduce topic retention; writes resume automatically"),
     STORAGE_ERROR(
             30,

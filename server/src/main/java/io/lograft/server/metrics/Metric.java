@@ -210,7 +210,7 @@ public enum Metric {
             MetricSection.STORAGE,
             GAUGE,
             "lograft_disk_reserve_bytes",
-            "Free space below which writes are rejected (disk.reserve.bytes).",
+            "Free space below which producers are refused (disk.reserve.bytes).",
             "directory"),
     DISKS_FULL(MetricSection.STORAGE, GAUGE, "lograft_disks_full", "Data directories that are full."),
     DISKS_FAILED(

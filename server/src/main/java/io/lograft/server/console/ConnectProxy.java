@@ -75,7 +75,7 @@ record ConnectProxy(ServiceProxy services, Service worker, String authorization)
     /** A user who may not read configurations gets no traces either, and an unknown plugin declares nothing. */
     private CompletableFuture<JsonElement> get(String path) {
         return services.call(worker, "GET", path, "", authorization).thenApply(answer -> {
-            if (answer.status() >= 500) {
+            if (!Set.of(200, 403, 404).contains(answer.status())) {
                 throw new LograftException(
                         ErrorCode.UNREACHABLE,
                         "the worker answered " + path + " with status " + answer.status()

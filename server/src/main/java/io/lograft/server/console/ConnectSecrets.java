@@ -21,6 +21,9 @@ final class ConnectSecrets {
     /** Fields in which a worker may quote a configuration. */
     private static final Set<String> TEXTS = Set.of("trace", "message", "errors", "value");
 
+    /** Some sources identify a partition by its connection URL. */
+    private static final Set<String> POSITIONS = Set.of("partition", "offset");
+
     private ConnectSecrets() {}
 
     /** The configurations of connectors and tasks, wherever they are in the document. */
@@ -73,6 +76,10 @@ final class ConnectSecrets {
             Map<String, JsonElement> masked = new HashMap<>();
             TEXTS.stream().filter(object::has).forEach(field -> masked.put(field, masked(object.get(field), masks)));
             masked.forEach(object::add);
+            POSITIONS.stream()
+                    .map(object::get)
+                    .forEach(position ->
+                            visit(position, fields -> fields.asMap().replaceAll((key, value) -> masked(value, masks))));
         });
     }
 

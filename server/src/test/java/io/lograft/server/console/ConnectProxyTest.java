@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,8 @@ class ConnectProxyTest {
             STATUS,
             "/connectors/a/config",
             CONFIG,
+            "/connectors/a/offsets",
+            "{'offsets':[{'partition':{'url':'jdbc:x://db/orders?password=hunter2'},'offset':{'at':['x://u:4711@db']}}]}",
             "/connectors/a/tasks",
             "[{'config':{'task.class':'JdbcTask','pin':'4711','table':'orders'}}]",
             "/connector-plugins/Jdbc/config",
@@ -41,16 +44,19 @@ class ConnectProxyTest {
     @Test
     void noSecretOfAConnectorLeavesTheNode(@TempDir Path directory) throws Exception {
         HttpServer worker = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        AtomicInteger lookupStatus = new AtomicInteger(200);
         worker.createContext("/", exchange -> {
             byte[] body = json(WORKER.get(exchange.getRequestURI().toString())).getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(200, body.length);
+            boolean lookup = exchange.getRequestURI().toString().endsWith("expand=info");
+            exchange.sendResponseHeaders(lookup ? lookupStatus.get() : 200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
         worker.start();
         String url = "http://127.0.0.1:" + worker.getAddress().getPort();
         try (ConsoleNode node = new ConsoleNode(directory, Map.of("console.connect.url", url))) {
-            for (String path : List.of("?expand=status", "?expand=info", "/a/status", "/a/config", "/a/tasks")) {
+            for (String path :
+                    List.of("?expand=status", "?expand=info", "/a/status", "/a/config", "/a/tasks", "/a/offsets")) {
                 assertMasked(node.get("/api/v1/connect/connectors" + path).body());
             }
             String validate = "PUT /api/v1/connect/connector-plugins/Jdbc/config/validate";
@@ -60,6 +66,11 @@ class ConnectProxyTest {
                     400,
                     node.send(validate, json(CONFIG).replace("4711", "********"), type)
                             .status());
+            for (int status : List.of(409, 429)) {
+                lookupStatus.set(status);
+                String body = node.get("/api/v1/connect/connectors/a/status").body();
+                assertTrue(body.contains("secrets cannot be masked"), body);
+            }
         } finally {
             worker.stop(0);
         }

@@ -78,7 +78,9 @@ public final class AclAuthorizer implements Authorizer {
         }
         return switch (kind) {
             case CREATE_TOPIC -> allows(caller, AclOperation.ACL_OPERATION_CREATE, new Resource.Cluster());
-            case DELETE_TOPIC -> allows(caller, AclOperation.ACL_OPERATION_DELETE, new Resource.Cluster());
+            case DELETE_TOPIC ->
+                allows(caller, AclOperation.ACL_OPERATION_DELETE, new Resource.Cluster())
+                        && isDeleteUndecided(caller.peer(), resource);
             case ABORT_TRANSACTION ->
                 resource instanceof Resource.Cluster
                         && allows(caller, AclOperation.ACL_OPERATION_CLUSTER_ACTION, resource);
@@ -89,6 +91,22 @@ public final class AclAuthorizer implements Authorizer {
             case INIT_PRODUCER -> mayWriteSomeTopic(caller.peer());
             default -> false;
         };
+    }
+
+    /** A denial on the topic wins over a grant on the cluster. An unknown topic ID may have one. */
+    private boolean isDeleteUndecided(Peer peer, Resource topic) {
+        ClusterImage image = images.get();
+        NamedResource named = NamedResource.of(topic, image);
+        return named != null
+                && image.security()
+                                .acls()
+                                .decide(
+                                        principals(peer),
+                                        peer.host(),
+                                        named.type(),
+                                        named.name(),
+                                        AclOperation.ACL_OPERATION_DELETE)
+                        == null;
     }
 
     private boolean mayWriteSomeTopic(Peer peer) {

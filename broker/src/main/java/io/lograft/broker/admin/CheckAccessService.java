@@ -93,19 +93,24 @@ record CheckAccessService(MetadataView view, Authorizer authorizer)
         }
     }
 
-    /** Create and Delete on the cluster cover all topics. */
+    /** Create and Delete on the cluster cover all topics, except those on which Delete is denied. */
     private CheckAccessResponse decideByAcls(
             AclTable acls, CheckAccessRequest message, List<String> principals, String host) {
         AclOperation operation = message.getOperation();
         AclResourceType type = message.getResourceType();
         NamedResource cluster = new NamedResource(AclResourceType.ACL_RESOURCE_TYPE_CLUSTER, AclTable.CLUSTER_NAME);
         CheckAccessResponse ofCluster = decideByAcls(acls, cluster, operation, principals, host);
+        if (type == cluster.type()) {
+            return ofCluster;
+        }
+        CheckAccessResponse own =
+                decideByAcls(acls, new NamedResource(type, message.getResourceName()), operation, principals, host);
+        boolean denied = own.hasAcl() && !own.getAllowed();
         boolean anyTopic = ofCluster.getAllowed()
                 && type == AclResourceType.ACL_RESOURCE_TYPE_TOPIC
-                && (operation == AclOperation.ACL_OPERATION_CREATE || operation == AclOperation.ACL_OPERATION_DELETE);
-        return anyTopic || type == cluster.type()
-                ? ofCluster
-                : decideByAcls(acls, new NamedResource(type, message.getResourceName()), operation, principals, host);
+                && (operation == AclOperation.ACL_OPERATION_CREATE
+                        || (operation == AclOperation.ACL_OPERATION_DELETE && !denied));
+        return anyTopic ? ofCluster : own;
     }
 
     private CheckAccessResponse decideByAcls(

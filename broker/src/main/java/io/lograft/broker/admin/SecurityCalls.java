@@ -5,12 +5,14 @@ import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
+import io.lograft.base.text.Values;
 import io.lograft.broker.login.Verifiers;
 import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.ControllerAccess;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Authorizer;
 import io.lograft.broker.request.Call;
+import io.lograft.broker.request.ClientCertificates;
 import io.lograft.broker.request.Handler;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Request;
@@ -45,6 +47,7 @@ import io.lograft.proto.v1.ListUsersResponse;
 import io.lograft.proto.v1.Quota;
 import io.lograft.proto.v1.User;
 import io.lograft.security.Secrets;
+import io.lograft.security.tls.CertificateNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -144,7 +147,7 @@ public final class SecurityCalls {
                 .map(Acl::getPrincipal)
                 .filter(principal -> principal.startsWith(AclTable.USER_PREFIX))
                 .map(principal -> principal.substring(AclTable.USER_PREFIX.length()));
-        impossibleUser(users)
+        impossibleUser(users, view.image(), authorizer.certificates())
                 .ifPresentOrElse(
                         error -> reply.reply(refusal.apply(error)), () -> forward.handle(message, request, reply));
     }
@@ -154,19 +157,41 @@ public final class SecurityCalls {
                 error -> AlterQuotaResponse.newBuilder().setError(error).build();
         Handler<AlterQuotaRequest, AlterQuotaResponse> forward = forward(
                 ControlRequest.Builder::setAlterQuota, answer -> AlterQuotaResponse.getDefaultInstance(), refusal);
-        impossibleUser(Stream.of(message.getEntity().getUser()).filter(user -> message.getSetCount() > 0))
+        impossibleUser(
+                        Stream.of(message.getEntity().getUser()).filter(user -> message.getSetCount() > 0),
+                        view.image(),
+                        authorizer.certificates())
                 .ifPresentOrElse(
                         error -> reply.reply(refusal.apply(error)), () -> forward.handle(message, request, reply));
     }
 
     /** Only a node knows how it names certificates. The controller refuses names that are too long. */
-    private Optional<Error> impossibleUser(Stream<String> users) {
+    static Optional<Error> impossibleUser(Stream<String> users, ClusterImage image, ClientCertificates certificates) {
         return users.distinct()
                 .filter(user -> user.length() <= AclTable.USER_LENGTH_MAX)
-                .filter(user -> !view.image().security().users().containsKey(user))
-                .flatMap(user -> authorizer.certificates().mismatch(user).stream())
-                .findFirst()
-                .map(why -> Messages.error(ErrorCode.INVALID_REQUEST, "the user " + why));
+                .filter(user -> !image.security().users().containsKey(user))
+                .flatMap(user -> certificates
+                        .mismatch(user)
+                        .map(why -> Messages.error(ErrorCode.INVALID_REQUEST, "the user " + why))
+                        .or(() -> ignoredByOldNodes(user, image))
+                        .stream())
+                .findFirst();
+    }
+
+    /** Earlier releases know a certificate only by its common name, if it has one. */
+    private static Optional<Error> ignoredByOldNodes(String user, ClusterImage image) {
+        int level = image.level().number();
+        if (image.version() == 0
+                || level >= FeatureLevel.CERTIFICATE_SUBJECTS
+                || !user.contains("CN=")
+                || CertificateNames.asSubject(user).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Messages.error(
+                ErrorCode.UNSUPPORTED_VERSION,
+                "ACLs and quotas for the subject " + Values.shown(user) + " need feature level "
+                        + FeatureLevel.CERTIFICATE_SUBJECTS + ", and the cluster is at " + level
+                        + "; once all nodes are upgraded, run: lograft feature upgrade"));
     }
 
     private void alterUser(AlterUserRequest message, Request request, CallReply<AlterUserResponse> reply) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Answers questions about certificates that are not on this node's own connections. Thread-safe.
  *
- * @param trust null on a node without TLS
+ * @param trust null on a node that takes no client certificates
  * @param hasTokens whether an identity provider names users too
  */
 public record ClientCertificates(
@@ -28,7 +28,7 @@ public record ClientCertificates(
             if (trust == null || encodedChain.length > CHAIN_BYTES_MAX) {
                 throw new CertificateException(
                         trust == null
-                                ? "this node has no TLS"
+                                ? "this node has no TLS, or its ssl.client.auth is none"
                                 : "the chain has more than " + CHAIN_BYTES_MAX + " bytes");
             }
             X509Certificate[] chain = Certificates.decodeChain(encodedChain);

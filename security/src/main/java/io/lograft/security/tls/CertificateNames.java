@@ -2,6 +2,7 @@ package io.lograft.security.tls;
 
 import io.lograft.base.text.Values;
 import java.security.cert.X509Certificate;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -17,7 +18,21 @@ import org.jspecify.annotations.Nullable;
 public record CertificateNames(@Nullable Function<String, Optional<String>> rules) {
     public static final CertificateNames WITHOUT_RULES = new CertificateNames(null);
 
-    private static final Pattern SUBJECT = Pattern.compile("(?is)(.*[,+]\\s*)?CN\\s*=.*|OU?=.*");
+    private static final Pattern SUBJECT =
+            Pattern.compile("(?is)(.*[,+/]\\s*)?CN\\s*=.*|([\\w.]+\\s*=.*[,+]\\s*)?OU?=.*");
+
+    /** Attributes that OpenSSL prints by name, and that the JDK knows by number or under another name. */
+    private static final Map<String, String> OPENSSL_KEYWORDS = Map.of(
+            "SN", "2.5.4.4",
+            "TITLE", "2.5.4.12",
+            "DESCRIPTION", "2.5.4.13",
+            "BUSINESSCATEGORY", "2.5.4.15",
+            "POSTALCODE", "2.5.4.17",
+            "NAME", "2.5.4.41",
+            "GN", "2.5.4.42",
+            "GENERATIONQUALIFIER", "2.5.4.44",
+            "PSEUDONYM", "2.5.4.65",
+            "ORGANIZATIONIDENTIFIER", "2.5.4.97");
 
     /**
      * The names of one user.
@@ -55,20 +70,33 @@ public record CertificateNames(@Nullable Function<String, Optional<String>> rule
     public Optional<String> mismatch(String name) {
         String subject = asSubject(name).map(X500Principal::getName).orElse(null);
         if (subject == null) {
-            return Optional.empty();
+            return SUBJECT.matcher(name).matches()
+                    ? Optional.of(Values.shown(name) + " is a malformed subject; write it like CN=intern,O=Example,"
+                            + " as the audit log shows it when the certificate logs in")
+                    : Optional.empty();
         }
         Optional<String> actual = rules == null ? Optional.of(subject) : rules.apply(subject);
         // Rules that rewrite subjects into other subjects may yield this name from another one.
         return actual.filter(other -> !other.equals(name)
                         && (other.equals(subject) || asSubject(other).isEmpty()))
                 .map(other -> Values.shown(name) + " matches no certificate, because one with this subject logs in as "
-                        + other + "; write that");
+                        + other + "; write that" + encodingAdvice(other));
+    }
+
+    /** A value in hex starts with its ASN.1 type, which the text of a subject does not tell. */
+    private static String encodingAdvice(String name) {
+        return name.contains("=#13")
+                ? ", with #0c for #13 if the certificate stores the value as UTF-8, as OpenSSL does;"
+                        + " the audit log shows the exact name when it logs in"
+                : "";
     }
 
     /** Empty unless the name is written like a certificate's subject. */
     public static Optional<X500Principal> asSubject(String name) {
         try {
-            return SUBJECT.matcher(name).matches() ? Optional.of(new X500Principal(name)) : Optional.empty();
+            return SUBJECT.matcher(name).matches()
+                    ? Optional.of(new X500Principal(name, OPENSSL_KEYWORDS))
+                    : Optional.empty();
         } catch (IllegalArgumentException anotherKindOfName) {
             return Optional.empty();
         }

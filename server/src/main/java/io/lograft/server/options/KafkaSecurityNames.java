@@ -11,6 +11,10 @@ import org.jspecify.annotations.NullMarked;
 /** Translates the security keys of Kafka's {@code server.properties}. Passwords stay here, because options are logged and described. */
 @NullMarked
 final class KafkaSecurityNames {
+    private static final String KEY_STORE = "ssl.keystore.location";
+    private static final String CLIENT_AUTH = "ssl.client.auth";
+    private static final String MAPPING_RULES = "ssl.principal.mapping.rules";
+
     /** Options whose values mean the same. */
     private static final Map<String, String> SAME = Map.of(
             "ssl.keystore.location", "tls.certificate",
@@ -30,7 +34,7 @@ final class KafkaSecurityNames {
     private static final Map<String, String> SATISFIED = Map.of(
             "ssl.keystore.type", "jks|pkcs12|pem",
             "ssl.truststore.type", "jks|pkcs12|pem",
-            "ssl.client.auth", "required|requested|none",
+            "ssl.client.auth", "required",
             "ssl.endpoint.identification.algorithm", "https",
             "sasl.enabled.mechanisms", "((plain|scram-sha-256|scram-sha-512|oauthbearer)[, ]*)+",
             "sasl.mechanism.inter.broker.protocol", ".*",
@@ -57,8 +61,13 @@ final class KafkaSecurityNames {
     }
 
     boolean hasTls() {
-        return written.containsKey("tls.certificate")
-                || !text("ssl.keystore.location").isEmpty();
+        return written.containsKey("tls.certificate") || !text(KEY_STORE).isEmpty();
+    }
+
+    /** A node with Kafka's key store setting has Kafka's default, because its CA may issue certificates to anyone. */
+    boolean takesClientCertificates() {
+        String clientAuth = Values.keyword(text(CLIENT_AUTH));
+        return clientAuth.isEmpty() ? text(KEY_STORE).isEmpty() : !clientAuth.equals("none");
     }
 
     private String text(String key) {
@@ -71,6 +80,13 @@ final class KafkaSecurityNames {
         String value = text(key);
         if (!hasTls() || value.isEmpty()) {
             return Result.UNKNOWN;
+        }
+        if (key.equals(CLIENT_AUTH) && Values.keyword(value).matches("none|requested")) {
+            return Result.TRANSLATED;
+        }
+        // As in Kafka, a common name must not get the rights of a password user with that name.
+        if (key.equals(KEY_STORE) && text(MAPPING_RULES).isEmpty()) {
+            set.accept(MAPPING_RULES, "DEFAULT");
         }
         String option = SAME.get(key);
         String passwordFile = PASSWORDS.get(key);

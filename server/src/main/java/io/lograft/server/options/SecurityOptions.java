@@ -64,7 +64,7 @@ public final class SecurityOptions {
                     "RULE:pattern/replacement/[L or U] or DEFAULT, separated by commas",
                     "",
                     text -> new PrincipalRules(KafkaSecurityNames.unescaped(text))),
-            "none, so a certificate has its common name and its subject",
+            "DEFAULT with ssl.keystore.location; otherwise none, so a certificate has its common name and its subject",
             "Kafka's rules that give a client certificate its only name. The first that matches the subject applies; without one, the login fails.");
     public static final Option<NodeSubject> NODE_SUBJECT = Option.fixed(
             "tls.node.subject",
@@ -236,6 +236,11 @@ public final class SecurityOptions {
 
     public static CertificateNames certificateNames(NodeOptions options) {
         return new CertificateNames(options.find(MAPPING_RULES).orElse(null));
+    }
+
+    /** Whether a certificate can log in on the client and HTTP ports. */
+    public static boolean takesClientCertificates(NodeOptions options) {
+        return options.kafkaNames().security().takesClientCertificates();
     }
 
     /** The password that Kafka's setting gives in place of one of the password files. */

@@ -88,7 +88,7 @@ public final class NodeSecurity {
     private static Authorizer authorizer(NodeOptions options, Supplier<ClusterImage> images, Tls tls) {
         ClientCertificates clients = new ClientCertificates(
                 SecurityOptions.certificateNames(options),
-                tls.trustManager(),
+                SecurityOptions.takesClientCertificates(options) ? tls.trustManager() : null,
                 options.find(SecurityOptions.JWKS_URL).isPresent());
         if (SecurityOptions.enforcesAcls(options)) {
             return new AclAuthorizer(
@@ -163,7 +163,9 @@ public final class NodeSecurity {
                 new PortTls.Callers(
                         SecurityOptions.takesPlaintext(options, listener),
                         SecurityOptions.isProxied(options, listener),
-                        SecurityOptions.certificateNames(options)),
+                        SecurityOptions.takesClientCertificates(options)
+                                ? SecurityOptions.certificateNames(options)
+                                : null),
                 clientHandshakes,
                 clock,
                 refusedConnections);

@@ -45,8 +45,11 @@ public final class PortTls {
         HTTP
     }
 
-    /** What a port takes from its callers. {@code proxied} says that plaintext comes from a proxy that has ended TLS. */
-    record Callers(boolean mayUsePlaintext, boolean proxied, CertificateNames names) {}
+    /** What a port takes from its callers. {@code proxied} says that plaintext comes from a proxy that has ended TLS. Without {@code names} it asks for no certificate. */
+    record Callers(
+            boolean mayUsePlaintext,
+            boolean proxied,
+            @Nullable CertificateNames names) {}
 
     private static final AttributeKey<Callers> CALLERS = AttributeKey.valueOf(PortTls.class, "callers");
 
@@ -98,7 +101,7 @@ public final class PortTls {
         if (kind == Kind.NODES) {
             engine.setNeedClientAuth(true);
         } else {
-            engine.setWantClientAuth(true);
+            engine.setWantClientAuth(callers.names() != null);
         }
         // Kafka's clients offer no protocol. An empty choice goes on without one.
         engine.setHandshakeApplicationProtocolSelector(
@@ -189,10 +192,11 @@ public final class PortTls {
         }
         SSLSession session = session(channel);
         X509Certificate peer = session == null ? null : Certificates.ofPeer(session);
+        CertificateNames names = callers.names();
         return new Transport(
                 String.valueOf(channel.remoteAddress()),
                 session != null || callers.proxied(),
-                peer == null ? null : callers.names().of(peer));
+                peer == null || names == null ? null : names.of(peer));
     }
 
     /** Why the port does not serve this connection; null if it does. */

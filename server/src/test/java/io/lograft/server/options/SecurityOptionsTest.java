@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.security.tls.CertificateAuthority;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +42,26 @@ class SecurityOptionsTest {
                 read(TLS + "super.users=User:CN=admin,OU=ops;a,b")
                         .find(SecurityOptions.SUPER_USERS)
                         .orElseThrow());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ssl.keystore.location=k.jks, false, CN=admin",
+        "ssl.keystore.location=k.jks ssl.client.auth=none, false, CN=admin",
+        "ssl.keystore.location=k.jks ssl.client.auth=required, true, CN=admin",
+        "ssl.keystore.location=k.jks ssl.client.auth=requested ssl.principal.mapping.rules=RULE:CN=(.*)/$1/U, true, ADMIN",
+        "tls.certificate=node.pem ssl.client.auth=NONE, false, admin",
+        "tls.certificate=node.pem, true, admin"
+    })
+    void kafkasKeyStoreBringsKafkasDefaultsForClientCertificates(String given, boolean taken, String name)
+            throws OptionsException {
+        NodeOptions options = read(given + " tls.ca=ca.pem super.users=User:admin");
+        Duration day = Duration.ofDays(1);
+        X509Certificate admin =
+                CertificateAuthority.create(day).issueClient("admin", day).certificate();
+
+        assertEquals(taken, SecurityOptions.takesClientCertificates(options));
+        assertEquals(name, SecurityOptions.certificateNames(options).of(admin).user());
     }
 
     @ParameterizedTest

@@ -182,6 +182,22 @@ class KafkaSetUpTest {
     }
 
     @Test
+    void aDenialOnTheTopicWinsOverDeleteOnTheCluster() throws Exception {
+        create("ledger");
+        admin.createAcls(List.of(new AclBinding(
+                        new ResourcePattern(ResourceType.TOPIC, "ledger", PatternType.LITERAL),
+                        new AccessControlEntry("User:janitor", "*", AclOperation.DELETE, AclPermissionType.DENY))))
+                .all()
+                .get();
+
+        try (Admin janitor = withCertificate("janitor.example")) {
+            assertInstanceOf(
+                    TopicAuthorizationException.class,
+                    failure(janitor.deleteTopics(List.of("ledger")).all()));
+        }
+    }
+
+    @Test
     void aListenerBehindAProxyTakesPlainAndNoAnonymousCaller() throws Exception {
         ScramCredentialInfo scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4_096);
         admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("shop", scram, "secret")))

@@ -14,6 +14,7 @@ import io.lograft.security.tls.Tls;
 import io.lograft.security.tls.TlsFiles;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.SslHandler;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -25,18 +26,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's clients take an alert during the handshake for a final refusal, and retry after a plain disconnect. */
 class PortTlsTest {
     private static EmbeddedChannel afterClientHello(Executor handshakes) throws SSLException {
+        return afterClientHello(handshakes, CertificateNames.WITHOUT_RULES);
+    }
+
+    private static EmbeddedChannel afterClientHello(Executor handshakes, @Nullable CertificateNames names)
+            throws SSLException {
         CertificateAuthority ca = CertificateAuthority.create(Duration.ofDays(1));
         CertifiedKey key = ca.issueNode("node", List.of("localhost"), Duration.ofDays(1));
         Tls tls = Tls.load(new TlsFiles(
                 KeyFile.ofPem("ca", ca.own().certificatePem()),
                 KeyFile.ofPem("certificate", key.certificatePem()),
                 KeyFile.ofPem("key", key.keyPem())));
-        PortTls.Callers callers = new PortTls.Callers(false, false, CertificateNames.WITHOUT_RULES);
+        PortTls.Callers callers = new PortTls.Callers(false, false, names);
         PortTls port =
                 new PortTls("port", PortTls.Kind.CLIENTS, tls, callers, handshakes, new SystemClock(), new LongAdder());
         SSLEngine client = tls.context().createSSLEngine();
@@ -47,6 +54,18 @@ class PortTlsTest {
         channel.writeInbound(Unpooled.wrappedBuffer(hello.flip()));
         channel.runPendingTasks();
         return channel;
+    }
+
+    @Test
+    void aPortWithoutNamesAsksForNoCertificate() throws SSLException {
+        assertTrue(asksForACertificate(afterClientHello(Runnable::run)));
+        assertFalse(asksForACertificate(afterClientHello(Runnable::run, null)));
+    }
+
+    private static boolean asksForACertificate(EmbeddedChannel channel) {
+        boolean asks = channel.pipeline().get(SslHandler.class).engine().getWantClientAuth();
+        channel.finishAndReleaseAll();
+        return asks;
     }
 
     @Test

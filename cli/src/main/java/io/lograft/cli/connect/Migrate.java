@@ -112,7 +112,11 @@ public final class Migrate implements Callable<Integer> {
                 Duration.ofSeconds(quietSeconds));
         Migration.Progress progress;
         try (Migration migration = ConnectRuntime.load().openMigration(options, worker.client(cluster.security()))) {
-            progress = follow(migration);
+            try {
+                progress = follow(migration);
+            } finally {
+                migration.unfinished().map(Table::printable).ifPresent(Terminal.standard()::say);
+            }
         }
         print(progress);
         if (!progress.waitingFor().isEmpty()) {

@@ -68,6 +68,7 @@ final class MigrationScenario implements AutoCloseable {
     void run() throws Exception {
         fillKafka();
         refusesASettingBeforeItCopies();
+        namesRelaxedTopicsAndRestoresDroppedOnes();
         Workspace.Running migrate = workspace.start(
                 Workspace.blocks("connect/migrate-from-kafka.md").get(0));
         eventually().until(() -> {
@@ -77,6 +78,7 @@ final class MigrationScenario implements AutoCloseable {
             return migrate.output().contains("open transaction")
                     && !Topics.read(lograft, PAYMENTS).isEmpty();
         });
+        assertEquals("delete", setting("empty", "cleanup.policy"), "relaxed when it is added again");
         waitsForAnActiveGroup(migrate);
         commit("at-start", LOG_START);
         commit("midway", 1234);
@@ -104,6 +106,11 @@ final class MigrationScenario implements AutoCloseable {
             assertTrue(blocked.process().isAlive(), blocked.output());
             return blocked.output().contains("that group at-start has not read");
         });
+        producer.beginTransaction();
+        nextTransaction(true);
+        eventually().until(() -> blocked.output().contains("open transaction"));
+        producer.abortTransaction();
+        assertEquals("compact", setting(HISTORY, "cleanup.policy"), "relaxed after a finished run");
         blocked.process().destroyForcibly().waitFor();
 
         workspace.run("./lograft connect delete " + connector);
@@ -178,6 +185,23 @@ final class MigrationScenario implements AutoCloseable {
         assertTrue(output.contains("topic " + HISTORY) && output.contains("--set"), output);
         assertFalse(workspace.run("./lograft connect list").output().contains("migrate-"));
         configure(HISTORY, Map.of("max.message.bytes", "1000"));
+    }
+
+    private void namesRelaxedTopicsAndRestoresDroppedOnes() throws Exception {
+        configure("empty", Map.of("cleanup.policy", "compact"));
+        String output = startsCopying("'empty|" + PAYMENTS + "'");
+        assertTrue(output.contains("the topics [empty, " + PAYMENTS + "] keep the settings for copying"), output);
+        assertEquals("delete", setting("empty", "cleanup.policy"));
+
+        startsCopying(PAYMENTS);
+        assertEquals("compact", setting("empty", "cleanup.policy"));
+    }
+
+    /** The first step may find a topic that is still being created. */
+    private String startsCopying(String topics) {
+        String once = "./lograft migrate --from $KAFKA --timeout 0 --topics " + topics;
+        return eventually()
+                .until(() -> workspace.start(once).expect(1).output(), output -> output.contains("without writes"));
     }
 
     private String setting(String topic, String key) throws Exception {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -33,8 +34,11 @@ public final class KafkaMigration implements Migration {
     private @Nullable SourceState previous;
     private Map<String, Long> lastLag = Map.of();
     private long unchangedSinceNs;
-    private boolean relaxed;
+    private boolean hasEarlierRun;
     private final Set<String> checked = new HashSet<>();
+
+    /** Topics whose final settings this run has applied. Those of an earlier run may be in production, and are never relaxed. */
+    private final Set<String> finished = new HashSet<>();
 
     private KafkaMigration(Options options, ConnectClient worker) {
         this.options = options;
@@ -88,6 +92,7 @@ public final class KafkaMigration implements Migration {
             throw new IOException("the worker at " + worker + " does not belong to " + target.name()
                     + "; check --url and --bootstrap-server");
         }
+        hasEarlierRun = Mirror.isAnyOn(worker);
         String sourceId = source.id();
         SourceRights rights = new SourceRights(source);
         rights.requireCompleteLists(options.topics(), options.groups());
@@ -111,8 +116,8 @@ public final class KafkaMigration implements Migration {
         List<String> waitingFor = new ArrayList<>(state.obstacles());
         ConnectorStatus status = worker.status(connector.name());
         if (status.firstError().isPresent()) {
-            // After a finished run, the final settings may have refused a late record.
-            copies.relax(topics.keySet());
+            // The final settings may have refused a late record.
+            relaxAgain(topics.keySet());
             throw new IOException(
                     "copying failed: " + Table.printable(status.firstError().get())
                             + "; fix the cause, then run: lograft connect restart " + connector.name());
@@ -120,10 +125,9 @@ public final class KafkaMigration implements Migration {
         if (!status.isAll("RUNNING") || status.tasks().isEmpty()) {
             waitingFor.add("connector " + connector.name() + " is not running yet");
         }
-        if (!relaxed && previous != null && !previous.ends().equals(state.ends())) {
+        if (previous != null && !previous.ends().equals(state.ends())) {
             // Writes may have resumed after the final settings were applied.
-            copies.relax(topics.keySet());
-            relaxed = true;
+            relaxAgain(topics.keySet());
         }
         boolean unchanged = state.equals(previous);
         if (!unchanged) {
@@ -144,6 +148,24 @@ public final class KafkaMigration implements Migration {
         return new Progress(connector.name(), lastLag, state.offsets().keySet(), waitingFor);
     }
 
+    private void relaxAgain(Set<String> topics) throws IOException, InterruptedException {
+        finished.retainAll(topics);
+        copies.relax(finished);
+        finished.clear();
+    }
+
+    @Override
+    public Optional<String> unfinished() {
+        Set<String> relaxed = copies.relaxed();
+        if (relaxed.isEmpty() && !(hasEarlierRun && checked.isEmpty())) {
+            return Optional.empty();
+        }
+        return Optional.of((relaxed.isEmpty() ? "the topics of an unfinished migration" : "the topics " + relaxed)
+                + " keep the settings for copying on Lograft: compaction, the retention of compacted topics, and the"
+                + " limits on timestamps and batch size are lifted; run this command until it is safe to switch, or set them"
+                + " with `lograft topic config set`");
+    }
+
     private List<String> finish(Mirror connector, SourceState state, Set<String> topics)
             throws IOException, InterruptedException {
         new SourceRights(source).requireCompleteLists(options.topics(), options.groups());
@@ -151,7 +173,7 @@ public final class KafkaMigration implements Migration {
         if (!obstacles.isEmpty()) {
             return obstacles;
         }
-        relaxed = false;
+        finished.addAll(copies.relaxed());
         copies.finish(topics);
         boolean unchanged = state.equals(SourceState.read(source, topics().values(), options.groups()));
         return unchanged ? List.of() : List.of("Kafka changed while the offsets were translated");

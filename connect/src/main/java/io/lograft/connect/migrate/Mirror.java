@@ -5,16 +5,21 @@ import com.google.gson.JsonObject;
 import io.lograft.cli.common.CommandFailure;
 import io.lograft.cli.connect.api.ConnectClient;
 import io.lograft.cli.connect.api.Migration;
+import io.lograft.cli.output.Table;
 import io.lograft.cli.output.Terminal;
 import io.lograft.connect.security.LoginExtension;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.apache.commons.lang3.exception.ExceptionUtils;
+import org.apache.commons.lang3.math.NumberUtils;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.connect.converters.ByteArrayConverter;
 import org.apache.kafka.connect.mirror.MirrorSourceConnector;
@@ -24,18 +29,28 @@ record Mirror(ConnectClient worker, String name) {
     /** Followed by a topic's name; the value identifies the topic on both clusters, because the connector's offsets do not. */
     private static final String TOPIC_IDS = "lograft.topic.";
 
+    /** Followed by the name of a topic that was dropped before the switch, and got its final settings only for that reason. */
+    private static final String UNFINISHED = "lograft.unfinished.";
+
+    private static final String PREFIX = "migrate-";
+    private static final String BUFFER = "producer.override.buffer.memory";
+
     /** The producer's default buffer, to which room for the largest record is added. */
     private static final int BUFFER_BYTES = 32 << 20;
 
     /** Finds the source cluster's connector. A new one gets a new name, because a deleted connector's offsets remain. */
     static Mirror of(ConnectClient worker, String sourceClusterId) throws CommandFailure {
-        String prefix = "migrate-" + sourceClusterId.replaceAll("[^\\w-]", "") + "-";
+        String prefix = PREFIX + sourceClusterId.replaceAll("[^\\w-]", "") + "-";
         return new Mirror(
                 worker,
                 worker.names().stream()
                         .filter(name -> name.startsWith(prefix))
                         .findFirst()
                         .orElse(prefix + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX)));
+    }
+
+    static boolean isAnyOn(ConnectClient worker) throws CommandFailure {
+        return worker.names().stream().anyMatch(name -> name.startsWith(PREFIX));
     }
 
     TopicPartition offsetSyncs() {
@@ -73,24 +88,50 @@ record Mirror(ConnectClient worker, String name) {
                 throw deleted(topic);
             }
             copies.matchPartitions(topic, copy);
+            if (config.remove(UNFINISHED + topic.name()) != null) {
+                copies.relax(Set.of(topic.name()));
+            }
         }
         config.put(
                 "topics",
                 topics.keySet().stream().map(topic -> topic.replace(".", "\\.")).collect(Collectors.joining(",")));
         int batchBytes = copies.batchBytesMax(topics.keySet().iterator().next());
         config.put("producer.override.max.request.size", Integer.toString(batchBytes));
-        config.putIfAbsent("producer.override.buffer.memory", Integer.toString(batchBytes + BUFFER_BYTES));
+        // The largest batch grows with the feature level and the brokers' heaps.
+        if (NumberUtils.toLong(config.get(BUFFER)) < batchBytes) {
+            config.put(BUFFER, Integer.toString(batchBytes + BUFFER_BYTES));
+        }
         if (!config.equals(current)) {
             copies.keepEveryRecord(offsetSyncs().topic());
-            worker.put(name, config);
             for (String topic :
                     current.getOrDefault("topics", "").replace("\\", "").split(",", -1)) {
                 if (!topic.isEmpty() && !topics.containsKey(topic)) {
                     Terminal.standard()
                             .say("topic " + topic
                                     + " is no longer copied; if it still has producers on Kafka, add it to --topics");
+                    if (restore(topic, copies)) {
+                        config.put(UNFINISHED + topic, "true");
+                    }
                 }
             }
+            worker.put(name, config);
+        }
+    }
+
+    /** A topic may have been dropped because it is gone or may not be read, which must not stop the others. */
+    private static boolean restore(String topic, TargetTopics copies) throws IOException, InterruptedException {
+        try {
+            return copies.restore(topic);
+        } catch (IOException failed) {
+            if (ExceptionUtils.indexOfType(failed, RetriableException.class) >= 0
+                    && ExceptionUtils.indexOfType(failed, UnknownTopicOrPartitionException.class) < 0) {
+                throw failed;
+            }
+            Terminal.standard()
+                    .say(Table.printable("topic " + topic + " may lack compaction and retention on Lograft, because its"
+                            + " settings cannot be restored (" + failed.getMessage()
+                            + "); delete it there, or set them with `lograft topic config set`"));
+            return false;
         }
     }
 

@@ -25,13 +25,13 @@ import org.apache.kafka.common.internals.Topic;
  * and MirrorMaker only logs that it may not read a topic.
  */
 record SourceRights(Cluster source) {
-    private static final Pattern NAMES = Pattern.compile("([\\w.-]|\\\\[.-]|\\|)*");
+    private static final Pattern NAMES = Pattern.compile("(?:[\\w.|-]|\\\\[.-])*+");
 
     /** Throws an {@link IOException} that names what is missing. */
     void requireCompleteLists(Pattern topics, Pattern groups) throws IOException, InterruptedException {
         Optional<Set<String>> stored = storedTopics();
-        if (stored.isPresent() || mayDescribeCluster()) {
-            Set<String> unlisted = new TreeSet<>(stored.orElse(Set.of()));
+        if (stored.isPresent()) {
+            Set<String> unlisted = new TreeSet<>(stored.get());
             unlisted.removeIf(
                     topic -> Topic.isInternal(topic) || !topics.matcher(topic).matches());
             unlisted.removeAll(
@@ -39,15 +39,29 @@ record SourceRights(Cluster source) {
             requireDescribe(unlisted);
             return;
         }
-        if (!NAMES.matcher(topics.pattern()).matches()
-                || !NAMES.matcher(groups.pattern()).matches()) {
+        boolean seesAllGroups = mayDescribeCluster();
+        requireNames(source.name(), topics, groups, seesAllGroups);
+        requireDescribe(names(topics));
+        if (!seesAllGroups) {
+            for (String group : names(groups)) {
+                source.offsets(group);
+            }
+        }
+    }
+
+    /** For a cluster that does not show its disks. Describe on the cluster lists all groups, but not all topics. */
+    static void requireNames(String cluster, Pattern topics, Pattern groups, boolean mayDescribeCluster)
+            throws IOException {
+        boolean topicsNamed = NAMES.matcher(topics.pattern()).matches();
+        if (!mayDescribeCluster
+                && !(topicsNamed && NAMES.matcher(groups.pattern()).matches())) {
             throw new IOException(
-                    source.name() + " may hide topics and groups, because the login lacks Describe on the cluster;"
+                    cluster + " may hide topics and groups, because the login lacks Describe on the cluster;"
                             + " grant that, or name them all, as in --topics 'a|b' --groups 'c|d'");
         }
-        requireDescribe(names(topics));
-        for (String group : names(groups)) {
-            source.offsets(group);
+        if (!topicsNamed) {
+            throw new IOException(cluster + " may hide topics, because it refuses DescribeLogDirs;"
+                    + " name them all, as in --topics 'a|b'");
         }
     }
 

@@ -7,16 +7,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -30,6 +33,7 @@ final class TargetTopics {
     private final Cluster source;
     private final Cluster target;
     private final Map<String, String> given;
+    private final Set<String> relaxed = new TreeSet<>();
     private int batchBytesMax;
 
     /** {@code given} are settings that replace Kafka's. */
@@ -41,6 +45,11 @@ final class TargetTopics {
 
     Cluster target() {
         return target;
+    }
+
+    /** Those of the topics checked so far that have the settings for copying. */
+    Set<String> relaxed() {
+        return new TreeSet<>(relaxed);
     }
 
     /** Creates topics that this migration has not copied to yet. Existing ones must be empty. */
@@ -67,8 +76,12 @@ final class TargetTopics {
     void check(Set<String> topics) throws IOException, InterruptedException {
         List<String> problems = new ArrayList<>();
         for (String topic : topics) {
-            Map<String, String> settings =
-                    TopicSettings.atSwitch(describe(source, topic), describe(target, topic), given);
+            Config original = describe(source, topic);
+            Config copy = describe(target, topic);
+            if (TopicSettings.isRelaxed(original, copy, given, batchBytesMax(topic))) {
+                relaxed.add(topic);
+            }
+            Map<String, String> settings = TopicSettings.atSwitch(original, copy, given);
             refusal(topic, settings).ifPresent(why -> problems.add("topic " + topic + ": " + why));
         }
         if (!problems.isEmpty()) {
@@ -120,11 +133,50 @@ final class TargetTopics {
                     TopicSettings.whileCopying(
                             describe(source, topic), describe(target, topic), given, batchBytesMax(topic)),
                     false);
+            relaxed.add(topic);
         }
+    }
+
+    /** Gives a topic that is no longer copied its final settings. False if it had them. */
+    boolean restore(String topic) throws IOException, InterruptedException {
+        boolean unfinished =
+                TopicSettings.isRelaxed(describe(source, topic), describe(target, topic), given, batchBytesMax(topic));
+        if (unfinished) {
+            finish(Set.of(topic));
+        }
+        return unfinished;
     }
 
     /** MirrorMaker would create this topic with compaction, which leaves only each partition's last sync. */
     void keepEveryRecord(String topic) throws IOException, InterruptedException {
+        try {
+            createUncompacted(topic);
+            DescribeTopicsOptions options = new DescribeTopicsOptions().includeAuthorizedOperations(true);
+            for (TopicDescription described : target.await(
+                            "describe topic " + topic,
+                            target.admin()
+                                    .describeTopics(List.of(topic), options)
+                                    .allTopicNames())
+                    .values()) {
+                Set<AclOperation> rights = described.authorizedOperations();
+                if (rights != null && !rights.containsAll(Set.of(AclOperation.READ, AclOperation.ALTER_CONFIGS))) {
+                    throw new IOException(lacksRights(topic));
+                }
+            }
+        } catch (IOException failed) {
+            if (ExceptionUtils.indexOfType(failed, AuthorizationException.class) >= 0) {
+                throw new IOException(lacksRights(topic), failed);
+            }
+            throw failed;
+        }
+    }
+
+    private String lacksRights(String syncTopic) {
+        return "the login for " + target.name() + " lacks rights on the connector's topic " + syncTopic
+                + "; grant it Create, Read and AlterConfigs on the prefix mm2-offset-syncs.";
+    }
+
+    private void createUncompacted(String topic) throws IOException, InterruptedException {
         Map<String, String> settings =
                 Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1");
         if (target.topics(topic::equals).isEmpty()) {
@@ -158,6 +210,7 @@ final class TargetTopics {
     void finish(Set<String> topics) throws IOException, InterruptedException {
         for (String topic : topics) {
             configure(topic, TopicSettings.atSwitch(describe(source, topic), describe(target, topic), given), false);
+            relaxed.remove(topic);
         }
     }
 

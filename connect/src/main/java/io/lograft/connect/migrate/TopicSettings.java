@@ -65,23 +65,33 @@ final class TopicSettings {
     static Map<String, String> whileCopying(
             Config original, Config copy, Map<String, String> given, int batchBytesMax) {
         Map<String, String> settings = atSwitch(original, copy, given);
-        String policy = settings.getOrDefault(POLICY, Objects.requireNonNullElse(value(original, POLICY), "delete"));
-        // Compaction refuses records without a key.
+        settings.putAll(relaxations(original, given));
+        settings.put(BATCH_BYTES, Integer.toString(batchBytesMax));
+        return settings;
+    }
+
+    /** Whether the copy still has the settings of {@link #whileCopying}, and its final ones differ. */
+    static boolean isRelaxed(Config original, Config copy, Map<String, String> given, int batchBytesMax) {
+        Map<String, String> last = atSwitch(original, copy, given);
+        return relaxations(original, given).entrySet().stream()
+                        .allMatch(relaxed -> relaxed.getValue().equals(value(copy, relaxed.getKey())))
+                && whileCopying(original, copy, given, batchBytesMax).entrySet().stream()
+                        .anyMatch(relaxed -> relaxed.getValue().equals(value(copy, relaxed.getKey()))
+                                && !relaxed.getValue().equals(last.getOrDefault(relaxed.getKey(), relaxed.getValue())));
+    }
+
+    private static Map<String, String> relaxations(Config original, Map<String, String> given) {
+        Map<String, String> settings =
+                new TreeMap<>(Map.of("message.timestamp.type", "CreateTime", BEFORE, UNLIMITED, AFTER, UNLIMITED));
+        String policy = given.getOrDefault(POLICY, Objects.requireNonNullElse(value(original, POLICY), "delete"));
+        // Compaction refuses records without a key. Without it the copy outgrows the original, and a size limit would
+        // delete live keys.
         if (policy.contains("compact")) {
-            settings.put(POLICY, "delete");
+            settings.putAll(Map.of(POLICY, "delete", "retention.bytes", "-1"));
             if (!policy.contains("delete")) {
-                settings.putAll(Map.of("retention.ms", "-1", "retention.bytes", "-1"));
+                settings.put("retention.ms", "-1");
             }
         }
-        settings.putAll(Map.of(
-                "message.timestamp.type",
-                "CreateTime",
-                BEFORE,
-                UNLIMITED,
-                AFTER,
-                UNLIMITED,
-                BATCH_BYTES,
-                Integer.toString(batchBytesMax)));
         return settings;
     }
 }

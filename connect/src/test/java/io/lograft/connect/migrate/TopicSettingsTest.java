@@ -2,7 +2,9 @@ package io.lograft.connect.migrate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Config;
@@ -66,6 +68,29 @@ class TopicSettingsTest {
                         compacted.get("retention.ms"),
                         compacted.get("retention.bytes")));
         assertEquals("delete", both.get("cleanup.policy"));
+        assertEquals("-1", both.get("retention.bytes"));
         assertFalse(both.containsKey("retention.ms"));
+    }
+
+    @Test
+    void aCopyIsRelaxedUntilItHasItsFinalSettings() {
+        Map<String, String> kafka = Map.of(
+                "cleanup.policy",
+                "compact,delete",
+                "retention.bytes",
+                "1000",
+                "max.message.bytes",
+                "100",
+                "message.timestamp.type",
+                "CreateTime");
+        Config original = defaults(kafka);
+        Map<String, String> copy = new HashMap<>(kafka);
+
+        copy.putAll(TopicSettings.whileCopying(original, defaults(copy), Map.of(), 999));
+        assertTrue(TopicSettings.isRelaxed(original, defaults(copy), Map.of(), 999));
+
+        copy.putAll(TopicSettings.atSwitch(original, defaults(copy), Map.of()));
+        assertFalse(TopicSettings.isRelaxed(original, defaults(copy), Map.of(), 999));
+        assertEquals("1000", copy.get("retention.bytes"));
     }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -38,6 +39,9 @@ public interface Migration extends AutoCloseable {
 
     /** Mirrors new topics and measures the lag. When everything is copied, also transfers settings and group offsets. */
     Progress step() throws IOException, CommandFailure, InterruptedException;
+
+    /** Names the topics that would be left with the settings for copying, and the remedy. Makes no request. */
+    Optional<String> unfinished();
 
     @Override
     void close();

@@ -50,6 +50,8 @@ class InternalTopicsIT {
                         new StringSerializer())) {
             member.subscribe(List.of("orders"));
             pollUntil(member, records -> !member.assignment().isEmpty());
+            // Completes the poll's offset fetch, whose outdated result committed() would reuse.
+            member.position(ORDERS);
             member.commitSync(Map.of(ORDERS, new OffsetAndMetadata(41, "note")));
             producer.initTransactions();
             producer.beginTransaction();

@@ -331,6 +331,10 @@ final class SecureServicesIT {
                 }));
 
         assertEquals(List.of("TLS alert", "closed"), answers.stream().sorted().toList());
+        // Flink would start this job itself, and serve its result on a port.
+        String refusal = assertThrows(CommandFailure.class, () -> admin.rows("ANALYZE TABLE ticks COMPUTE STATISTICS"))
+                .getMessage();
+        assertTrue(refusal.contains("not supported"), refusal);
     }
 
     private static String answerToPlaintext(int port) {

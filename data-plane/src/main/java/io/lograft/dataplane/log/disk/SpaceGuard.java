@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Knows whether the disk has room. It is full below the reserve, without the file that is given up when there is no space at all
@@ -17,6 +18,7 @@ import org.apache.logging.log4j.Logger;
  * file is back. Groups and transactions may use the reserve until it is exhausted. Owned by the disk's I/O loop; {@link #isFull},
  * {@link #isExhausted}, {@link #onAppended} and {@link #checkCompactionWrite} are for everybody.
  */
+@NullMarked
 public final class SpaceGuard {
     private static final Logger LOG = LogManager.getLogger(SpaceGuard.class);
     private static final long CHECK_MS = 1000;

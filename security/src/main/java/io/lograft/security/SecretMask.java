@@ -8,19 +8,47 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Hides the secrets of one configuration, in its values and in messages that may quote them. */
+/** Hides secrets: those of one configuration, in its values and in messages that may quote them, and those in whole files. */
 public final class SecretMask {
     public static final String MASK = "********";
 
+    private static final String REMOVED = "(removed)";
     private static final String WORDS =
-            "password|passwd|passphrase|pwd|secret|token|credential|jaas|authorization|user[._]info"
-                    + "|(?:api|access|account|private|keystore|license|ssl)[._-]?key";
-    private static final Pattern SECRET_KEY = Pattern.compile("(?i)" + WORDS + "|keyfile|[._]pass$");
+            "password|passwd|passphrase|pwd|secret|token|credential|jaas|authorization|private|user[._]info"
+                    + "|(?:api|access|account|private|keystore|license|server|ssl|stored|tls)[._-]?key";
+    private static final String KEY_WORDS = WORDS + "|keyfile|[._]pass(?![\\w.-])";
+    private static final Pattern SECRET_KEY = Pattern.compile("(?i)" + KEY_WORDS);
+
+    // The second group of each pattern is the secret. Repeated groups are possessive, so that a long value needs no
+    // stack.
+    private static final String QUOTED = "\"(?:\\\\.|[^\"\\\\\\n])*+\"";
+    private static final String CONTINUED_LINE = "((?:.*\\\\\\r?\\n)*+.*)";
+    private static final Pattern PRIVATE_KEY =
+            Pattern.compile("(?s)(-----BEGIN [A-Z ]*PRIVATE KEY-----)(.*?(?:-----END [A-Z ]*-----|\\z))");
+    private static final Pattern HEADER = Pattern.compile("(?i)(authorization\\W{1,16}(?:basic|bearer) )([^\\s,\"]+)");
+    private static final Pattern URL = Pattern.compile("(://[^/:\\s]*+:)([^/\\s]+)(?=@)");
+    private static final Pattern ORACLE_URL = Pattern.compile("(jdbc:oracle:\\w+:\\w+/)(\\S+)(?=@)");
     private static final List<Pattern> EMBEDDED = List.of(
-            Pattern.compile("(://[^/:\\s]*:)([^/\\s]+)(?=@)"),
-            Pattern.compile("(jdbc:oracle:\\w+:\\w+/)(\\S+)(?=@)"),
-            Pattern.compile("(?i)(authorization\\W{1,4}(?:basic|bearer) )([^\\s,\"]+)"),
-            Pattern.compile("(?i)((?:" + WORDS + ")s?(?:\\s*=|\"\\s*:)\\s*)(\"[^\"]*\"|'[^']*'|\\{[^}]*}|[^\\s&;]+)"));
+            PRIVATE_KEY,
+            URL,
+            ORACLE_URL,
+            HEADER,
+            Pattern.compile("(?i)((?:" + WORDS + ")s?(?:\\s*=|\"\\s*:)\\s*)(" + QUOTED
+                    + "|\"[^\"]*\"|'[^']*'|\\{[^}]*}|[^\\s&;]+)"));
+
+    /** Also takes "token: word", which would garble a connector's errors. */
+    private static final List<Pattern> IN_LOGS = List.of(
+            PRIVATE_KEY,
+            URL,
+            ORACLE_URL,
+            HEADER,
+            Pattern.compile("(?id)(jaas[._]config\\s*+[=:][ \\t]*+)" + CONTINUED_LINE),
+            Pattern.compile("(?i)((?:" + WORDS + ")s?[\"']?\\s*+[=:]\\s*+)(" + QUOTED
+                    + "|'[^'\\n]*+'|\\{[^{}\\n]*+}\\S*|\\S+)"));
+
+    /** Also takes any ".key", which in a connector's setting is mostly a record's key. */
+    private static final Pattern PROPERTY = Pattern.compile("(?im)^([ \\t\\f#!]*+(?=[\\w.-]*?(?:" + KEY_WORDS
+            + "|[._]key))[\\w.-]++[ \\t]*[=: \\t])(?d)" + CONTINUED_LINE);
 
     private final Map<String, String> masked = new TreeMap<>();
     private final List<String> secrets = new ArrayList<>();
@@ -71,11 +99,26 @@ public final class SecretMask {
         return value.contains(MASK) && !key.startsWith("transforms.");
     }
 
-    /** Masks credentials in URLs, connection strings and headers. */
+    /** Masks private keys, and credentials in URLs, connection strings and headers. */
     public static String maskEmbedded(String text) {
+        return replace(text, EMBEDDED, MASK);
+    }
+
+    /** A properties file for other people to read, without any value that may be a secret. */
+    public static String redactProperties(String text) {
+        String withoutKeys = replace(text, List.of(PRIVATE_KEY), REMOVED);
+        return redactLog(replace(withoutKeys, List.of(PROPERTY), " " + REMOVED));
+    }
+
+    /** A log for other people to read, without anything that looks like a secret. */
+    public static String redactLog(String text) {
+        return replace(text, IN_LOGS, REMOVED);
+    }
+
+    private static String replace(String text, List<Pattern> patterns, String mask) {
         String result = text;
-        for (Pattern pattern : EMBEDDED) {
-            result = pattern.matcher(result).replaceAll("$1" + MASK);
+        for (Pattern pattern : patterns) {
+            result = pattern.matcher(result).replaceAll("$1" + mask);
         }
         return result;
     }

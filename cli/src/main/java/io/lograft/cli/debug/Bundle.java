@@ -1,6 +1,7 @@
 package io.lograft.cli.debug;
 
 import io.lograft.base.real.TextFiles;
+import io.lograft.security.SecretMask;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
@@ -44,7 +45,10 @@ public final class Bundle implements AutoCloseable {
 
     /** Adds a file of options without its secrets. */
     public void addOptions(String name, Path file) throws IOException {
-        add(name, () -> Secrets.removed(onlyText(TextFiles.readConfig(file).text())));
+        add(
+                name,
+                () -> SecretMask.redactProperties(
+                        onlyText(TextFiles.readConfig(file).text())));
     }
 
     /** Adds the end of a log, without what looks like a secret. */
@@ -59,14 +63,19 @@ public final class Bundle implements AutoCloseable {
             missing.add(name + ": " + failure);
             return;
         }
-        add(name, () -> Secrets.removedFromLog(onlyText(new String(tail, StandardCharsets.UTF_8))));
+        add(name, () -> SecretMask.redactLog(onlyText(new String(tail, StandardCharsets.UTF_8))));
     }
 
     private static String onlyText(String content) throws IOException {
-        if (Secrets.isBinary(content)) {
+        if (isBinary(content)) {
             throw new IOException("not a text file; left out because it may contain secrets");
         }
         return content;
+    }
+
+    /** Whether this is a key store, a metadata snapshot or the like, whose secrets cannot be found. A crash leaves NULs in logs. */
+    private static boolean isBinary(String text) {
+        return text.chars().filter(next -> next > 0 && next < '\t').count() * 500 > text.length();
     }
 
     private void write(String name, byte[] text) throws IOException {

@@ -60,6 +60,10 @@ final class BundleTest {
                 "-----BEGIN EC PRIVATE KEY-----\nhunter2\n-----END EC PRIVATE KEY-----",
                 "login password=\"two \\\" words hunter2\";",
                 "sent Authorization: Basic hunter2",
+                "db.pwd=hunter2",
+                "apiKey: hunter2",
+                "url=jdbc:oracle:thin:u/hunter2@db",
+                "url=jdbc:sqlserver://db;password={two hunter2};a=b",
                 "url=https://alice:hunter2@example.org/",
                 "\b\1\22\5alice\32\7hunter2"
             })

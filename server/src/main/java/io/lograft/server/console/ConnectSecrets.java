@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Applies the command line's {@link SecretMask} to the JSON of Connect's REST API. Pure. */
+/** Applies {@link SecretMask} to the JSON of Connect's REST API. Pure. */
 final class ConnectSecrets {
     private static final String CLASS = "connector.class";
 

@@ -1,12 +1,8 @@
-package io.lograft.service.connect;
+package io.lograft.security;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.google.gson.Gson;
-import com.google.gson.JsonElement;
-import io.lograft.security.SecretMask;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -21,6 +17,9 @@ final class SecretMaskTest {
                 "declared=hunter2",
                 "aws.secretAccessKey=hunter2",
                 "api.key=hunter2",
+                "tls.key=hunter2",
+                "ssh.private=hunter2",
+                "scram=stored_key=hunter2",
                 "sasl.jaas.config=Plain required username=\"u\" password=\"hunter2\";",
                 "url=jdbc:postgresql://db/shop?user=u&password=hunter2&ssl=true",
                 "url=jdbc:sqlserver://db;password={hunter2};a=b",
@@ -48,22 +47,25 @@ final class SecretMaskTest {
     }
 
     @Test
-    void aTraceBecomesItsMaskedRootCause() {
-        String trace =
-                "Outer: gave up\n\tat a.B.c(B.java:1)\nCaused by: Inner: hunter2 refused\n  Detail: expired\n\t... 3 more\n";
-        JsonElement status = new Gson()
-                .toJsonTree(Map.of(
-                        "name",
-                        "a",
-                        "type",
-                        "sink",
-                        "tasks",
-                        List.of(),
-                        "connector",
-                        Map.of("state", "FAILED", "worker_id", "w", "trace", trace)));
-        SecretMask mask = new SecretMask(Map.of("password", "hunter2"), Set.of());
+    void aPrivateKeyIsHiddenUnderAnyName() {
+        String pem = "-----BEGIN PRIVATE KEY-----\nhunter2\n-----END PRIVATE KEY-----";
         assertEquals(
-                "Inner: ******** refused Detail: expired",
-                ConnectorStatus.parse(status.getAsJsonObject(), mask).error());
+                Map.of("identity", "-----BEGIN PRIVATE KEY-----********"),
+                new SecretMask(Map.of("identity", pem), Set.of()).config());
+    }
+
+    @Test
+    void anErrorAboutAPasswordStaysReadable() {
+        String error = "Invalid value for configuration db.password: must not be empty";
+        assertEquals(error, SecretMask.maskEmbedded(error));
+    }
+
+    @Test
+    void aFileLosesEveryKeyAndValuesOfAnyLength() {
+        String file = "a.key.data=" + "x \\\r\n".repeat(50_000) + "x\ndb.pass=x\nrack=a\n" + "login=password=\""
+                + "\\\" ".repeat(50_000) + "\" b\n";
+        assertEquals(
+                "a.key.data= (removed)\ndb.pass= (removed)\nrack=a\nlogin=password=(removed) b\n",
+                SecretMask.redactProperties(file));
     }
 }

@@ -14,9 +14,11 @@ import io.lograft.cli.common.PartitionRanges;
 import io.lograft.cli.completion.GroupNames;
 import io.lograft.cli.completion.TopicNames;
 import io.lograft.cli.reassign.ReassignmentReport;
-import io.lograft.cli.records.Position;
 import io.lograft.client.GroupDescription;
 import io.lograft.client.OffsetAndMetadata;
+import io.lograft.diagnostics.reset.OffsetMove;
+import io.lograft.diagnostics.reset.ResetPlan;
+import io.lograft.diagnostics.reset.ResetTarget;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.ExitCode;
 import io.lograft.service.command.Terminal;
@@ -107,13 +109,13 @@ public final class GroupReset implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Position to = position();
+        ResetTarget to = resetTarget();
         Terminal terminal = Terminal.standard();
         try (Connection connection = Connection.open(target.resolved(), terminal)) {
             Map<TopicPartition, OffsetAndMetadata> committed = committed(connection, terminal);
             Collection<TopicPartition> partitions = partitions(connection, committed);
-            MovePlan plan = new MovePlan(connection.admin(), committed);
-            List<OffsetMove> moves = to == null ? plan.shifted(place.shift, partitions) : plan.to(to, partitions);
+            List<OffsetMove> moves =
+                    ResetPlan.of(connection.admin(), committed, partitions, to).join();
             if (!dryRun.isSet()) {
                 connection.admin().alterGroupOffsets(name, offsets(moves)).join();
             }
@@ -126,25 +128,24 @@ public final class GroupReset implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    /** Null for a shift. */
-    private Position position() {
+    private ResetTarget resetTarget() {
         if (place.shift != null) {
-            return null;
+            return ResetTarget.shift(place.shift);
         }
         if (place.offset != null) {
             if (place.offset < 0) {
                 throw usage("--to-offset must be 0 or more, got " + place.offset + "; use --shift-by to move backward");
             }
-            return new Position(Position.Kind.OFFSET, place.offset);
+            return ResetTarget.offset(place.offset);
         }
         if (place.time != null) {
             try {
-                return new Position(Position.Kind.TIME, Timestamps.parse(place.time, new SystemClock().wallMs()));
+                return ResetTarget.time(Timestamps.parse(place.time, new SystemClock().wallMs()));
             } catch (IllegalArgumentException malformed) {
                 throw usage("--to-datetime: " + malformed.getMessage());
             }
         }
-        return place.earliest ? Position.BEGINNING : Position.END;
+        return place.earliest ? ResetTarget.EARLIEST : ResetTarget.LATEST;
     }
 
     private ParameterException usage(String message) {

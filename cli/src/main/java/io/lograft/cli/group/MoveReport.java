@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.lograft.cli.common.PartitionRanges;
 import io.lograft.cli.output.Json;
 import io.lograft.cli.output.Table;
+import io.lograft.diagnostics.reset.OffsetMove;
 import io.lograft.service.command.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;

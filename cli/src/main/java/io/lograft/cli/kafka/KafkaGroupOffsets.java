@@ -10,14 +10,14 @@ import io.lograft.base.text.Timestamps;
 import io.lograft.base.text.Values;
 import io.lograft.cli.common.Connection;
 import io.lograft.cli.common.PartitionName;
-import io.lograft.cli.group.MovePlan;
 import io.lograft.cli.group.MoveReport;
-import io.lograft.cli.group.OffsetMove;
 import io.lograft.cli.group.OffsetsFile;
-import io.lograft.cli.records.Position;
 import io.lograft.client.Admin;
 import io.lograft.client.GroupSummary;
 import io.lograft.client.OffsetAndMetadata;
+import io.lograft.diagnostics.reset.OffsetMove;
+import io.lograft.diagnostics.reset.ResetPlan;
+import io.lograft.diagnostics.reset.ResetTarget;
 import io.lograft.service.command.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -148,7 +148,7 @@ final class KafkaGroupOffsets {
             if (file.of(group).isEmpty()) {
                 terminal.say("WARN: " + path + " has no offsets for group '" + group + "', which is left unchanged");
             } else {
-                moves.put(group, new MovePlan(admin, Map.of()).to(file.of(group)));
+                moves.put(group, ResetPlan.of(admin, file.of(group)).join());
             }
         }
         if (moves.isEmpty() && !file.groups().isEmpty()) {
@@ -167,33 +167,39 @@ final class KafkaGroupOffsets {
     }
 
     private List<OffsetMove> moves(Map<TopicPartition, OffsetAndMetadata> committed) throws Exception {
-        MovePlan plan = new MovePlan(admin, committed);
-        List<OffsetMove> moves = new ArrayList<>();
-
         String how = flags.action(
                 "to-earliest", "to-latest", "to-current", "to-offset", "to-datetime", "by-duration", "shift-by");
         Collection<TopicPartition> partitions = partitions(committed.keySet());
         if (!how.equals("to-current") && !how.equals("shift-by")) {
-            return plan.to(place(how), partitions);
+            return ResetPlan.of(admin, committed, partitions, place(how)).join();
         }
         List<TopicPartition> read =
                 partitions.stream().filter(committed::containsKey).toList();
         List<TopicPartition> unread =
                 partitions.stream().filter(each -> !committed.containsKey(each)).toList();
         Long shift = flags.number("shift-by", Long.MIN_VALUE);
-        moves.addAll(read.isEmpty() ? List.of() : plan.shifted(shift == null ? 0 : shift, read));
-        moves.addAll(unread.isEmpty() ? List.of() : plan.to(Position.END, unread));
+        ResetTarget shifted = ResetTarget.shift(shift == null ? 0 : shift);
+        List<OffsetMove> moves = new ArrayList<>();
+        moves.addAll(
+                read.isEmpty()
+                        ? List.of()
+                        : ResetPlan.of(admin, committed, read, shifted).join());
+        moves.addAll(
+                unread.isEmpty()
+                        ? List.of()
+                        : ResetPlan.of(admin, committed, unread, ResetTarget.LATEST)
+                                .join());
         return moves;
     }
 
-    private Position place(String how) {
+    private ResetTarget place(String how) {
         long nowMs = new SystemClock().wallMs();
         return switch (how) {
-            case "to-earliest" -> Position.BEGINNING;
-            case "to-latest" -> Position.END;
-            case "to-offset" -> new Position(Position.Kind.OFFSET, flags.number(how, 0));
-            case "to-datetime" -> new Position(Position.Kind.TIME, Timestamps.parse(flags.get(how), nowMs));
-            default -> new Position(Position.Kind.TIME, Math.max(0, nowMs - periodMs(flags.get(how))));
+            case "to-earliest" -> ResetTarget.EARLIEST;
+            case "to-latest" -> ResetTarget.LATEST;
+            case "to-offset" -> ResetTarget.offset(flags.number(how, 0));
+            case "to-datetime" -> ResetTarget.time(Timestamps.parse(flags.get(how), nowMs));
+            default -> ResetTarget.time(Math.max(0, nowMs - periodMs(flags.get(how))));
         };
     }
 

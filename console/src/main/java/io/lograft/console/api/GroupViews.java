@@ -1,16 +1,16 @@
 package io.lograft.console.api;
 
-import io.lograft.base.ErrorCode;
-import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
 import io.lograft.client.Admin;
 import io.lograft.client.GroupDescription;
 import io.lograft.client.GroupMemberDescription;
 import io.lograft.client.GroupSummary;
 import io.lograft.client.OffsetAndMetadata;
-import io.lograft.client.OffsetAndTimestamp;
 import io.lograft.diagnostics.lag.GroupPartition;
 import io.lograft.diagnostics.lag.GroupPositions;
+import io.lograft.diagnostics.reset.OffsetMove;
+import io.lograft.diagnostics.reset.ResetPlan;
+import io.lograft.diagnostics.reset.ResetTarget;
 import io.lograft.proto.v1.CommitOffsetsRequest;
 import io.lograft.proto.v1.GroupOffset;
 import java.util.Comparator;
@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The responses about consumer groups. The component names are the fields of the JSON. */
@@ -129,42 +128,25 @@ final class GroupViews {
     /** Changes nothing. */
     static CompletableFuture<Preview> previewReset(Admin admin, Query query) {
         String to = query.only("name", "topic", "to", "at").choice("to", "earliest", "latest", "time", "offset");
-        long at = to.equals("time") || to.equals("offset") ? query.number("at", 0, Long.MAX_VALUE) : 0;
+        ResetTarget target = switch (to) {
+            case "earliest" -> ResetTarget.EARLIEST;
+            case "latest" -> ResetTarget.LATEST;
+            case "time" -> ResetTarget.time(query.number("at", 0, Long.MAX_VALUE));
+            default -> ResetTarget.offset(query.number("at", 0, Long.MAX_VALUE));
+        };
         String topic = query.optional("topic");
-        return positions(admin, query.required("name")).thenCompose(all -> {
-            List<GroupPartition> chosen = all.stream()
-                    .filter(each -> topic.isEmpty() || each.partition().topic().equals(topic))
-                    .toList();
-            CompletableFuture<Map<TopicPartition, OffsetAndTimestamp>> times = to.equals("time") && !chosen.isEmpty()
-                    ? admin.offsetsForTimes(
-                            chosen.stream().collect(Collectors.toMap(GroupPartition::partition, each -> at)))
-                    : CompletableFuture.completedFuture(Map.of());
-            return times.thenApply(found -> new Preview(chosen.stream()
-                    .map(each -> {
-                        OffsetAndTimestamp first = found.get(each.partition());
-                        return move(
-                                each,
-                                to.equals("earliest") || to.equals("offset")
-                                        ? at
-                                        : first == null ? Long.MAX_VALUE : first.offset());
-                    })
-                    .toList()));
-        });
+        return positions(admin, query.required("name"))
+                .thenApply(all -> all.stream()
+                        .filter(each ->
+                                topic.isEmpty() || each.partition().topic().equals(topic))
+                        .toList())
+                .thenCompose(chosen -> ResetPlan.of(admin, chosen, target))
+                .thenApply(moves ->
+                        new Preview(moves.stream().map(GroupViews::move).toList()));
     }
 
-    private static Move move(GroupPartition position, long wanted) {
-        Long end = position.logEnd();
-        if (end == null) {
-            throw new LograftException(
-                    ErrorCode.NO_LEADER, position.partition() + " has no leader; reset the group once it has one");
-        }
-        long offset = Math.max(position.logStart(), Math.min(end, wanted));
-        return new Move(
-                position.partition().topic(),
-                position.partition().partition(),
-                position.committed(),
-                offset,
-                end - offset);
+    private static Move move(OffsetMove move) {
+        return new Move(move.partition().topic(), move.partition().partition(), move.from(), move.to(), move.lag());
     }
 
     static CompletableFuture<Map<String, Integer>> setOffsets(Admin admin, String body) {

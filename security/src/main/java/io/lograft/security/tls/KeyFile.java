@@ -2,6 +2,7 @@ package io.lograft.security.tls;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.real.TextFiles;
 import io.lograft.base.text.Values;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -149,6 +150,23 @@ public final class KeyFile {
                     failed);
         }
         throw invalid("has no private key; give a PEM file with BEGIN PRIVATE KEY, or a PKCS#12 file", null);
+    }
+
+    /**
+     * The password in the file that a setting names.
+     *
+     * @throws LograftException {@link ErrorCode#INVALID_CONFIG} if the file cannot be read
+     */
+    public static String readPassword(String setting, Path file) {
+        try {
+            return TextFiles.readPassword(file);
+        } catch (IOException failed) {
+            throw new LograftException(
+                    ErrorCode.INVALID_CONFIG,
+                    setting + "=" + file + " cannot be read as text ("
+                            + failed.getClass().getSimpleName() + "); check the path and its permissions",
+                    failed);
+        }
     }
 
     private static PrivateKey pkcs8(byte[] encoded) throws GeneralSecurityException {

@@ -1,43 +1,27 @@
 package io.lograft.server.security;
 
-import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
-import io.lograft.base.real.TextFiles;
-import io.lograft.security.tls.Certificates;
 import io.lograft.security.tls.KeyFile;
 import io.lograft.security.tls.Tls;
 import io.lograft.security.tls.TlsFiles;
+import io.lograft.security.tls.TlsReloader;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.Option;
 import io.lograft.server.options.SecurityOptions;
-import io.netty.util.concurrent.DefaultThreadFactory;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 
-/** Loads a node's TLS files, and reloads them when they change. */
+/** The TLS files that a node's options name, for the node and for single listeners. */
 final class NodeCertificates {
-    private static final Logger LOG = LogManager.getLogger(NodeCertificates.class);
-    private static final long CHECK_INTERVAL_MS = 1_000;
-
     private final Tls tls;
     private final Map<String, Tls> ofListeners = new TreeMap<>();
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("tls-reload", true));
-    private String lastProblem = "";
-    private volatile boolean stale;
+    private final TlsReloader reloader;
 
     /** A {@link LograftException} names a file that cannot be used. */
     NodeCertificates(NodeOptions options) {
@@ -59,24 +43,13 @@ final class NodeCertificates {
             KeyFile file = KeyFile.of(keys.file()).withPassword(keys::password).withKeyPassword(keys::keyPassword);
             ofListeners.put(listener, Tls.load(new TlsFiles(files.ca(), file, null)));
         });
+        this.reloader = new TlsReloader(all());
     }
 
     private static Optional<String> password(NodeOptions options, Option<Path> option) {
         return options.file(option)
-                .map(file -> read(option, file))
+                .map(file -> KeyFile.readPassword(option.name(), file))
                 .or(() -> SecurityOptions.inlinePassword(options, option));
-    }
-
-    private static String read(Option<Path> option, Path file) {
-        try {
-            return TextFiles.readPassword(file);
-        } catch (IOException failed) {
-            throw new LograftException(
-                    ErrorCode.INVALID_CONFIG,
-                    option.name() + "=" + file + " cannot be read as text ("
-                            + failed.getClass().getSimpleName() + "); check the path and its permissions",
-                    failed);
-        }
     }
 
     Tls tls() {
@@ -94,46 +67,14 @@ final class NodeCertificates {
     }
 
     boolean isStale() {
-        return stale;
+        return reloader.isStale();
     }
 
     void start() {
-        all().forEach(one -> log("Using", one));
-        var unused =
-                thread.scheduleWithFixedDelay(this::check, CHECK_INTERVAL_MS, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
-    }
-
-    /** Files that are replaced one after the other do not fit for a moment, so a problem counts when it is seen twice. */
-    private void check() {
-        String problem = "";
-        for (Tls one : all()) {
-            try {
-                if (one.reload()) {
-                    log("Reloaded the TLS files, with", one);
-                }
-            } catch (RuntimeException unusable) {
-                problem = String.valueOf(unusable.getMessage());
-            }
-        }
-        boolean lasts = !problem.isEmpty() && problem.equals(lastProblem);
-        if (lasts && !stale) {
-            LOG.warn("The previous TLS files stay in use: {}.", problem);
-        }
-        stale = lasts;
-        lastProblem = problem;
-    }
-
-    private static void log(String verb, Tls tls) {
-        X509Certificate own = tls.material().chain().get(0);
-        LOG.info(
-                "{} the certificate {} for {}, valid until {}.",
-                verb,
-                own.getSubjectX500Principal(),
-                Certificates.hosts(own),
-                Certificates.expiry(own));
+        reloader.start();
     }
 
     void close() {
-        thread.shutdown();
+        reloader.close();
     }
 }

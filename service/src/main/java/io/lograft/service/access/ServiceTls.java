@@ -2,18 +2,14 @@ package io.lograft.service.access;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
-import io.lograft.base.real.TextFiles;
 import io.lograft.security.tls.KeyFile;
 import io.lograft.security.tls.Tls;
 import io.lograft.security.tls.TlsFiles;
-import java.io.IOException;
+import io.lograft.security.tls.TlsReloader;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** The certificate with which a service serves HTTPS. Its settings are named like a node's. */
@@ -26,7 +22,6 @@ public final class ServiceTls {
     public static final String KEY_PASSWORD_FILE = "tls.key.password.file";
     private static final String CA = "tls.ca";
     private static final String CA_PASSWORD_FILE = "tls.ca.password.file";
-    private static final Logger LOG = LogManager.getLogger(ServiceTls.class);
 
     private ServiceTls() {}
 
@@ -48,9 +43,7 @@ public final class ServiceTls {
                 settings.containsKey(CA) ? file(settings, CA, CA_PASSWORD_FILE) : clusterCa(settings),
                 file(settings, CERTIFICATE, PASSWORD_FILE),
                 file(settings, KEY, PASSWORD_FILE)));
-        Thread reloader = new Thread(() -> reload(tls), "tls-reload");
-        reloader.setDaemon(true);
-        reloader.start();
+        new TlsReloader(List.of(tls)).start();
         return Optional.of(tls);
     }
 
@@ -79,32 +72,6 @@ public final class ServiceTls {
     private static String password(Map<String, String> settings, String preferred) {
         String name = settings.containsKey(preferred) ? preferred : PASSWORD_FILE;
         String file = settings.get(name);
-        if (file == null) {
-            return "";
-        }
-        try {
-            return TextFiles.readPassword(Path.of(file.strip()));
-        } catch (IOException unreadable) {
-            throw new LograftException(
-                    ErrorCode.INVALID_CONFIG,
-                    name + " " + file + " cannot be read; check the path and its permissions",
-                    unreadable);
-        }
-    }
-
-    private static void reload(Tls tls) {
-        String reported = "";
-        while (!Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
-            try {
-                tls.reload();
-                reported = "";
-            } catch (LograftException unusable) {
-                if (!reported.equals(unusable.getMessage())) {
-                    reported = String.valueOf(unusable.getMessage());
-                    LOG.warn("the previous certificate stays in use: {}", reported);
-                }
-            }
-        }
+        return file == null ? "" : KeyFile.readPassword(name, Path.of(file.strip()));
     }
 }

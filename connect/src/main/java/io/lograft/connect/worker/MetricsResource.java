@@ -20,7 +20,10 @@ import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
-/** The JMX metrics of Connect and MirrorMaker in Prometheus' text format, as {@code kafka_connect_GROUP_NAME}. */
+/**
+ * The JMX metrics of Connect and MirrorMaker in Prometheus' text format, as {@code kafka_connect_GROUP_NAME}. The samples have no type,
+ * because JMX gives none. Micrometer needs one, drops {@code _total} from a gauge's name, and writes integers as {@code 5.36870912E8}.
+ */
 @Path("/metrics")
 public final class MetricsResource {
     private final MBeanServer beans = ManagementFactory.getPlatformMBeanServer();

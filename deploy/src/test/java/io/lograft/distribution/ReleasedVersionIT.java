@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -58,7 +59,7 @@ final class ReleasedVersionIT {
     @Test
     void anUpgradeAndARollbackLoseNothing() throws IOException, InterruptedException {
         Shell shell = new Shell(directory);
-        String old = release(shell, "5837bb7");
+        String old = release(shell, 1);
         String current = "cli=$LOGRAFT\n";
         String readAll = READ.formatted("plain gzip keyed trimmed");
         try {
@@ -97,7 +98,7 @@ final class ReleasedVersionIT {
     @Test
     void everyKindOfStateSurvivesACrashOfTheSecondRelease() throws Exception {
         Shell shell = new Shell(directory);
-        String old = release(shell, "4ae0a58");
+        String old = release(shell, 2);
         String current = "cli=$LOGRAFT\n";
         Path local = shell.home().resolve(".lograft/local");
         int port = FreePorts.base(1);
@@ -134,11 +135,12 @@ final class ReleasedVersionIT {
         }
     }
 
-    /** The start of a script in which {@code $cli} is the launcher of this commit. */
-    private static String release(Shell shell, String commit) throws IOException, InterruptedException {
+    /** The start of a script in which {@code $cli} is the launcher of a release, counted from 1 in {@code .ci/releases}. */
+    private static String release(Shell shell, int number) throws IOException, InterruptedException {
         assumeTrue(
                 System.getenv("LOGRAFT_RELEASES") != null,
                 "set LOGRAFT_RELEASES=required to build and test the releases");
+        String commit = Files.readAllLines(shell.root().resolve(".ci/releases")).get(number - 1);
         // The release was built with the user's Maven repository, not with this test's empty home.
         String build = "HOME='" + System.getProperty("user.home") + "' torture/release " + commit;
         return "cli='"

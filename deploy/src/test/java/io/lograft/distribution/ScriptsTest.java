@@ -57,7 +57,8 @@ final class ScriptsTest {
             Map.entry("long options", "\\b(cp|mv|rm|ls|mkdir|mktemp|head|tail|sort|touch) +--[a-z]"));
 
     static List<Path> scripts() throws IOException {
-        List<Path> scripts = new ArrayList<>(List.of(ROOT.resolve("lograft")));
+        List<Path> scripts =
+                new ArrayList<>(List.of(ROOT.resolve("lograft"), ROOT.resolve("deploy/src/build/version.sh")));
         try (var files = Files.list(BIN)) {
             files.filter(Files::isRegularFile)
                     .filter(file -> !file.toString().endsWith(".bat"))

@@ -1,44 +1,78 @@
 @echo off
-rem Runs Lograft from this source tree on Windows: builds the distribution where there is none, then runs its command.
-rem After a change of the sources, build it again: mvnw.cmd -DskipTests package
+rem Runs Lograft from this source tree on Windows: builds what is missing, then runs the distribution's command.
+rem It replaces nothing. After a change of the sources, stop the nodes and build again: mvnw.cmd -DskipTests package
 setlocal EnableExtensions DisableDelayedExpansion
 
 set "root=%~dp0"
 set "version="
-rem The first <version> of the root pom.
-for /f "tokens=3 delims=<>" %%V in ('findstr /r "^  *<version>" "%root%pom.xml"') do if not defined version set "version=%%V"
+rem The first version element of the root pom.
+for /f "usebackq tokens=2,3 delims=<>" %%A in ("%root%pom.xml") do if not defined version if "%%A"=="version" set "version=%%B"
 set "distribution=%root%deploy\target\lograft-%version%"
 
 rem A service is built when a command first needs it.
-set "service="
-set "second_service="
-if "%~1"=="migrate" set "service=connect"
-if "%~1"=="connect" set "service=connect"
-if "%~1"=="sql" set "second_service=sql"
+set "needs_connect="
+set "needs_sql="
+if "%~1"=="migrate" set "needs_connect=yes"
+if "%~1"=="connect" if "%~2"=="worker" set "needs_connect=yes"
+if "%~1"=="connect" if "%~2"=="plugin" if "%~3"=="install" set "needs_connect=yes"
+if "%~1"=="sql" if not defined LOGRAFT_SQL_URL set "needs_sql=yes"
+if not "%~1"=="sql" goto up
+if "%~2"=="server" set "needs_sql=yes"
+if "%~2"=="--url" set "needs_sql="
+if "%~2"=="--help" set "needs_sql="
+:up
 if not "%~1"=="up" goto chosen
-for %%A in (%*) do if /i "%%~A"=="connect" set "service=connect"
-for %%A in (%*) do if /i "%%~A"=="sql" set "second_service=sql"
+for %%A in (%*) do if /i "%%~A"=="connect" set "needs_connect=yes"
+for %%A in (%*) do if /i "%%~A"=="sql" set "needs_sql=yes"
 :chosen
-set "modules="
-if not exist "%distribution%.tar.gz" set "modules=deploy"
-if defined service if not exist "%distribution%\services\%service%\lib" set "modules=deploy,%service%"
-if defined second_service if not exist "%distribution%\services\sql\lib" set "modules=deploy,connect,sql"
 
+if exist "%distribution%.tar.gz" goto services
 rem The distribution takes every service that was ever built, so those must be current too.
-if defined modules if exist "%root%connect\target\service" set "modules=%modules%,connect"
-if defined modules if exist "%root%sql\target\service" set "modules=%modules%,sql"
-if defined modules (
-  echo lograft: building %version% ^(once^) 1>&2
-  pushd "%root%"
-  call mvnw.cmd -B -q -DskipTests -pl "%modules%" -am package 1>&2
-  if errorlevel 1 (
-    popd
-    echo lograft: the build failed; the lines above say why. It needs a JDK of version 17 or newer, and the network on first use. 1>&2
-    exit /b 1
-  )
-  popd
-)
+if exist "%root%connect\target\service" set "needs_connect=yes"
+if exist "%root%sql\target\service" set "needs_sql=yes"
+set "modules=deploy"
+if defined needs_connect set "modules=%modules%,connect"
+if defined needs_sql set "modules=%modules%,sql"
+set arguments=-pl "%modules%"
+call :maven %version%
+if errorlevel 1 exit /b 1
+
+:services
+if defined needs_connect call :service connect
+if defined needs_connect if errorlevel 1 exit /b 1
+if defined needs_sql call :service sql
+if defined needs_sql if errorlevel 1 exit /b 1
 
 rem Hints that the command prints name what the user typed.
 set "lograft_command=%~f0"
 "%distribution%\bin\lograft.bat" %*
+exit /b %ERRORLEVEL%
+
+rem Builds a missing service and nothing else, because nodes may be running. It appears complete or not at all.
+:service
+if exist "%distribution%\services\%1\lib" exit /b 0
+set arguments=-Pprebuilt -Pservice -pl %1
+call :maven %1
+if errorlevel 1 exit /b 1
+set "next=%root%deploy\target\%1.next"
+if exist "%next%" rmdir /s /q "%next%"
+if exist "%distribution%\services\%1" rmdir /s /q "%distribution%\services\%1"
+if not exist "%distribution%\services" mkdir "%distribution%\services"
+xcopy /e /i /q "%root%%1\target\service" "%next%" >nul
+if errorlevel 1 goto notinstalled
+copy "%root%LICENSE" "%next%" >nul
+move "%next%" "%distribution%\services\%1" >nul
+if exist "%distribution%\services\%1\lib" exit /b 0
+:notinstalled
+echo lograft: cannot copy %1 into "%distribution%\services"; check the free space and the permissions. 1>&2
+exit /b 1
+
+:maven
+echo lograft: building %1 ^(once^) 1>&2
+pushd "%root%"
+call mvnw.cmd -B -q -DskipTests %arguments% -am package 1>&2
+set "status=%ERRORLEVEL%"
+popd
+if "%status%"=="0" exit /b 0
+echo lograft: the build failed; the lines above say why. It needs a JDK of version 17 or newer, and the network on first use. 1>&2
+exit /b 1

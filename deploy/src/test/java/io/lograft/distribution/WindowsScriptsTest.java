@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.lograft.base.Version;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,13 +12,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The scripts of familiar names under Wine's {@code cmd}, with a stand-in for {@code lograft.bat}, which itself needs a {@code
- * findstr} that this Wine does not have.
+ * The scripts of familiar names and the source tree's launcher under Wine's {@code cmd}, with a stand-in for {@code
+ * bin/lograft.bat}, which itself needs a {@code findstr} that this Wine does not have.
  */
 @Tag("integration")
 final class WindowsScriptsTest {
@@ -29,11 +31,15 @@ final class WindowsScriptsTest {
     @TempDir
     private Path directory;
 
-    @Test
-    void argumentsArriveAndTheExitCodeComesBack() throws IOException, InterruptedException {
+    @BeforeEach
+    void requireWine() {
         if (!"required".equals(System.getenv("LOGRAFT_EXAMPLES"))) {
             assumeTrue(Files.isExecutable(WINE), "wine64 is not on this machine");
         }
+    }
+
+    @Test
+    void argumentsArriveAndTheExitCodeComesBack() throws IOException, InterruptedException {
         Path bin = Files.createDirectories(directory.resolve("Program Files (x86)/bin"));
         Files.createDirectory(bin.resolve("windows"));
         Files.writeString(bin.resolve("lograft.bat"), "@echo off\r\necho %*\r\nexit /b 7\r\n");
@@ -52,6 +58,46 @@ final class WindowsScriptsTest {
         }
         Files.writeString(bin.resolve("all.bat"), driver);
         assertEquals(expected, run(bin));
+    }
+
+    @Test
+    void theSourceTreesLauncherBuildsOnlyWhatIsMissing() throws IOException, InterruptedException {
+        Path tree = Files.createDirectories(directory.resolve("Program Files (x86)/source"));
+        for (String file : List.of("lograft.bat", "pom.xml", "LICENSE")) {
+            Files.copy(Path.of("..", file), tree.resolve(file));
+        }
+        String built = "deploy/target/lograft-" + Version.current();
+        Files.createDirectories(tree.resolve(built + "/bin"));
+        Files.writeString(tree.resolve(built + "/bin/lograft.bat"), "@echo off\r\necho ran %*\r\nexit /b 7\r\n");
+        String maven = """
+            @echo off
+            echo %* >>builds
+            if "%~7"=="connect" exit /b 1
+            if "%~5"=="deploy" echo built >ARCHIVE
+            if "%~7"=="sql" mkdir sql\\target\\service\\lib
+            if "%~7"=="sql" echo built >sql\\target\\service\\lib\\sql.jar
+            exit /b 0
+            """.replace("ARCHIVE", built.replace('/', '\\') + ".tar.gz");
+        Files.writeString(tree.resolve("mvnw.cmd"), maven.replace("\n", "\r\n"));
+        StringBuilder driver = new StringBuilder("@echo off\r\n");
+        List<String> expected = new ArrayList<>();
+        for (String command : List.of("up", "connect list", "sql --url host:1", "sql", "up --with sql", "migrate")) {
+            driver.append("cmd /c lograft.bat ").append(command).append("\r\necho %errorlevel%\r\n");
+            expected.addAll(command.equals("migrate") ? List.of("1") : List.of("ran " + command, "7"));
+        }
+        Files.writeString(tree.resolve("all.bat"), driver);
+
+        assertEquals(expected, run(tree));
+        assertEquals(
+                List.of(
+                        "-B -q -DskipTests -pl \"deploy\" -am package",
+                        "-B -q -DskipTests -Pprebuilt -Pservice -pl sql -am package",
+                        "-B -q -DskipTests -Pprebuilt -Pservice -pl connect -am package"),
+                Files.readAllLines(tree.resolve("builds")).stream()
+                        .map(String::strip)
+                        .toList());
+        assertTrue(Files.exists(tree.resolve(built + "/services/sql/lib/sql.jar")));
+        assertTrue(Files.exists(tree.resolve(built + "/services/sql/LICENSE")));
     }
 
     private List<String> run(Path bin) throws IOException, InterruptedException {

@@ -1,0 +1,102 @@
+package io.lograft.distribution;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code ./lograft} builds, in a source tree whose Maven only records its arguments and writes empty files. */
+final class SourceTreeLauncherIT {
+    private static final String DISTRIBUTION = "-B -DskipTests -pl deploy -am package";
+    private static final String SQL = "-B -DskipTests -Pprebuilt,service -pl sql -am package";
+
+    private static final String CREATE_TREE = """
+        mkdir -p "$tree"/{maven,server/src/main,sql/src/main,deploy/src/build,deploy/src/main/dist/bin}
+        for file in lograft LICENSE deploy/src/build/version.sh deploy/src/main/dist/bin/find-java.sh; do cp $file "$tree/$file"; done
+        cd "$tree"
+        printf '<project>\\n  <version>9.9</version>\\n</project>\\n' >pom.xml
+        cat >maven/mvn <<'END'
+        #!/bin/bash
+        echo "$*" >>builds
+        built=deploy/target/lograft-9.9
+        [[ $* != *sql* ]] || { mkdir -p sql/target/service/lib && touch sql/target/service/lib/sql.jar; }
+        [[ $* = *deploy* ]] || exit 0
+        mkdir -p $built/bin $built/lib
+        [[ $* != *sql* ]] || mkdir -p $built/services/sql/lib
+        printf '#!/bin/sh\\necho "ran $*"\\n' >$built/bin/lograft
+        chmod +x $built/bin/lograft
+        END
+        chmod +x maven/mvn
+        """;
+
+    /** A file's time may be coarser than these steps, so the last build is dated back before a source changes. */
+    private static final String FUNCTIONS = """
+        cd "$tree"
+        PATH=$PWD/maven:$PATH
+        built=$(pwd -P)/deploy/target/lograft-9.9
+        change() { find . -exec touch -t 202001010000 {} + && touch "$1/src/main"; }
+        while_running_from() { bash -c '"${@:3}"; exit' java -cp "$1/*" "${@:2}"; }
+        """;
+
+    private Shell shell;
+    private Path tree;
+
+    @BeforeEach
+    void buildTheDistribution(@TempDir Path directory) throws IOException, InterruptedException {
+        shell = new Shell(directory);
+        tree = directory.resolve("source tree");
+        shell.bash("tree='" + tree + "'\n" + CREATE_TREE).expect(0);
+        assertEquals("ran up\n", run("./lograft up").out());
+    }
+
+    @Test
+    void aServiceIsBuiltAloneWhenACommandFirstNeedsIt() throws IOException, InterruptedException {
+        run("./lograft topic list; ./lograft connect list; ./lograft sql --help; ./lograft sql --url host:1");
+        assertEquals(List.of(DISTRIBUTION), builds());
+
+        assertEquals(
+                "ran sql\n",
+                run("while_running_from \"$built/lib\" ./lograft sql").out());
+        run("./lograft up --with sql");
+
+        assertEquals(List.of(DISTRIBUTION, SQL), builds());
+        assertTrue(Files.exists(tree.resolve("deploy/target/lograft-9.9/services/sql/lib/sql.jar")));
+    }
+
+    @Test
+    void aDistributionIsRebuiltOnlyWhenNoProcessUsesIt() throws IOException, InterruptedException {
+        Result down = run("change server; while_running_from \"$built/lib\" ./lograft down");
+        assertEquals("ran down\n", down.out());
+        assertTrue(down.err().contains("stop them (./lograft down)"), down::err);
+        assertEquals(List.of(DISTRIBUTION), builds());
+
+        run("./lograft up");
+        assertEquals(List.of(DISTRIBUTION, DISTRIBUTION), builds());
+    }
+
+    @Test
+    void aRunningServiceKeepsItsFiles() throws IOException, InterruptedException {
+        run("./lograft sql; change sql; while_running_from \"$built/services/sql/lib\" ./lograft sql");
+        assertEquals(List.of(DISTRIBUTION, SQL), builds());
+
+        run("./lograft sql");
+        assertEquals(List.of(DISTRIBUTION, SQL, SQL), builds());
+
+        run("change server; while_running_from \"$built/services/sql/lib\" ./lograft sql");
+        assertEquals(List.of(DISTRIBUTION, SQL, SQL), builds());
+    }
+
+    private Result run(String script) throws IOException, InterruptedException {
+        return shell.bash("tree='" + tree + "'\n" + FUNCTIONS + script).expect(0);
+    }
+
+    private List<String> builds() throws IOException {
+        return Files.readAllLines(tree.resolve("builds"));
+    }
+}

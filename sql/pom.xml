@@ -68,10 +68,6 @@
       <groupId>io.lograft</groupId>
       <artifactId>lograft-service</artifactId>
     </dependency>
-    <dependency>
-      <groupId>com.google.code.gson</groupId>
-      <artifactId>gson</artifactId>
-    </dependency>
     <!-- The planner itself, not its isolating loader: identifiers ignore case only through its parser configuration. -->
     <dependency>
       <groupId>org.apache.flink</groupId>

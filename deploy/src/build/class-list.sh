@@ -40,6 +40,8 @@ lograft cluster describe >/dev/null
 lograft cluster health >/dev/null
 lograft shell ls /brokers/ids >/dev/null
 lograft status --data "$cluster" >/dev/null
+# No worker answers there; it loads Jackson's mapper, as the commands for Connect and SQL do.
+lograft connect plugin list --url "127.0.0.1:$((base_port + 3))" --output json >/dev/null 2>&1
 lograft --help >/dev/null
 lograft --version >/dev/null
 lograft down --data "$cluster" --wipe

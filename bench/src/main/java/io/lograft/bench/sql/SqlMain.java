@@ -101,7 +101,7 @@ public final class SqlMain implements Callable<Integer> {
     private static void latencies(FlightsServer server) throws CommandFailure, IOException {
         SqlClient client = server.client;
         List<String> keys = client.rows("SELECT origin FROM " + server.lastTable()).stream()
-                .map(row -> row.get("origin").getAsString())
+                .map(row -> row.get("origin").asText())
                 .toList();
         IntFunction<String> pull =
                 i -> "SELECT * FROM " + server.lastTable() + " WHERE origin = '" + keys.get(i % keys.size()) + "'";

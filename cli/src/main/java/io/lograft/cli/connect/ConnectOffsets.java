@@ -1,18 +1,21 @@
 package io.lograft.cli.connect;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.lograft.cli.common.DryRunOption;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.output.Table;
 import io.lograft.security.SecretMask;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.ExitCode;
+import io.lograft.service.command.JsonTrees;
 import io.lograft.service.command.Terminal;
 import io.lograft.service.connect.ConnectClient;
 import java.io.IOException;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -53,12 +56,11 @@ public final class ConnectOffsets implements Callable<Integer> {
             client.call("DELETE", path + "/offsets", null, mask);
             Terminal.standard().say("stopped the connector and reset its offsets; `lograft connect resume` starts it");
         }
-        JsonObject document = client.call("GET", path + "/offsets", null, mask).getAsJsonObject();
+        JsonNode document = client.call("GET", path + "/offsets", null, mask);
         Table table = new Table("PARTITION", "OFFSET");
-        for (JsonElement element : document.getAsJsonArray("offsets")) {
-            JsonObject entry = element.getAsJsonObject();
-            entry.asMap().values().forEach(ConnectOffsets::maskUrls);
-            table.row(entry.get("partition"), entry.get("offset"));
+        for (JsonNode entry : document.path("offsets")) {
+            entry.forEach(ConnectOffsets::maskUrls);
+            table.row(cell(entry.get("partition")), cell(entry.get("offset")));
         }
         if (output.json()) {
             Reports.json(document);
@@ -68,13 +70,18 @@ public final class ConnectOffsets implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
+    private static String cell(@Nullable JsonNode value) {
+        return value == null ? "" : JsonTrees.compact(value);
+    }
+
     /** Some sources identify a partition by its connection URL. */
-    private static void maskUrls(JsonElement element) {
-        if (element instanceof JsonObject fields) {
-            fields.asMap()
-                    .replaceAll((key, value) -> value instanceof JsonPrimitive text && text.isString()
-                            ? new JsonPrimitive(SecretMask.maskEmbedded(text.getAsString()))
-                            : value);
+    private static void maskUrls(JsonNode element) {
+        if (element instanceof ObjectNode fields) {
+            for (Map.Entry<String, JsonNode> field : fields.properties()) {
+                if (field.getValue() instanceof TextNode text) {
+                    field.setValue(new TextNode(SecretMask.maskEmbedded(text.asText())));
+                }
+            }
         }
     }
 }

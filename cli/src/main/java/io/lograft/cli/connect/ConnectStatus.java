@@ -1,11 +1,12 @@
 package io.lograft.cli.connect;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonNull;
-import com.google.gson.JsonObject;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.ExitCode;
+import io.lograft.service.command.JsonTrees;
 import io.lograft.service.command.Terminal;
 import io.lograft.service.connect.ConnectClient;
 import io.lograft.service.connect.ConnectorStatus;
@@ -38,17 +39,17 @@ public final class ConnectStatus implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, CommandFailure {
         ConnectClient client = worker.client();
-        List<JsonObject> documents = new ArrayList<>();
+        List<ObjectNode> documents = new ArrayList<>();
         for (String connector : name == null ? client.names() : List.of(name)) {
             ConnectorStatus status = client.status(connector);
-            JsonElement lag = status.type().equals("sink") ? lag(client, connector) : JsonNull.INSTANCE;
-            JsonObject document = Reports.tree(status);
-            document.add("lag", lag);
+            JsonNode lag = status.type().equals("sink") ? lag(client, connector) : NullNode.getInstance();
+            ObjectNode document = JsonTrees.object(status);
+            document.set("lag", lag);
             documents.add(document);
             if (!output.json()) {
                 Reports.status(status, output);
-                if (!lag.isJsonNull()) {
-                    System.out.println("lag: " + lag);
+                if (!lag.isNull()) {
+                    System.out.println("lag: " + JsonTrees.compact(lag));
                 }
             }
         }
@@ -60,12 +61,12 @@ public final class ConnectStatus implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    private static JsonElement lag(ConnectClient client, String connector) {
+    private static JsonNode lag(ConnectClient client, String connector) {
         try {
             return client.call("GET", "/lograft" + ConnectClient.path(connector) + "/lag");
         } catch (CommandFailure unavailable) {
             Terminal.standard().say("the lag is unknown: " + unavailable.getMessage());
-            return JsonNull.INSTANCE;
+            return NullNode.getInstance();
         }
     }
 }

@@ -1,8 +1,7 @@
 package io.lograft.cli.connect;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.output.Table;
 import io.lograft.service.command.CommandFailure;
@@ -42,10 +41,9 @@ public final class PluginList implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, CommandFailure {
         ConnectClient client = worker.client();
-        JsonArray loaded = new JsonArray();
+        JsonNode loaded = JsonNodeFactory.instance.arrayNode();
         try {
-            loaded = client.call("GET", "/connector-plugins?connectorsOnly=" + !all)
-                    .getAsJsonArray();
+            loaded = client.call("GET", "/connector-plugins?connectorsOnly=" + !all);
         } catch (CommandFailure unavailable) {
             Terminal.standard().say("listing only installed plugins: " + unavailable.getMessage());
         }
@@ -54,12 +52,11 @@ public final class PluginList implements Callable<Integer> {
             return ExitCode.DONE;
         }
         Table table = new Table("PLUGIN", "TYPE", "VERSION");
-        for (JsonElement element : loaded) {
-            JsonObject plugin = element.getAsJsonObject();
+        for (JsonNode plugin : loaded) {
             table.row(
-                    plugin.get("class").getAsString(),
-                    plugin.get("type").getAsString(),
-                    plugin.has("version") ? plugin.get("version").getAsString() : "");
+                    plugin.get("class").asText(),
+                    plugin.get("type").asText(),
+                    plugin.path("version").asText(""));
         }
         installed().forEach(directory -> table.row(directory, "installed", ""));
         table.print(System.out);

@@ -2,36 +2,24 @@ package io.lograft.cli.connect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
-import com.google.gson.JsonObject;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.output.Table;
 import io.lograft.security.SecretMask;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.ExitCode;
+import io.lograft.service.command.JsonTrees;
 import io.lograft.service.connect.ConnectorStatus;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** The output that several Connect commands share. */
 final class Reports {
-    private static final Gson GSON = new GsonBuilder()
-            .setPrettyPrinting()
-            .serializeNulls()
-            .disableHtmlEscaping()
-            .create();
-
     private Reports() {}
-
-    static JsonObject tree(Object document) {
-        return GSON.toJsonTree(document).getAsJsonObject();
-    }
 
     /** Prints a document. The fields of a map are sorted. */
     static void json(Object document) {
         Object ordered = document instanceof Map<?, ?> fields ? new TreeMap<>(fields) : document;
-        System.out.writeBytes((GSON.toJson(ordered) + "\n").getBytes(UTF_8));
+        System.out.writeBytes((JsonTrees.pretty(ordered) + "\n").getBytes(UTF_8));
         System.out.flush();
     }
 

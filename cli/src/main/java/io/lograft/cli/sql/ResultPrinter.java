@@ -2,9 +2,10 @@ package io.lograft.cli.sql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lograft.cli.output.RecordOutput;
+import io.lograft.service.command.JsonTrees;
 import io.lograft.service.command.Terminal;
 import io.lograft.service.sql.SqlClient;
 import java.io.ByteArrayOutputStream;
@@ -82,13 +83,13 @@ final class ResultPrinter implements SqlClient.Listener {
     }
 
     @Override
-    public void row(JsonObject row, boolean deleted) {
+    public void row(ObjectNode row, boolean deleted) {
         rows++;
         if (json) {
             if (deleted) {
-                row.addProperty("$deleted", true);
+                row.put("$deleted", true);
             }
-            print(row.toString());
+            print(JsonTrees.compact(row));
         } else {
             List<String> cells = new ArrayList<>(
                     columns.stream().map(column -> cell(row.get(column))).toList());
@@ -102,12 +103,11 @@ final class ResultPrinter implements SqlClient.Listener {
         }
     }
 
-    private static String cell(JsonElement value) {
-        if (value.isJsonNull()) {
+    private static String cell(JsonNode value) {
+        if (value.isNull()) {
             return "NULL";
         }
-        return Terminal.printable(
-                (value.isJsonPrimitive() ? value.getAsString() : value.toString()).replace('\n', ' '));
+        return Terminal.printable((value.isValueNode() ? value.asText() : JsonTrees.compact(value)).replace('\n', ' '));
     }
 
     private void add(List<String> cells) {

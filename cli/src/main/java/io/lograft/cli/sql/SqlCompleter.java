@@ -38,7 +38,7 @@ record SqlCompleter(SqlClient client) implements Completer {
     private List<String> names(String script) {
         try {
             return client.rows(script).stream()
-                    .map(row -> row.get("name").getAsString())
+                    .map(row -> row.get("name").asText())
                     .toList();
         } catch (CommandFailure nothingToOffer) {
             return List.of();

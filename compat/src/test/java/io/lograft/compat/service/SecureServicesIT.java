@@ -478,7 +478,7 @@ final class SecureServicesIT {
 
     private static List<String> column(SqlClient caller, String statement, String name) throws CommandFailure {
         return caller.rows(statement).stream()
-                .map(row -> row.get(name).getAsString())
+                .map(row -> row.get(name).asText())
                 .toList();
     }
 

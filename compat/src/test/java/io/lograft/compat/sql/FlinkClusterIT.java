@@ -103,7 +103,7 @@ final class FlinkClusterIT {
             eventually()
                     .until(() -> cluster.queryOf("click_counts")
                             .get("state")
-                            .getAsString()
+                            .asText()
                             .equals("RUNNING"));
             assertEquals(before, runningJobs(), "the new server adopts the job");
             load.assertExact();

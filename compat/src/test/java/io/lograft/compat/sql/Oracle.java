@@ -1,14 +1,14 @@
 package io.lograft.compat.sql;
 
 import static io.lograft.compat.service.Workspace.eventually;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.lograft.compat.service.Postgres;
 import io.lograft.compat.service.Topics;
+import io.lograft.service.command.JsonTrees;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -93,7 +93,7 @@ final class Oracle implements AutoCloseable {
             assertSameRows(
                     expected,
                     rows.values().stream()
-                            .map(JsonParser::parseString)
+                            .map(Oracle::parse)
                             .map(Oracle::canonical)
                             .toList(),
                     topic);
@@ -107,7 +107,7 @@ final class Oracle implements AutoCloseable {
                                 .run("psql -At -v ON_ERROR_STOP=1 -f oracle.sql")
                                 .out())
                         .stream()
-                        .map(JsonParser::parseString)
+                        .map(Oracle::parse)
                         .map(Oracle::canonical)
                         .toList();
         assertFalse(rows.isEmpty(), () -> "an empty result proves nothing: " + sql);
@@ -126,24 +126,25 @@ final class Oracle implements AutoCloseable {
                         + " found");
     }
 
+    private static JsonNode parse(String json) {
+        return assertDoesNotThrow(() -> JsonTrees.parse(json), json);
+    }
+
     /** Without the case and order of names, and with fractions to seven digits. */
-    private static String canonical(JsonElement value) {
-        if (value instanceof JsonObject object) {
-            return object.entrySet().stream()
+    private static String canonical(JsonNode value) {
+        if (value.isObject()) {
+            return value.propertyStream()
                     .map(field -> field.getKey().toLowerCase(Locale.ROOT) + "=" + canonical(field.getValue()))
                     .sorted()
                     .collect(Collectors.joining(", ", "{", "}"));
         }
-        if (value.isJsonArray()) {
-            return value.getAsJsonArray().asList().stream()
-                    .map(Oracle::canonical)
-                    .toList()
-                    .toString();
+        if (value.isArray()) {
+            return value.valueStream().map(Oracle::canonical).toList().toString();
         }
-        if (!value.isJsonPrimitive() || !value.getAsJsonPrimitive().isNumber()) {
+        if (!value.isNumber()) {
             return value.toString();
         }
-        BigDecimal number = value.getAsBigDecimal().stripTrailingZeros();
+        BigDecimal number = value.decimalValue().stripTrailingZeros();
         // Rounding twice keeps an error in the last bit from deciding a tie.
         return (number.scale() <= 0 ? number : number.round(new MathContext(12)).round(FLOATING_POINT))
                 .stripTrailingZeros()

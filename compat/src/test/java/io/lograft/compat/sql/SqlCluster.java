@@ -3,7 +3,7 @@ package io.lograft.compat.sql;
 import static io.lograft.compat.service.Workspace.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.google.gson.JsonObject;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lograft.cli.local.LocalCluster;
 import io.lograft.cli.local.LocalService;
 import io.lograft.cli.local.NodePage;
@@ -47,7 +47,7 @@ final class SqlCluster implements AutoCloseable {
         return new SqlClient(server.url());
     }
 
-    List<JsonObject> rows(String script) throws CommandFailure {
+    List<ObjectNode> rows(String script) throws CommandFailure {
         return client().rows(script);
     }
 
@@ -67,7 +67,7 @@ final class SqlCluster implements AutoCloseable {
         return client().run(script, (row, deleted) -> {}).map(Object::toString).orElse("no error");
     }
 
-    JsonObject queryOf(String sink) throws CommandFailure {
+    ObjectNode queryOf(String sink) throws CommandFailure {
         return rows("SHOW QUERIES").stream()
                 .filter(query -> query.get("sink").toString().equals('"' + sink + '"'))
                 .findFirst()
@@ -75,7 +75,7 @@ final class SqlCluster implements AutoCloseable {
     }
 
     void terminateQueryOf(String sink) throws CommandFailure {
-        rows("TERMINATE " + queryOf(sink).get("id").getAsString());
+        rows("TERMINATE " + queryOf(sink).get("id").asText());
     }
 
     String metrics() throws IOException {

@@ -141,6 +141,6 @@ final class SqlIT {
         assertTrue(cluster.metrics().matches("(?s).*lograft_sql_query_up\\{query=\"CTAS_CLICK_COUNTS_\\d+\"} 0.0.*"));
 
         Files.move(state.resolve("elsewhere"), state.resolve("checkpoints"));
-        eventually().until(() -> cluster.queryOf("click_counts").get("error").isJsonNull());
+        eventually().until(() -> cluster.queryOf("click_counts").get("error").isNull());
     }
 }

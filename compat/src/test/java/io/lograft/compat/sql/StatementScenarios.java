@@ -85,7 +85,7 @@ record StatementScenarios(SqlCluster cluster) {
         assertContains("skipped 2 records in total", sql.output());
 
         cluster.rows("SET 'auto.offset.reset'='earliest'; CREATE STREAM clean AS SELECT n FROM mixed WHERE n > 0");
-        String id = cluster.queryOf("clean").get("id").getAsString();
+        String id = cluster.queryOf("clean").get("id").asText();
         eventually().until(() -> cluster.metrics().contains("records_skipped_total{query=\"" + id + "\"} 2.0"));
         for (String file : List.of("docs/sql/server.md", "deploy/src/main/dist/monitoring/alerts.yml")) {
             String page = cluster.metrics();
@@ -184,7 +184,7 @@ record StatementScenarios(SqlCluster cluster) {
                 2,
                 Topics.values(cluster.local.bootstrapServer(), "ticks_counts").size());
         send(List.of(tick("ticks", 2, 30_000)));
-        eventually().until(() -> cluster.queryOf("ticks_counts").get("late").getAsLong() == 1);
+        eventually().until(() -> cluster.queryOf("ticks_counts").get("late").asLong() == 1);
         cluster.rows("TERMINATE ALL");
     }
 
@@ -226,7 +226,7 @@ record StatementScenarios(SqlCluster cluster) {
         clients.get(1).process().destroyForcibly();
         eventually().until(() -> cluster.rows("SHOW QUERIES").size() == 1);
         cluster.rows(
-                "TERMINATE " + cluster.rows("SHOW QUERIES").get(0).get("id").getAsString());
+                "TERMINATE " + cluster.rows("SHOW QUERIES").get(0).get("id").asText());
         assertContains("the query was terminated", clients.get(2).expect(1).output());
     }
 
@@ -240,9 +240,7 @@ record StatementScenarios(SqlCluster cluster) {
         CREATE STREAM copied (n INT) WITH (partitions=1);
         INSERT INTO copied SELECT n FROM numbers;
         """);
-        eventually()
-                .until(() ->
-                        cluster.queryOf("copied").get("state").getAsString().equals("FINISHED"));
+        eventually().until(() -> cluster.queryOf("copied").get("state").asText().equals("FINISHED"));
         cluster.terminateQueryOf("copied");
         var client = cluster.client();
         client.rows("CREATE TEMPORARY VIEW flights AS SELECT n FROM copied; SET 'sql.dialect' = 'flink'");

@@ -84,10 +84,7 @@ public final class KafkaMigration implements Migration {
     }
 
     private Mirror findMirror() throws IOException, CommandFailure, InterruptedException {
-        String workerCluster = worker.call("GET", "/")
-                .getAsJsonObject()
-                .get("kafka_cluster_id")
-                .getAsString();
+        String workerCluster = worker.call("GET", "/").get("kafka_cluster_id").asText();
         if (!workerCluster.equals(target.id())) {
             throw new IOException("the worker at " + worker + " does not belong to " + target.name()
                     + "; check --url and --bootstrap-server");

@@ -1,7 +1,7 @@
 package io.lograft.connect.migrate;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lograft.connect.security.LoginExtension;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.Terminal;
@@ -73,9 +73,8 @@ record Mirror(ConnectClient worker, String name) {
         Map<String, String> config = current.isEmpty() ? defaults(options.target()) : new TreeMap<>(current);
         options.source().forEach((key, value) -> config.put("source.cluster." + key, value));
         if (current.isEmpty() && !options.targetSecurity().isEmpty()) {
-            for (JsonElement key :
-                    worker.call("GET", LoginExtension.PROPERTIES_PATH).getAsJsonArray()) {
-                config.put("target.cluster." + key.getAsString(), "${worker:" + key.getAsString() + "}");
+            for (JsonNode key : worker.call("GET", LoginExtension.PROPERTIES_PATH)) {
+                config.put("target.cluster." + key.asText(), "${worker:" + key.asText() + "}");
             }
         }
         Map<String, TopicDescription> existing = copies.target().topics(topics::containsKey);
@@ -177,16 +176,15 @@ record Mirror(ConnectClient worker, String name) {
     /** For each partition, the Kafka offset below which Lograft has acknowledged every record. */
     Map<TopicPartition, Long> copied() throws CommandFailure {
         Map<TopicPartition, Long> copied = new HashMap<>();
-        for (JsonElement entry : worker.call("GET", ConnectClient.path(name) + "/offsets")
-                .getAsJsonObject()
-                .getAsJsonArray("offsets")) {
-            JsonObject partition = entry.getAsJsonObject().getAsJsonObject("partition");
-            if (entry.getAsJsonObject().get("offset") instanceof JsonObject offset) {
+        for (JsonNode entry :
+                worker.call("GET", ConnectClient.path(name) + "/offsets").path("offsets")) {
+            JsonNode partition = entry.path("partition");
+            if (entry.get("offset") instanceof ObjectNode offset) {
                 copied.put(
                         new TopicPartition(
-                                partition.get("topic").getAsString(),
-                                partition.get("partition").getAsInt()),
-                        offset.get("offset").getAsLong() + 1);
+                                partition.get("topic").asText(),
+                                partition.get("partition").asInt()),
+                        offset.get("offset").asLong() + 1);
             }
         }
         return copied;

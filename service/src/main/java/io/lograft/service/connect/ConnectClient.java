@@ -2,18 +2,16 @@ package io.lograft.service.connect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.gson.Gson;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonNull;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lograft.security.ClientSecurity;
 import io.lograft.security.SecretMask;
 import io.lograft.service.access.ServiceConnections;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.ExitCode;
+import io.lograft.service.command.JsonTrees;
 import io.lograft.service.command.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,10 +49,10 @@ public final class ConnectClient {
     private final URI url;
     private final ServiceConnections connections;
 
-    private record Response(int status, JsonElement body) {
+    private record Response(int status, JsonNode body) {
         String message() {
-            JsonElement message = body.isJsonObject() ? body.getAsJsonObject().get("message") : null;
-            return message == null || !message.isJsonPrimitive() ? "HTTP status " + status : message.getAsString();
+            JsonNode message = body.path("message");
+            return message.isValueNode() && !message.isNull() ? message.asText() : "HTTP status " + status;
         }
 
         boolean isRetriable() {
@@ -103,22 +101,23 @@ public final class ConnectClient {
     }
 
     public List<String> names() throws CommandFailure {
-        return call("GET", "/connectors").getAsJsonArray().asList().stream()
-                .map(JsonElement::getAsString)
-                .sorted()
-                .toList();
+        if (!(call("GET", "/connectors") instanceof ArrayNode names)) {
+            throw new CommandFailure(
+                    ExitCode.CANNOT_CONNECT, "the server at " + this + " returned no list of connectors; check --url");
+        }
+        return names.valueStream().map(JsonNode::asText).sorted().toList();
     }
 
     /** The configuration with its secrets. */
     public Map<String, String> config(String name) throws CommandFailure {
-        return settings(call("GET", path(name) + "/config").getAsJsonObject());
+        return settings(call("GET", path(name) + "/config"));
     }
 
-    private static Map<String, String> settings(JsonObject json) {
+    private static Map<String, String> settings(JsonNode json) {
         Map<String, String> config = new TreeMap<>();
-        json.asMap().forEach((key, value) -> {
-            if (!value.isJsonNull()) {
-                config.put(key, value.getAsString());
+        json.forEachEntry((key, value) -> {
+            if (!value.isNull()) {
+                config.put(key, value.asText());
             }
         });
         return config;
@@ -151,12 +150,12 @@ public final class ConnectClient {
                     "connector.class", "the worker has no connector " + type + "; see `lograft connect plugin --help`");
         }
         Map<String, String> errors = new TreeMap<>();
-        for (JsonElement entry : checked(response, mask).getAsJsonObject().getAsJsonArray("configs")) {
-            if (entry.getAsJsonObject().get("value") instanceof JsonObject value) {
-                for (JsonElement error : value.getAsJsonArray("errors")) {
+        for (JsonNode entry : checked(response, mask).path("configs")) {
+            if (entry.get("value") instanceof ObjectNode value) {
+                for (JsonNode error : value.path("errors")) {
                     errors.merge(
-                            value.get("name").getAsString(),
-                            mask.apply(error.isJsonNull() ? "is invalid" : error.getAsString()),
+                            value.get("name").asText(),
+                            mask.apply(error.isNull() ? "is invalid" : error.asText()),
                             (first, next) -> first + "; " + next);
                 }
             }
@@ -166,12 +165,12 @@ public final class ConnectClient {
 
     /** {@code source} or {@code sink}; empty if the worker has no connector with this full or short class name. */
     public Optional<String> pluginType(String connectorClass) throws CommandFailure {
-        return call("GET", "/connector-plugins").getAsJsonArray().asList().stream()
-                .map(JsonElement::getAsJsonObject)
+        return call("GET", "/connector-plugins")
+                .valueStream()
                 .filter(plugin -> Stream.of("", "Connector")
-                        .anyMatch(suffix ->
-                                ("." + plugin.get("class").getAsString()).endsWith("." + connectorClass + suffix)))
-                .map(plugin -> plugin.get("type").getAsString())
+                        .anyMatch(
+                                suffix -> ("." + plugin.get("class").asText()).endsWith("." + connectorClass + suffix)))
+                .map(plugin -> plugin.get("type").asText())
                 .findFirst();
     }
 
@@ -179,11 +178,10 @@ public final class ConnectClient {
     public SecretMask mask(Map<String, String> config) throws CommandFailure {
         Set<String> passwords = new HashSet<>();
         String plugin = encode(config.getOrDefault("connector.class", ""));
-        if (send("GET", "/connector-plugins/" + plugin + "/config", null).body instanceof JsonArray keys) {
-            keys.asList().stream()
-                    .map(JsonElement::getAsJsonObject)
-                    .filter(key -> key.get("type").getAsString().equals("PASSWORD"))
-                    .forEach(key -> passwords.add(key.get("name").getAsString()));
+        if (send("GET", "/connector-plugins/" + plugin + "/config", null).body instanceof ArrayNode keys) {
+            keys.valueStream()
+                    .filter(key -> key.get("type").asText().equals("PASSWORD"))
+                    .forEach(key -> passwords.add(key.get("name").asText()));
         }
         return new SecretMask(config, passwords);
     }
@@ -202,25 +200,25 @@ public final class ConnectClient {
         if (response.status == HttpURLConnection.HTTP_NOT_FOUND) {
             return unassigned(name);
         }
-        return ConnectorStatus.parse(checked(response, mask).getAsJsonObject(), mask);
+        return ConnectorStatus.parse(checked(response, mask), mask);
     }
 
     /** Of all connectors, by name. It uses no connector's own path, which a name with a slash lacks on some workers. */
     public List<ConnectorStatus> statuses() throws CommandFailure {
-        JsonObject all;
+        JsonNode all;
         try {
-            all = call("GET", "/connectors?expand=status&expand=info").getAsJsonObject();
+            all = call("GET", "/connectors?expand=status&expand=info");
         } catch (CommandFailure failure) {
             if (failure.exitCode() != ExitCode.NOT_ALLOWED) {
                 throw failure;
             }
-            all = call("GET", "/connectors?expand=status").getAsJsonObject();
+            all = call("GET", "/connectors?expand=status");
         }
         List<ConnectorStatus> statuses = new ArrayList<>();
         for (String name : names()) {
-            if (all.get(name) instanceof JsonObject parts && parts.get("status") instanceof JsonObject status) {
-                SecretMask mask = parts.get("info") instanceof JsonObject info
-                        ? mask(settings(info.getAsJsonObject("config")))
+            if (all.get(name) instanceof ObjectNode parts && parts.get("status") instanceof ObjectNode status) {
+                SecretMask mask = parts.get("info") instanceof ObjectNode info
+                        ? mask(settings(info.path("config")))
                         : new SecretMask(Map.of(), Set.of());
                 statuses.add(ConnectorStatus.parse(status, mask));
             } else {
@@ -266,12 +264,12 @@ public final class ConnectClient {
     }
 
     /** Sends a request without a body. */
-    public JsonElement call(String method, String path) throws CommandFailure {
+    public JsonNode call(String method, String path) throws CommandFailure {
         return call(method, path, null, new SecretMask(Map.of(), Set.of()));
     }
 
     /** Sends a request whose error may quote a configuration. */
-    public JsonElement call(String method, String path, @Nullable Object body, SecretMask mask) throws CommandFailure {
+    public JsonNode call(String method, String path, @Nullable Object body, SecretMask mask) throws CommandFailure {
         long startedNs = System.nanoTime();
         Response response = send(method, path, body);
         while (response.isRetriable() && System.nanoTime() - startedNs < RETRY_LIMIT.toNanos()) {
@@ -281,7 +279,7 @@ public final class ConnectClient {
         return checked(response, mask);
     }
 
-    private JsonElement checked(Response response, SecretMask mask) throws CommandFailure {
+    private JsonNode checked(Response response, SecretMask mask) throws CommandFailure {
         if (response.status < HttpURLConnection.HTTP_MULT_CHOICE) {
             return response.body;
         }
@@ -318,11 +316,11 @@ public final class ConnectClient {
             if (body != null) {
                 http.setDoOutput(true);
                 try (OutputStream out = http.getOutputStream()) {
-                    out.write(new Gson().toJson(body).getBytes(UTF_8));
+                    out.write(JsonTrees.compact(body).getBytes(UTF_8));
                 }
             }
             return read(http);
-        } catch (IOException | JsonParseException failure) {
+        } catch (IOException failure) {
             throw new CommandFailure(
                     ExitCode.CANNOT_CONNECT,
                     "no Connect worker answers at " + this + ": "
@@ -343,8 +341,8 @@ public final class ConnectClient {
             return new Response(
                     status,
                     in == null || !json
-                            ? JsonNull.INSTANCE
-                            : JsonParser.parseString(new String(in.readAllBytes(), UTF_8)));
+                            ? NullNode.getInstance()
+                            : JsonTrees.parse(new String(in.readAllBytes(), UTF_8)));
         }
     }
 

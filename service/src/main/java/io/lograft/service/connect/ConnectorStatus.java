@@ -1,7 +1,6 @@
 package io.lograft.service.connect;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.lograft.security.SecretMask;
 import java.util.List;
 import java.util.Optional;
@@ -26,13 +25,13 @@ public record ConnectorStatus(
     public record Task(
             int id, String state, String worker, @Nullable String error) {}
 
-    static ConnectorStatus parse(JsonObject status, SecretMask mask) {
-        List<Task> tasks = status.getAsJsonArray("tasks").asList().stream()
-                .map(JsonElement::getAsJsonObject)
+    static ConnectorStatus parse(JsonNode status, SecretMask mask) {
+        List<Task> tasks = status.path("tasks")
+                .valueStream()
                 .map(task -> new Task(
-                        task.get("id").getAsInt(), text(task, "state"), text(task, "worker_id"), error(task, mask)))
+                        task.get("id").asInt(), text(task, "state"), text(task, "worker_id"), error(task, mask)))
                 .toList();
-        JsonObject connector = status.getAsJsonObject("connector");
+        JsonNode connector = status.path("connector");
         return new ConnectorStatus(
                 text(status, "name"),
                 text(status, "type"),
@@ -53,11 +52,11 @@ public record ConnectorStatus(
         return state.equals(expected) && tasks.stream().allMatch(task -> task.state.equals(expected));
     }
 
-    private static String text(JsonObject object, String field) {
-        return object.get(field).getAsString();
+    private static String text(JsonNode object, String field) {
+        return object.get(field).asText();
     }
 
-    private static @Nullable String error(JsonObject instance, SecretMask mask) {
+    private static @Nullable String error(JsonNode instance, SecretMask mask) {
         if (!instance.has("trace")) {
             return null;
         }

@@ -2,16 +2,15 @@ package io.lograft.service.sql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonNull;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lograft.base.text.Values;
 import io.lograft.security.ClientSecurity;
 import io.lograft.service.access.ServiceConnections;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.ExitCode;
+import io.lograft.service.command.JsonTrees;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +21,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A client of the SQL server's HTTP API. It keeps the session from one script to the next. */
@@ -31,7 +31,7 @@ public final class SqlClient {
 
     private final URI url;
     private final ServiceConnections connections;
-    private volatile JsonElement session = JsonNull.INSTANCE;
+    private volatile JsonNode session = NullNode.getInstance();
 
     /** A statement's error. The line and column are in the script and count from 1; both are 0 if the request was refused. */
     public record Failure(String message, int line, int column, boolean denied) {
@@ -50,7 +50,7 @@ public final class SqlClient {
         /** Starts a result. */
         default void columns(List<String> names, boolean push) {}
 
-        void row(JsonObject row, boolean deleted);
+        void row(ObjectNode row, boolean deleted);
 
         default void message(String text) {}
 
@@ -101,14 +101,12 @@ public final class SqlClient {
                     http.disconnect();
                     return Optional.empty();
                 }
-                JsonObject event = line.isEmpty()
-                        ? new JsonObject()
-                        : JsonParser.parseString(line).getAsJsonObject();
-                if (event.get("error") instanceof JsonObject error) {
+                JsonNode event = JsonTrees.parse(line);
+                if (event.get("error") instanceof ObjectNode error) {
                     failure = Optional.of(new Failure(
-                            error.get("message").getAsString(),
-                            number(error, "line"),
-                            number(error, "column"),
+                            error.get("message").asText(),
+                            error.path("line").asInt(),
+                            error.path("column").asInt(),
                             error.has("denied")));
                 }
                 ended |= failure.isPresent() || event.has("done");
@@ -121,7 +119,7 @@ public final class SqlClient {
                 throw new IOException("the response ended early");
             }
             return failure;
-        } catch (IOException | JsonParseException | IllegalStateException failure) {
+        } catch (IOException failure) {
             throw new CommandFailure(
                     ExitCode.CANNOT_CONNECT,
                     "no complete response from a SQL server at " + url + ": "
@@ -135,8 +133,8 @@ public final class SqlClient {
     }
 
     /** The rows of all statements; fails if one of them does. */
-    public List<JsonObject> rows(String script) throws CommandFailure {
-        List<JsonObject> rows = new ArrayList<>();
+    public List<ObjectNode> rows(String script) throws CommandFailure {
+        List<ObjectNode> rows = new ArrayList<>();
         Optional<Failure> failure = run(script, (row, deleted) -> rows.add(row));
         if (failure.isPresent()) {
             throw new CommandFailure(failure.get().exitCode(), failure.get().toString());
@@ -144,19 +142,20 @@ public final class SqlClient {
         return rows;
     }
 
-    private void deliver(JsonObject event, Listener listener) {
-        if (event.has("row") || event.has("deleted")) {
-            listener.row(event.getAsJsonObject(event.has("row") ? "row" : "deleted"), event.has("deleted"));
+    private void deliver(JsonNode event, Listener listener) {
+        if (event.get(event.has("row") ? "row" : "deleted") instanceof ObjectNode row) {
+            listener.row(row, event.has("deleted"));
         } else if (event.has("columns")) {
             listener.columns(
-                    event.getAsJsonArray("columns").asList().stream()
-                            .map(column -> column.getAsJsonObject().get("name").getAsString())
+                    event.path("columns")
+                            .valueStream()
+                            .map(column -> column.get("name").asText())
                             .toList(),
-                    event.get("push").getAsBoolean());
+                    event.get("push").asBoolean());
         } else if (event.has("message")) {
-            listener.message(event.get("message").getAsString());
+            listener.message(event.get("message").asText());
         } else if (event.has("warning")) {
-            listener.warning(event.get("warning").getAsString());
+            listener.warning(event.get("warning").asText());
         } else if (event.has("session")) {
             session = event.get("session");
         } else if (event.has("next")) {
@@ -164,15 +163,9 @@ public final class SqlClient {
         }
     }
 
-    private static int number(JsonObject object, String name) {
-        return object.has(name) ? object.get(name).getAsInt() : 0;
-    }
-
     private HttpURLConnection send(String script) throws CommandFailure {
-        JsonObject request = new JsonObject();
-        request.addProperty("sql", script);
-        request.add("session", session);
-        byte[] body = request.toString().getBytes(UTF_8);
+        byte[] body =
+                JsonTrees.compact(Map.of("sql", script, "session", session)).getBytes(UTF_8);
         try {
             HttpURLConnection http = connections.open(URI.create(url + "/v1/statements"));
             http.setConnectTimeout(CONNECT_LIMIT_MS);

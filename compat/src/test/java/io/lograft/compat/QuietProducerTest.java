@@ -106,13 +106,13 @@ class QuietProducerTest {
     }
 
     @Test
-    void afterEvictionAndDeletionARetryIsNotWrittenAndTheNextBatchIs() throws IOException {
+    void afterEvictionAndDeletionARetryIsRecognizedAndTheNextBatchIsWritten() throws IOException {
         produce(idempotent(5, 0));
         produce(idempotent(6, 0));
         evictProducers();
         cluster.admin().deleteRecords(new TopicPartition(topic, 0), 2).join();
 
-        assertEquals(Errors.REQUEST_TIMED_OUT, error(produce(idempotent(5, 0))));
+        assertEquals(0, produce(idempotent(5, 0)).baseOffset());
         assertEquals(4_002, produce(idempotent(6, 1)).baseOffset());
     }
 

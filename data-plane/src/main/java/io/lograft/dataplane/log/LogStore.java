@@ -53,6 +53,9 @@ public interface LogStore {
     /** Keeps a second copy of the journal's start. Only once no rollback is possible to a release that would leave it stale. */
     default void enableJournalCopy() {}
 
+    /** Stores evicted producer state from now on, also in later runs. Only for a cluster whose feature level allows it. */
+    default void enableEvictedFiles() {}
+
     /** Renames the data of a replica that metadata does not know to stray; it is deleted a day later. */
     void setAside(TopicIdPartition id);
 

@@ -15,14 +15,9 @@ public interface ProducerStates {
     /** Null if the batch is the producer's next (or has no producer); otherwise what to answer instead of appending. */
     AppendResult check(RecordBatch batch);
 
-    /** Where the last batches of a producer lie if its state may have been evicted; null if it is remembered or was not evicted. */
-    default OffsetRange evictedBatches(long producerId) {
-        return null;
-    }
-
-    /** The recent batches of evicted producers that this batch may repeat. */
-    default List<EvictedBatches> possibleOriginals(RecordBatch batch, long nowMs) {
-        return List.of();
+    /** Whether {@link #check} needs evicted state for this batch; see {@link ReplicaLog#restoreProducer}. */
+    default boolean needsRestore(RecordBatch batch) {
+        return false;
     }
 
     /** Null if the producer is not remembered. */

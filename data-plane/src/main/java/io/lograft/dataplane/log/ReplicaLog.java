@@ -2,7 +2,6 @@ package io.lograft.dataplane.log;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
-import io.lograft.proto.batch.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -148,13 +147,8 @@ public interface ReplicaLog {
     /** The sequence state of idempotent producers; read-only. */
     ProducerStates producers();
 
-    /** Restores the state of an evicted producer from the headers of its last batches in this log, oldest first. */
-    default void restoreProducer(List<RecordBatch> headers) {}
-
-    /** For how long after a producer's last write its retries are recognized. */
-    default long producerExpirationMs() {
-        return Long.MAX_VALUE;
-    }
+    /** Reads the state of an evicted producer back from disk. Nothing may be appended for it while the result is wanted. */
+    void restoreProducer(long producerId, RestoreCallback callback);
 
     /** Final flush and checkpoint; {@code done} on the loop. The log is unusable afterwards. */
     void close(Runnable done);
@@ -207,5 +201,16 @@ public interface ReplicaLog {
         void onOffset(long offset, long timestampMs, int leaderEpoch);
 
         void onError(ErrorCode code, String message);
+    }
+
+    /** Called on the log's loop. */
+    interface RestoreCallback {
+        /** False abandons the lookup. */
+        boolean isWanted();
+
+        /** The log has whatever state was stored. */
+        void onRestored();
+
+        void onFailed(String why);
     }
 }

@@ -61,8 +61,8 @@ final class LeaderAppends {
         this.gauges = gauges;
         this.onAppended = onAppended;
         this.queue = new AdmissionQueue(context.admissionBudget());
-        this.evicted = new EvictionGate(context, log, this::append, this::answer);
-        this.gate = new TransactionGate(context.loop(), log, leaderEpoch, evicted::admit, this::answer);
+        this.evicted = new EvictionGate(context, log, this::answer);
+        this.gate = new TransactionGate(context.loop(), log, leaderEpoch, produce -> evicted.admit(produce, this::append), this::answer);
     }
 
     boolean hasUnacknowledged() {
@@ -96,7 +96,7 @@ final class LeaderAppends {
             }
         }
         if (!check.good()) {
-            onInvalid(new PendingProduce(acks, context.nowMs() + timeoutMs, batch, reply), config, check, invalid);
+            onInvalid(new PendingProduce(acks, context.nowMs() + timeoutMs, batch, reply), check, invalid);
             return;
         }
         reply.onValidated(stored.remaining());
@@ -143,12 +143,9 @@ final class LeaderAppends {
     }
 
     /** A retry gets its original offset, even if the clock or the topic's settings would refuse the batch by now. */
-    private void onInvalid(PendingProduce produce, LogConfig config, BatchCheck check, InvalidRecords invalid) {
+    private void onInvalid(PendingProduce produce, BatchCheck check, InvalidRecords invalid) {
         if (context.validator().fromClient(produce.batch(), Integer.MAX_VALUE).good()) {
-            evicted.admit(
-                    produce,
-                    config.timestamps().logAppendTime(),
-                    searched -> refuseUnlessWritten(searched, check, invalid));
+            evicted.admit(produce, searched -> refuseUnlessWritten(searched, check, invalid));
         } else {
             refuse(produce.reply(), check.error(), check.message());
         }

@@ -1,5 +1,7 @@
 package io.lograft.dataplane.replica;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lograft.base.ErrorCode;
@@ -115,231 +117,89 @@ class LeaderAppendsTest {
     }
 
     @Test
-    void anEvictedBatchWithRisingTimestampsIsNotWrittenTwice() {
-        evictProducer();
-        log.findByTimestamp(2);
-        produce(starting(0), CONFIG);
-        finishRead(stored(0));
-        finishRead(stored(3));
-        assertEquals(List.of("offset 0"), answers);
-    }
+    void theBatchesOfAnEvictedProducerWaitForOneLookupAndKeepTheirOrder() {
+        log.remember(new Verdict(null, true));
+        produce(fromKafka(5, 0), CONFIG);
+        produce(fromKafka(5, 1), CONFIG);
+        assertEquals(1, log.restores().size());
+        assertEquals(0, log.endOffset());
+        assertTrue(appends.hasUnacknowledged());
 
-    @Test
-    void theSearchCoversTheLastRecordOfTheLastBatch() {
-        evictProducer();
-        log.findByTimestamp(5);
-        produce(starting(3), CONFIG);
-        finishRead(stored(3));
-        assertEquals(List.of("offset 3"), answers);
-    }
-
-    @Test
-    void aRetryThatMayNotStartTheStateIsFoundAndSoIsTheBatchBeforeIt() {
-        evictProducer();
-        log.findByTimestamp(5);
-        ByteBuffer retry = threeRecords(3);
-        RecordBatch.of(retry).markSearchable();
-        produce(retry, CONFIG);
-        finishRead(stored(3));
-        finishRead(stored(0));
-        finishRead(stored(3));
-        produce(starting(0), CONFIG);
-        assertEquals(List.of("offset 3", "offset 0"), answers);
-    }
-
-    @Test
-    void aNewBatchThatMayNotStartTheStateIsRefusedAfterTheSearch() {
-        evictProducer();
-        ByteBuffer later = threeRecords(9);
-        RecordBatch.of(later).markSearchable();
-        produce(later, CONFIG);
-        assertEquals(List.of("OUT_OF_ORDER_SEQUENCE"), answers);
+        finishLookup(new Verdict(null));
+        assertEquals(List.of("offset 0", "offset 1"), answers);
+        assertEquals(0, context.admissionBudget().usedBytes());
     }
 
     @Test
     void anEvictedBatchIsAcknowledgedAlthoughTheTopicWouldRefuseItNow() {
-        LogConfig compacted = new LogConfig(1 << 20, 1_000, -1, -1, 1 << 20, false, true, false);
-        evictProducer();
-        produce(starting(6), compacted);
-        log.findByTimestamp(5);
-        produce(starting(3), compacted);
-        finishRead(stored(3));
-        assertEquals(List.of("INVALID_BATCH", "offset 3"), answers);
+        log.remember(new Verdict(null, true));
+        produce(fromKafka(5, 0), new LogConfig(1 << 20, 1_000, -1, -1, 1 << 20, false, true, false));
+        finishLookup(new Verdict(AppendResult.duplicateOf(1, 2)));
+        assertEquals(List.of("offset 1"), answers);
     }
 
     @Test
-    void aRetryIsFoundAlthoughCompactionHasRemovedTheRecordWithItsTimestamp() {
-        evictProducer();
-        log.findByTimestamp(-1);
-        produce(starting(3), CONFIG);
-        finishRead(stored(0));
-        finishRead(stored(3));
-        assertEquals(List.of("offset 3"), answers);
-    }
-
-    @Test
-    void aSlowSearchTimesOutAndKeepsItsResultForTheRetry() {
-        evictProducer();
-        List<Long> lookups = log.findByTimestamp(5);
-        produce(starting(6), CONFIG);
+    void aSlowLookupTimesOutAndContinuesForTheRetry() {
+        log.remember(new Verdict(null, true));
+        produce(fromKafka(5, 0), CONFIG);
         scheduler.runFor(TIMEOUT_MS);
         assertEquals(List.of("TIMED_OUT"), answers);
 
-        finishRead(stored(3));
         hearFromController();
-        produce(starting(6), CONFIG);
-        assertEquals(List.of("TIMED_OUT", "offset 6"), answers);
-        assertEquals(1, lookups.size());
+        produce(fromKafka(5, 0), CONFIG);
+        assertEquals(1, log.restores().size());
+        finishLookup(new Verdict(null));
+        assertEquals(List.of("TIMED_OUT", "offset 0"), answers);
     }
 
     @Test
-    void withLogAppendTimeTheSearchStartsAtTheProducerExpiration() {
-        evictProducer();
-        scheduler.runFor(StuckLogs.PRODUCER_EXPIRATION_MS);
-        List<Long> lookups = log.findByTimestamp(-1);
-        long nowMs = loop.clock().wallMs();
-        ByteBuffer batch = starting(6);
-        RecordBatch.of(batch).setLogAppendTime(nowMs);
-        EvictionGate gate = new EvictionGate(context, log, produce -> answers.add("append"), (produce, result) -> {});
-        loop.execute(() -> gate.admit(new PendingProduce(Acks.ALL, context.nowMs() + TIMEOUT_MS, batch, null)));
+    void aFailedLookupIsRetriable() {
+        log.remember(new Verdict(null, true));
+        produce(fromKafka(5, 0), CONFIG);
+        loop.execute(() -> log.restores().get(0).onFailed("too many open files"));
         scheduler.runFor(1);
-        assertEquals(List.of("append"), answers);
-        assertEquals(nowMs - StuckLogs.PRODUCER_EXPIRATION_MS, lookups.get(0), 1);
-    }
-
-    @Test
-    void aBatchThatMayRepeatADeletedOneIsRefusedOnlyForTheDeliveryTimeout() {
-        ProducerTable table = evictAndDelete(threeRecords(5, 0, 1_000));
-        for (int second = 0; second < 119; second++) {
-            retryAfterASecond(5, 1_000);
-            // Later evictions of its neighbours do not prolong the wait.
-            table.update(RecordBatch.of(threeRecords(6 + second, 0, 1_000)), wallMs());
-            evictAllButOne(table);
-        }
-        assertEquals(Collections.nCopies(119, "UNKNOWN_OUTCOME"), answers);
-        assertEquals(EvictionGate.RESULT_BYTES, context.admissionBudget().usedBytes());
-
-        retryAfterASecond(5, 1_000);
-        assertEquals("offset 6", answers.get(119));
+        assertEquals(List.of("THROTTLED"), answers);
         assertEquals(0, context.admissionBudget().usedBytes());
     }
 
     @Test
-    void anUndecidedSearchEndsWithoutARetry() {
-        evictAndDelete(threeRecords(5, 0, 1_000));
-        retryAfterASecond(5, 1_000);
-        scheduler.runFor(150_000);
-        assertEquals(List.of("UNKNOWN_OUTCOME"), answers);
+    void aLeaderThatStepsDownAbandonsItsLookups() {
+        log.remember(new Verdict(null, true));
+        produce(fromKafka(5, 0), CONFIG);
+        loop.execute(() -> appends.failAll(ErrorCode.NOT_LEADER, "deposed"));
+        scheduler.runFor(1);
+        assertEquals(List.of("NOT_LEADER"), answers);
+        assertFalse(log.restores().get(0).isWanted());
         assertEquals(0, context.admissionBudget().usedBytes());
     }
 
-    @Test
-    void aProducerBetweenEvictedOnesStartsWithOldTimestamps() {
-        evictAndDelete(threeRecords(5, 0, 1_000), threeRecords(900, 0, 1_000));
-        retryAfterASecond(400, 500);
-        assertEquals(List.of("offset 6"), answers);
-    }
-
-    @Test
-    void aDeletedBatchOlderThanTheDeliveryTimeoutRefusesNothing() {
-        evictAndDelete(threeRecords(5, 1, wallMs() + 3_600_000));
-        scheduler.runFor(120_000);
-        retryAfterASecond(5, wallMs());
-        assertEquals(List.of("offset 6"), answers);
-    }
-
-    @Test
-    void aDeleteHorizonIsNotTakenForATimestamp() {
-        ByteBuffer compacted = threeRecords(5, 0, wallMs() + 86_400_000);
-        RecordBatch.of(compacted).setMaxTimestamp(1_000);
-        compacted.putShort(BatchLayout.ATTRIBUTES, (short) 0x40);
-        evictAndDelete(compacted);
-        retryAfterASecond(5, wallMs() + 1_000);
-        assertEquals(List.of("offset 6"), answers);
-    }
-
-    private ProducerTable evictAndDelete(ByteBuffer... batches) {
-        ProducerTable table = new ProducerTable();
-        for (int i = 0; i < batches.length; i++) {
-            RecordBatch.of(batches[i]).stamp(3L * i, 0);
-            table.update(RecordBatch.of(batches[i]), wallMs());
-        }
-        evict(table);
-        log.startAt(6);
-        return table;
-    }
-
-    private void retryAfterASecond(long producerId, long timestampMs) {
-        scheduler.runFor(1_000);
-        hearFromController();
-        ByteBuffer batch = threeRecords(producerId, 0, timestampMs);
-        RecordBatch.of(batch).markStarting();
-        produce(batch, CONFIG);
-        loop.execute(() -> appends.onHighWatermark(7));
+    private void finishLookup(Verdict restored) {
+        log.remember(restored);
+        loop.execute(() -> {
+            log.restores().get(0).onRestored();
+            appends.onHighWatermark(2);
+        });
         scheduler.runFor(1);
     }
 
-    private static ByteBuffer threeRecords(long producerId, int epoch, long timestampMs) {
-        BatchBuilder batch = new BatchBuilder(256, 1 << 20);
-        for (int i = 0; i < 3; i++) {
-            batch.tryAppend(timestampMs, null, new byte[1], List.of());
-        }
-        return batch.build(producerId, (short) epoch, 0);
-    }
-
-    private long wallMs() {
-        return loop.clock().wallMs();
-    }
-
-    private static void evictAllButOne(ProducerTable table) {
-        new ProducerBudget(ProducerBudget.ENTRY_BYTES, Long.MAX_VALUE).track(Path.of("data"), ID, table);
-    }
-
-    /** Producer 5 wrote offsets 0 to 5 in two batches, and is the only evicted one of its block of IDs. */
-    private void evictProducer() {
-        ProducerTable table = new ProducerTable();
-        table.update(RecordBatch.of(stored(0)), wallMs());
-        table.update(RecordBatch.of(stored(3)), wallMs());
-        evict(table);
-    }
-
-    private void evict(ProducerTable table) {
-        BatchBuilder other = new BatchBuilder(256, 1 << 20);
-        other.tryAppend(0, null, new byte[1], List.of());
-        table.update(RecordBatch.of(other.build(9_000, (short) 0, 0)), wallMs() + 1);
-        evictAllButOne(table);
-        assertEquals(-1, table.epochOf(5));
-        log.remember(table);
-        log.growTo(6);
-        loop.execute(() -> appends.onHighWatermark(7));
-    }
-
-    private static ByteBuffer threeRecords(int sequence) {
-        BatchBuilder batch = new BatchBuilder(256, 1 << 20);
-        for (int i = 0; i < 3; i++) {
-            batch.tryAppend(1_000L + sequence + i, null, new byte[1], List.of());
-        }
-        return batch.build(5, (short) 0, sequence);
-    }
-
-    private static ByteBuffer starting(int sequence) {
-        ByteBuffer batch = threeRecords(sequence);
+    private static ByteBuffer fromKafka(long producerId, int sequence) {
+        BatchBuilder builder = new BatchBuilder(256, 1 << 20);
+        builder.tryAppend(1_000, null, new byte[1], List.of());
+        ByteBuffer batch = builder.build(producerId, (short) 0, sequence);
         RecordBatch.of(batch).markStarting();
         return batch;
     }
 
-    private static ByteBuffer stored(int sequence) {
-        ByteBuffer batch = threeRecords(sequence);
-        RecordBatch.of(batch).stamp(sequence, 0);
-        return batch;
-    }
+    private record Verdict(AppendResult result, boolean evicted) implements ProducerStates {
+        Verdict(AppendResult result) {
+            this(result, false);
+        }
 
-    private void finishRead(ByteBuffer batch) {
-        loop.execute(() -> log.finishRead(batch));
-        scheduler.runFor(1);
-    }
+        @Override
+        public boolean needsRestore(RecordBatch batch) {
+            return evicted;
+        }
 
-    private record Verdict(AppendResult result) implements ProducerStates {
         @Override
         public ActiveProducer stateOf(long producerId) {
             return null;

@@ -25,14 +25,10 @@ import java.util.UUID;
  * wants it to. Refuses what a test has no use for.
  */
 final class StuckLogs implements LogStore, ReplicaLog {
-    static final long PRODUCER_EXPIRATION_MS = 60_000;
-
     private final TopicIdPartition id;
-    private final List<Long> lookups = new ArrayList<>();
-    private long offsetByTimestamp = -1;
+    private final List<RestoreCallback> restores = new ArrayList<>();
     private Runnable cut;
     private boolean closed;
-    private long startOffset;
     private long endOffset;
     private boolean writable;
     private ReadCallback read;
@@ -48,11 +44,6 @@ final class StuckLogs implements LogStore, ReplicaLog {
         endOffset = newEndOffset;
     }
 
-    /** As if the records below this offset had been deleted. */
-    void startAt(long newStartOffset) {
-        startOffset = newStartOffset;
-    }
-
     /** From now on each append of a leader is one record more. */
     void takeAppends() {
         writable = true;
@@ -65,27 +56,14 @@ final class StuckLogs implements LogStore, ReplicaLog {
         done.onBatches(List.of(), offset);
     }
 
-    /** The read that is under way finds this batch. */
-    void finishRead(ByteBuffer batch) {
-        ReadCallback done = Objects.requireNonNull(read, "nothing is being read");
-        read = null;
-        done.onBatches(List.of(batch), RecordBatch.of(batch).nextOffset());
-    }
-
-    /** Every lookup by timestamp finds this offset. Returns the timestamps that are looked up. */
-    List<Long> findByTimestamp(long offset) {
-        offsetByTimestamp = offset;
-        return lookups;
-    }
-
     @Override
-    public void restoreProducer(List<RecordBatch> headers) {
-        headers.forEach(header -> ((ProducerTable) producers).update(header, 0));
+    public void restoreProducer(long producerId, RestoreCallback callback) {
+        restores.add(callback);
     }
 
-    @Override
-    public long producerExpirationMs() {
-        return PRODUCER_EXPIRATION_MS;
+    /** One for each lookup of an evicted producer, which the test ends. */
+    List<RestoreCallback> restores() {
+        return restores;
     }
 
     boolean isCutting() {
@@ -159,7 +137,7 @@ final class StuckLogs implements LogStore, ReplicaLog {
 
     @Override
     public long startOffset() {
-        return startOffset;
+        return 0;
     }
 
     @Override
@@ -275,8 +253,7 @@ final class StuckLogs implements LogStore, ReplicaLog {
 
     @Override
     public void offsetForTimestamp(long timestampMs, long boundOffset, TimestampCallback callback) {
-        lookups.add(timestampMs);
-        callback.onOffset(offsetByTimestamp, timestampMs, 0);
+        throw unused();
     }
 
     @Override

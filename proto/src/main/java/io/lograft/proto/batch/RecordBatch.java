@@ -216,13 +216,13 @@ public final class RecordBatch {
 
     /**
      * Lets a leader that has no state of this producer, for whatever reason, start it with this batch, as Kafka does. If the state was
-     * evicted, the leader first searches its log for the batch. Uses the base offset, which the leader overwrites.
+     * evicted, the leader first reads it back from disk. Uses the base offset, which the leader overwrites.
      */
     public void markStarting() {
         buffer.putLong(start + BatchLayout.BASE_OFFSET, STARTING_BASE_OFFSET);
     }
 
-    /** Asks for the search of {@link #markStarting}, but does not let the batch start the producer's state. */
+    /** Asks for the lookup of {@link #markStarting}, but does not let the batch start the producer's state. */
     public void markSearchable() {
         buffer.putLong(start + BatchLayout.BASE_OFFSET, SEARCHABLE_BASE_OFFSET);
     }

@@ -38,6 +38,9 @@ public record FeatureLevel(int number, String release) {
     /** From here on every node keeps the copy of the journal's start up to date. */
     public static final int JOURNAL_COPY = 9;
 
+    /** From here on every node keeps the files of evicted producer state consistent with its logs. */
+    public static final int EVICTED_FILES = 9;
+
     /** From here on every leader tells the coordinator where a transaction starts in its partition. */
     public static final int TRANSACTION_STARTS = 9;
 

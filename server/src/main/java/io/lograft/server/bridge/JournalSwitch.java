@@ -7,13 +7,14 @@ import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.ImageDelta;
 import org.jspecify.annotations.NullMarked;
 
-/** Enables the logs' journal once the feature level allows it. Owned by the intake loop. */
+/** Enables the logs' journal and other newer files once the feature level allows it. Owned by the intake loop. */
 @NullMarked
 public final class JournalSwitch implements MetadataWatcher {
     private final LogStore logs;
     private final int fileBytes;
     private boolean enabled;
     private boolean copying;
+    private boolean storingEvicted;
 
     public JournalSwitch(LogStore logs, int fileBytes) {
         this.logs = logs;
@@ -21,6 +22,10 @@ public final class JournalSwitch implements MetadataWatcher {
     }
 
     public void begin(ClusterImage image) {
+        if (!storingEvicted && image.level().number() >= FeatureLevel.EVICTED_FILES) {
+            storingEvicted = true;
+            logs.enableEvictedFiles();
+        }
         if (!copying && image.level().number() >= FeatureLevel.JOURNAL_COPY) {
             copying = true;
             logs.enableJournalCopy();

@@ -127,6 +127,11 @@ final class DiskSet implements LogStore {
     }
 
     @Override
+    public void enableEvictedFiles() {
+        disks.forEach(LogStore::enableEvictedFiles);
+    }
+
+    @Override
     public void enableJournal(int fileBytes) {
         disks.forEach(disk -> disk.enableJournal(fileBytes));
     }

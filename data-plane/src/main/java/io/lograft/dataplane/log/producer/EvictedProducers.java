@@ -1,10 +1,8 @@
 package io.lograft.dataplane.log.producer;
 
-import io.lograft.dataplane.log.OffsetRange;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The ids of producers whose state one log dropped before it expired, as a bounded list of ranges. The ranges may include
@@ -20,18 +18,15 @@ final class EvictedProducers {
     /** Ascending and disjoint. */
     private final List<Range> ranges = new ArrayList<>(0);
 
-    /**
-     * Ids from {@code first} to {@code last}, inclusive, and the time of their latest write.
-     *
-     * @param batches where the batches lie that were remembered of them; not stored in snapshots
-     */
-    record Range(long first, long last, long lastSeenMs, OffsetRange batches) {
+    /** Ids from {@code first} to {@code last}, inclusive, and the time of their latest write. */
+    record Range(long first, long last, long lastSeenMs) {
         Range union(Range other) {
             return new Range(
-                    Math.min(first, other.first),
-                    Math.max(last, other.last),
-                    Math.max(lastSeenMs, other.lastSeenMs),
-                    batches.union(other.batches));
+                    Math.min(first, other.first), Math.max(last, other.last), Math.max(lastSeenMs, other.lastSeenMs));
+        }
+
+        boolean contains(long producerId) {
+            return first <= producerId && producerId <= last;
         }
     }
 
@@ -52,17 +47,12 @@ final class EvictedProducers {
     }
 
     boolean mayContain(long producerId) {
-        return batchesOf(producerId) != null;
-    }
-
-    @Nullable
-    OffsetRange batchesOf(long producerId) {
         for (Range range : ranges) {
-            if (range.first() <= producerId && producerId <= range.last()) {
-                return range.batches();
+            if (range.contains(producerId)) {
+                return true;
             }
         }
-        return null;
+        return false;
     }
 
     void expire(long beforeMs) {

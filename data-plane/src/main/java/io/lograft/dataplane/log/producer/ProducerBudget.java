@@ -1,5 +1,12 @@
 package io.lograft.dataplane.log.producer;
 
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.Lock;
+import org.apache.logging.log4j.Logger;
+import org.apache.logging.log4j.LogManager;
+import java.io.IOException;
+import java.util.Set;
+import java.util.HashSet;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.WorkerPool;
 import java.nio.file.Path;
@@ -25,6 +32,9 @@ public final class ProducerBudget {
     /** What one producer costs in one partition: its entry, its hash slots, and its part of a snapshot being written. */
     public static final int ENTRY_BYTES = 320;
 
+    private static final Logger LOG = LogManager.getLogger(ProducerBudget.class);
+    private static final long RETRY_MS = 1_000;
+
     private final long entriesMax;
     private final long expirationMs;
     private final AtomicLong entries = new AtomicLong();
@@ -32,7 +42,10 @@ public final class ProducerBudget {
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Map<Replica, ProducerTable> tables = new LinkedHashMap<>();
 
-    private final Object evictionLock = new Object();
+    private final Lock evictionLock = new ReentrantLock();
+
+    /** When an eviction last failed to write. */
+    private volatile long failedMs = Long.MIN_VALUE / 2;
 
     private record Replica(Path dataDirectory, TopicIdPartition id) {}
 
@@ -56,65 +69,108 @@ public final class ProducerBudget {
     }
 
     /** Charges a replica's table in place of its previous one. */
-    public void track(Path dataDirectory, TopicIdPartition id, ProducerTable table) {
-        synchronized (this) {
-            release(dataDirectory, id);
-            tables.put(new Replica(dataDirectory, id), table);
-            table.countIn(entries);
-        }
-        if (entries.get() > entriesMax) {
-            evictAbove(entriesMax);
-        }
+    public synchronized void track(Path dataDirectory, TopicIdPartition id, ProducerTable table) {
+        release(dataDirectory, id);
+        tables.put(new Replica(dataDirectory, id), table);
+        table.countIn(entries);
     }
 
+    /** No eviction of the replica's table begins after this. See {@link #awaitEviction}. */
     public synchronized void release(Path dataDirectory, TopicIdPartition id) {
         ProducerTable table = tables.remove(new Replica(dataDirectory, id));
         if (table != null) {
-            table.countIn(new AtomicLong());
+            table.retire();
         }
     }
 
-    /** Called after appends. Evicts on a worker ahead of the bound, and on the calling thread if the worker is too slow. */
-    public void enforce(WorkerPool workers) {
-        long used = entries.get();
-        long threshold = entriesMax - entriesMax / 8;
-        if (used > entriesMax) {
-            evictAbove(entriesMax);
-        } else if (used > threshold && scheduled.compareAndSet(false, true)) {
+    /** Blocks until no table that has been released writes to its files any more. */
+    public void awaitEviction() {
+        evictionLock.lock();
+        evictionLock.unlock();
+    }
+
+    /** False while a new producer must wait for an eviction. */
+    public boolean hasRoom() {
+        return entries.get() < entriesMax;
+    }
+
+    /** Called when this table may have grown. Evicts on a worker, ahead of the bound. */
+    public void enforce(ProducerTable grown, WorkerPool workers, long nowMs) {
+        if ((entries.get() > threshold() || grown.isFull())
+                && Math.abs(nowMs - failedMs) >= RETRY_MS
+                && scheduled.compareAndSet(false, true)) {
             workers.execute(() -> {
-                evictAbove(threshold);
+                if (!evict()) {
+                    failedMs = nowMs;
+                }
                 scheduled.set(false);
             });
         }
+    }
+
+    /** For recovery. Blocks. */
+    public void enforceNow() {
+        if (entries.get() > entriesMax) {
+            evict();
+        }
+    }
+
+    private long threshold() {
+        return entriesMax - Math.max(1, entriesMax / 8);
     }
 
     private synchronized List<ProducerTable> tables() {
         return List.copyOf(tables.values());
     }
 
-    private void evictAbove(long limit) {
-        synchronized (evictionLock) {
-            while (entries.get() > limit) {
-                long[] ranks = tables().stream()
+    /** Returns false if a table could not write its entries. It keeps them, and the others evict more. */
+    private boolean evict() {
+        evictionLock.lock();
+        try {
+            Set<ProducerTable> failed = new HashSet<>();
+            tables().forEach(table -> evictFrom(table, table::evictIfFull, failed));
+            while (entries.get() > threshold()) {
+                List<ProducerTable> usable =
+                        tables().stream().filter(table -> !failed.contains(table)).toList();
+                long[] ranks = usable.stream()
                         .map(ProducerTable::ranks)
                         .flatMapToLong(Arrays::stream)
                         .sorted()
                         .toArray();
-                if (ranks.length > 0) {
-                    evictLowestQuarter(ranks);
+                if (ranks.length == 0) {
+                    break;
                 }
+                evictLowestQuarter(usable, ranks, failed);
             }
+            return failed.isEmpty();
+        } finally {
+            evictionLock.unlock();
+        }
+    }
+
+    private interface Eviction {
+        int run() throws IOException;
+    }
+
+    private void evictFrom(ProducerTable table, Eviction eviction, Set<ProducerTable> failed) {
+        try {
+            evictions.addAndGet(eviction.run());
+        } catch (IOException why) {
+            if (failed.isEmpty()) {
+                LOG.warn("Evicted producer state could not be written, and stays in memory: {}", why.toString());
+            }
+            failed.add(table);
         }
     }
 
     /** Recovery gives many entries the same rank. Every table loses the same share of those. */
-    private void evictLowestQuarter(long[] ranks) {
+    private void evictLowestQuarter(List<ProducerTable> usable, long[] ranks, Set<ProducerTable> failed) {
         long cutoff = ranks[ranks.length / 4];
         long below = Arrays.stream(ranks).filter(rank -> rank < cutoff).count();
         long ties = Arrays.stream(ranks).filter(rank -> rank == cutoff).count();
         long tiesToEvict = ranks.length / 4 + 1 - below;
         long remainder = 0;
-        for (ProducerTable table : tables()) {
+        for (ProducerTable table : usable) {
             int count = 0;
             for (long rank : table.ranks()) {
                 if (rank < cutoff) {
@@ -123,7 +179,8 @@ public final class ProducerBudget {
                     remainder += tiesToEvict;
                 }
             }
-            evictions.addAndGet(table.evict(count + (int) (remainder / ties)));
+            int countMax = count + (int) (remainder / ties);
+            evictFrom(table, () -> table.evict(countMax), failed);
             remainder %= ties;
         }
     }

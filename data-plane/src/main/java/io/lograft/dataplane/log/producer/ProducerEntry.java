@@ -1,6 +1,5 @@
 package io.lograft.dataplane.log.producer;
 
-import io.lograft.dataplane.log.OffsetRange;
 import io.lograft.proto.batch.RecordBatch;
 
 /** What a log remembers of one idempotent producer: its epoch and its last five batches. */
@@ -17,8 +16,8 @@ public final class ProducerEntry {
     /** When this process saw the producer first. Not stored in snapshots. */
     long firstSeenMs;
 
-    /** The latest base timestamp that this process saw of it. */
-    long timestampMaxMs = Long.MIN_VALUE;
+    /** It is being written to disk, and has not changed since it was encoded. */
+    boolean evicting;
 
     /** Where its transaction began, -1 outside of one. */
     long transactionFirstOffset = -1;
@@ -81,6 +80,35 @@ public final class ProducerEntry {
         count = Math.min(count + 1, BATCHES);
     }
 
+    /** Fills up the window with the batches of an older entry of the same epoch. */
+    void addEarlier(ProducerEntry older) {
+        ProducerEntry later = copy();
+        begin(epoch);
+        for (int i = 0; i < older.count && (later.count == 0 || older.offset(i) < later.offset(0)); i++) {
+            add(older.sequence(i), older.delta(i), older.offset(i));
+        }
+        addAll(later);
+    }
+
+    private void addAll(ProducerEntry other) {
+        for (int i = 0; i < other.count; i++) {
+            add(other.sequence(i), other.delta(i), other.offset(i));
+        }
+    }
+
+    /** Outside of a transaction. */
+    ProducerEntry copy() {
+        ProducerEntry copy = new ProducerEntry(producerId, epoch);
+        copy.transactionNumber = transactionNumber;
+        copy.addAll(this);
+        return copy;
+    }
+
+    /** Whether the window has room, and begins after the epoch's first batch. */
+    boolean mayLackEarlier() {
+        return count > 0 && count < BATCHES && sequence(0) != 0;
+    }
+
     /** Which of the remembered batches this one repeats, as an index for {@link #offset}; -1 if none. */
     int repeated(RecordBatch batch) {
         for (int i = count - 1; i >= 0; i--) {
@@ -96,16 +124,17 @@ public final class ProducerEntry {
      * producer that has at most {@link #BATCHES} batches in flight.
      */
     boolean isBeforeWindow(int sequence) {
-        return count == BATCHES && ((sequence - sequence(0)) & Integer.MAX_VALUE) >= HALF_OF_SEQUENCES;
+        return count == BATCHES && precedes(sequence);
+    }
+
+    /** Whether the sequence precedes the remembered batches, of which there must be one. */
+    boolean precedes(int sequence) {
+        return ((sequence - sequence(0)) & Integer.MAX_VALUE) >= HALF_OF_SEQUENCES;
     }
 
     /** Lower ranks are evicted first. A producer that has been writing for a while outranks a burst of short-lived ones. */
     long rank() {
         return lastSeenMs + Math.min(lastSeenMs - firstSeenMs, SENIORITY_MS_MAX);
-    }
-
-    OffsetRange offsets() {
-        return count == 0 ? OffsetRange.EMPTY : new OffsetRange(offset(0), offsets[newest] + deltas[newest] + 1);
     }
 
     long newestOffset() {

@@ -1,6 +1,5 @@
 package io.lograft.dataplane.log.producer;
 
-import io.lograft.dataplane.log.OffsetRange;
 import io.lograft.dataplane.log.disk.CorruptFileException;
 import io.lograft.dataplane.log.disk.FileFormat;
 import io.lograft.dataplane.log.transaction.TransactionIndex;
@@ -75,14 +74,12 @@ public final class ProducerSnapshot {
             producers.insert(get(source, file));
         }
         while (source.remaining() >= RANGE_BYTES) {
-            producers.noteEvicted(new EvictedProducers.Range(
-                    source.getLong(), source.getLong(), source.getLong(), new OffsetRange(0, offset)));
+            producers.noteEvicted(new EvictedProducers.Range(source.getLong(), source.getLong(), source.getLong()));
         }
-        producers.noteRestored(offset);
         return producers;
     }
 
-    private static void put(ByteBuffer target, ProducerEntry entry) {
+    static void put(ByteBuffer target, ProducerEntry entry) {
         target.putLong(entry.producerId)
                 .putShort(entry.epoch)
                 .putLong(entry.lastSeenMs)
@@ -94,7 +91,7 @@ public final class ProducerSnapshot {
         }
     }
 
-    private static ProducerEntry get(ByteBuffer source, Path file) throws IOException {
+    static ProducerEntry get(ByteBuffer source, Path file) throws IOException {
         if (source.remaining() < ENTRY_BYTES) {
             throw new CorruptFileException(file, source.position(), "it names more producers than it has");
         }

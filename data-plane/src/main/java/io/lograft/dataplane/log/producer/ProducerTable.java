@@ -1,9 +1,9 @@
 package io.lograft.dataplane.log.producer;
 
+import java.nio.file.Path;
+import java.io.IOException;
 import io.lograft.base.ErrorCode;
 import io.lograft.dataplane.log.AppendResult;
-import io.lograft.dataplane.log.EvictedBatches;
-import io.lograft.dataplane.log.OffsetRange;
 import io.lograft.dataplane.log.ProducerStates;
 import io.lograft.dataplane.log.transaction.TransactionIndex;
 import io.lograft.proto.batch.EmptyBatch;
@@ -24,20 +24,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The idempotent producers that wrote to one log. An open-addressed table by producer id, made when the first producer
- * comes. Only the partition's loop changes entries; {@link ProducerBudget} evicts them from any thread. A producer with an open
+ * comes. Only the partition's loop changes entries; {@link ProducerBudget} evicts them on a worker. A producer with an open
  * transaction is never dropped; its coordinator charges it to the transaction budget instead.
  */
 @NullMarked
 public final class ProducerTable implements ProducerStates {
 
-    /** Above this many, the half with the lowest rank is evicted. */
+    /** At this many, the half with the lowest rank is evicted. */
     static final int MAX_PRODUCERS = 100_000;
 
     private static final int INITIAL_SLOTS = 8;
     private static final ProducerEntry[] NO_SLOTS = {};
 
     private final EvictedProducers evicted = new EvictedProducers();
-    private final RecentAppends recent = new RecentAppends();
     private final TransactionIndex transactions = new TransactionIndex();
     private AtomicLong counter = new AtomicLong();
     private ProducerEntry[] slots = NO_SLOTS;
@@ -45,9 +44,37 @@ public final class ProducerTable implements ProducerStates {
     private int inTransaction;
     private boolean forgetful;
     private long newestMs;
+    private long endOffset;
+
+    /** Null if evicted state is not stored. */
+    private @Nullable EvictedFiles files;
+
+    /** Its log has gone on without this table, so it must not write to the files any more. */
+    private boolean retired;
+
+    /** The files hold nothing more of this producer. Valid until the next eviction. */
+    private long restoredId = -1;
 
     /** No entry was last seen before this time. */
     private long oldestMs = Long.MAX_VALUE;
+
+    /** Stores evicted state in these files, which must match this table at this log end offset. */
+    public synchronized ProducerTable attach(EvictedFiles evictedFiles, long logEndOffset) {
+        files = evictedFiles;
+        endOffset = logEndOffset;
+        return this;
+    }
+
+    /** Learns from the files which producers were evicted, when no snapshot says so. Blocks. */
+    public synchronized void readEvictedIds() throws IOException {
+        EvictedScan scan = Objects.requireNonNull(files).scan(EvictedScan.ANY_PRODUCER);
+        for (boolean more = true; more; ) {
+            more = scan.step(entry -> {
+                noteEvicted(entry);
+                return true;
+            });
+        }
+    }
 
     @Override
     public synchronized int size() {
@@ -116,6 +143,10 @@ public final class ProducerTable implements ProducerStates {
             return null;
         }
         ProducerEntry entry = find(batch.producerId());
+        if (needsRestore(entry, batch)) {
+            return AppendResult.refused(
+                    ErrorCode.THROTTLED, "the state of producer " + batch.producerId() + " was just evicted; retry");
+        }
         if (entry == null) {
             // Without state there is no open transaction in which the batch could be a duplicate.
             return batch.isStarting() || (batch.isTransactional() && batch.baseSequence() == 0)
@@ -141,15 +172,43 @@ public final class ProducerTable implements ProducerStates {
     }
 
     @Override
-    public synchronized @Nullable OffsetRange evictedBatches(long producerId) {
-        return find(producerId) == null ? evicted.batchesOf(producerId) : null;
+    public synchronized boolean needsRestore(RecordBatch batch) {
+        return needsRestore(find(batch.producerId()), batch);
     }
 
-    @Override
-    public synchronized List<EvictedBatches> possibleOriginals(RecordBatch batch, long nowMs) {
-        return recent.evicted(nowMs).stream()
-                .filter(batches -> batches.mayBeRepeatedBy(batch))
-                .toList();
+    /** A producer with an open transaction is never evicted, so a transactional batch without state is no retry. */
+    private boolean needsRestore(@Nullable ProducerEntry entry, RecordBatch batch) {
+        boolean lacking = entry == null
+                || (entry.mayLackEarlier()
+                        && entry.epoch == batch.producerEpoch()
+                        && entry.precedes(batch.baseSequence()));
+        return lacking
+                && batch.isSearchable()
+                && !batch.isTransactional()
+                && batch.producerId() != restoredId
+                && evicted.mayContain(batch.producerId());
+    }
+
+    public synchronized EvictedLookup lookup(long producerId, long expiredBeforeMs) {
+        ProducerEntry known = find(producerId);
+        return new EvictedLookup(
+                this,
+                producerId,
+                known == null ? null : known.copy(),
+                files == null ? null : files.scan(producerId),
+                expiredBeforeMs);
+    }
+
+    synchronized void restore(long producerId, @Nullable ProducerEntry found, long nowMs) {
+        ProducerEntry known = find(producerId);
+        if (found != null && known == null) {
+            found.lastSeenMs = Math.max(newestMs, nowMs);
+            insert(found);
+        } else if (found != null && known != null && known.epoch == found.epoch) {
+            known.evicting = false;
+            known.addEarlier(found);
+        }
+        restoredId = producerId;
     }
 
     /** Accepting any sequence, as Kafka does, would let a batch overtake an earlier one that was refused. */
@@ -191,8 +250,8 @@ public final class ProducerTable implements ProducerStates {
                         + "; an earlier batch is missing or the producer's state expired; continue with a new producer id");
     }
 
-    /** Accepts the batches whose headers are needed to recognize a retry, as of now. The result is immutable. */
-    public synchronized Predicate<RecordBatch> neededHeaders(long nowMs) {
+    /** Accepts the batches whose headers are needed for a new replica to recognize a retry. The result is immutable. */
+    public synchronized Predicate<RecordBatch> neededHeaders() {
         List<ProducerEntry> entries = all();
         long[] offsets = entries.stream()
                 .flatMapToLong(entry -> LongStream.range(0, entry.batches()).map(i -> entry.offset((int) i)))
@@ -200,17 +259,21 @@ public final class ProducerTable implements ProducerStates {
                 .toArray();
         long[] ids =
                 entries.stream().mapToLong(entry -> entry.producerId).sorted().toArray();
-        List<EvictedBatches> retriable = recent.evicted(nowMs);
+        List<EvictedProducers.Range> ranges = evicted.ranges();
+        long evictedFrom = files == null ? Long.MAX_VALUE : files.firstOffset();
         return batch -> {
             if (Arrays.binarySearch(ids, batch.producerId()) >= 0) {
                 return Arrays.binarySearch(offsets, batch.baseOffset()) >= 0;
             }
-            return !batch.isTransactional() && retriable.stream().anyMatch(batches -> batches.mayInclude(batch));
+            return !batch.isTransactional()
+                    && batch.baseOffset() >= evictedFrom
+                    && ranges.stream().anyMatch(range -> range.contains(batch.producerId()));
         };
     }
 
     /** Remembers a batch that is in the log. Where compaction left an empty one, there may have been producers. */
     public synchronized void update(RecordBatch batch, long nowMs) {
+        endOffset = batch.nextOffset();
         if (!batch.hasProducerId()) {
             forgetful |= EmptyBatch.is(batch);
             if (EmptyBatch.endsTransactions(batch)) {
@@ -227,12 +290,9 @@ public final class ProducerTable implements ProducerStates {
         } else if (entry.epoch != batch.producerEpoch()) {
             entry.begin(batch.producerEpoch());
         }
+        entry.evicting = false;
         if (!batch.isControl()) {
             entry.add(batch.baseSequence(), batch.lastOffsetDelta(), batch.baseOffset());
-            // A delete horizon replaces the base timestamp.
-            long timestampMs = batch.hasDeleteHorizon() ? Math.max(nowMs, batch.maxTimestamp()) : batch.baseTimestamp();
-            entry.timestampMaxMs = Math.max(entry.timestampMaxMs, timestampMs);
-            recent.onAppend(batch.baseOffset(), nowMs);
         } else if (TransactionMarker.is(batch) && TransactionMarker.number(batch) != TransactionMarker.NO_NUMBER) {
             entry.transactionNumber = TransactionMarker.number(batch);
         }
@@ -260,9 +320,6 @@ public final class ProducerTable implements ProducerStates {
     }
 
     synchronized void insert(ProducerEntry entry) {
-        if (size >= MAX_PRODUCERS) {
-            evict(size / 2);
-        }
         if (slots.length == 0) {
             slots = new ProducerEntry[INITIAL_SLOTS];
         } else if (2 * (size + 1) > slots.length) {
@@ -303,8 +360,15 @@ public final class ProducerTable implements ProducerStates {
         return entries;
     }
 
+    /** No eviction of this table begins after this. */
+    synchronized void retire() {
+        countIn(new AtomicLong());
+        retired = true;
+    }
+
     /** Moves this table's entries, present and future, to another counter. */
     synchronized void countIn(AtomicLong other) {
+        retired = false;
         counter.addAndGet(inTransaction - size);
         counter = other;
         counter.addAndGet(size - inTransaction);
@@ -314,37 +378,63 @@ public final class ProducerTable implements ProducerStates {
         return evictable().stream().mapToLong(ProducerEntry::rank).toArray();
     }
 
-    /** Evicts up to this many entries, lowest rank first, and returns their number. */
-    synchronized int evict(int countMax) {
-        int count = Math.min(countMax, size - inTransaction);
-        if (count == 0) {
-            return 0;
+    /** Whether the table has reached its own limit, apart from the node's. */
+    public synchronized boolean isFull() {
+        return size - inTransaction >= MAX_PRODUCERS;
+    }
+
+    /** Blocks, like {@link #evict}. */
+    public int evictIfFull() throws IOException {
+        return isFull() ? evict(MAX_PRODUCERS / 2) : 0;
+    }
+
+    /**
+     * Writes up to this many entries to the files, lowest rank first, and drops those that have not changed meanwhile. Returns their
+     * number. Blocks without holding the table's lock; for one thread at a time.
+     */
+    int evict(int countMax) throws IOException {
+        EvictedFiles target;
+        EvictedFiles.Chunk chunk;
+        synchronized (this) {
+            int count = Math.min(countMax, size - inTransaction);
+            if (count == 0 || retired) {
+                return 0;
+            }
+            List<ProducerEntry> entries = evictable();
+            entries.sort(Comparator.comparingLong(ProducerEntry::rank).thenComparingLong(ProducerEntry::newestOffset));
+            for (int i = 0; i < entries.size(); i++) {
+                entries.get(i).evicting = i < count;
+            }
+            target = files;
+            chunk = EvictedFiles.Chunk.of(entries.subList(0, count), endOffset, newestMs);
         }
+        if (target != null) {
+            target.append(chunk);
+        }
+        return dropEvicting();
+    }
+
+    private synchronized int dropEvicting() {
         List<ProducerEntry> entries = all();
-        entries.sort(Comparator.comparing(ProducerEntry::isInTransaction)
-                .thenComparingLong(ProducerEntry::rank)
-                .thenComparingLong(ProducerEntry::newestOffset));
-        for (ProducerEntry entry : entries.subList(0, count)) {
-            noteEvicted(
-                    new EvictedProducers.Range(entry.producerId, entry.producerId, entry.lastSeenMs, entry.offsets()));
-            recent.onEvicted(entry);
-        }
-        keepOnly(entries.subList(count, entries.size()));
-        return count;
+        entries.stream().filter(entry -> entry.evicting).forEach(this::noteEvicted);
+        entries.removeIf(entry -> entry.evicting);
+        int dropped = size - entries.size();
+        restoredId = -1;
+        keepOnly(entries);
+        return dropped;
+    }
+
+    private void noteEvicted(ProducerEntry entry) {
+        noteEvicted(new EvictedProducers.Range(entry.producerId, entry.producerId, entry.lastSeenMs));
     }
 
     synchronized void noteEvicted(EvictedProducers.Range range) {
         evicted.add(range);
     }
 
-    /** The table holds a snapshot that was taken at this offset. */
-    synchronized void noteRestored(long offset) {
-        recent.restore(offset, all(), evicted.ranges());
-    }
-
-    /** Frees what is kept only for retries that can no longer come. */
-    public synchronized void expireRetries(long nowMs) {
-        recent.expire(nowMs);
+    /** Forgets the files of evicted producers that all wrote before this time, and returns them for deletion. */
+    public synchronized List<Path> expireFiles(long beforeMs) {
+        return files == null ? List.of() : files.expire(beforeMs);
     }
 
     synchronized List<EvictedProducers.Range> evictedRanges() {

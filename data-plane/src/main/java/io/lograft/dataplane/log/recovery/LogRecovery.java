@@ -113,7 +113,7 @@ public final class LogRecovery {
             filesChanged = true;
         }
         List<Long> bases = filesChanged ? files.segments() : LogFiles.segments(names);
-        dropBelowStart(bases);
+        dropBelowStart(bases, LogFiles.snapshots(names));
         if (bases.isEmpty()) {
             return startOver("its directory " + files.directory() + " holds no segment");
         }
@@ -122,7 +122,7 @@ public final class LogRecovery {
             startOffset = bases.get(0);
         }
         recoverSegments(bases);
-        return finish(filesChanged ? files.segments() : bases, LogFiles.snapshots(names));
+        return finish(filesChanged ? files.segments() : bases, names);
     }
 
     private void deleteTemporaries(List<String> names) throws IOException {
@@ -199,10 +199,11 @@ public final class LogRecovery {
         return base >= 0 && new SegmentWalker(file, SegmentHeader.BYTES, size, base, -1).next() ? base : -1;
     }
 
-    /** Finishes a deletion below the log's start that did not come to its end. */
-    private void dropBelowStart(List<Long> bases) throws IOException {
+    /** Finishes a deletion below the log's start. Spares the last sealed segment while no snapshot has its producers. */
+    private void dropBelowStart(List<Long> bases, List<Long> snapshots) throws IOException {
         boolean dropped = false;
-        while (bases.size() > 1 && bases.get(1) <= startOffset) {
+        boolean spare = !bases.isEmpty() && snapshots.stream().allMatch(offset -> offset < bases.get(bases.size() - 1));
+        while (bases.size() > (spare ? 2 : 1) && bases.get(1) <= startOffset) {
             files.deleteSegment(bases.remove(0));
             dropped = true;
         }
@@ -504,7 +505,7 @@ public final class LogRecovery {
         }
     }
 
-    private RecoveredLog finish(List<Long> bases, List<Long> snapshots) throws IOException {
+    private RecoveredLog finish(List<Long> bases, List<String> names) throws IOException {
         long activeBase = bases.get(bases.size() - 1);
         if (lastIndex == null) {
             lastIndex = new SegmentIndex(activeBase);
@@ -518,10 +519,10 @@ public final class LogRecovery {
         if (epochs.truncateTo(endOffset + 1)) {
             changes.add(new CheckpointRecord.Truncated(checkpoint.id(), endOffset + 1));
         }
-        if (snapshots.stream().anyMatch(offset -> offset > endOffset)) {
+        if (LogFiles.snapshots(names).stream().anyMatch(offset -> offset > endOffset)) {
             files.deleteSnapshotsAbove(endOffset);
         }
-        ProducerTable producers = new ProducerReplay(files, nowMs).rebuild(snapshots, bases, lastIndex, endOffset);
+        ProducerTable producers = new ProducerReplay(files, nowMs).rebuild(names, bases, lastIndex, endOffset);
         startOffset = Math.min(startOffset, endOffset);
         if (lastIndex.blocks() > 0) {
             activeWrittenMs = writtenMs(activeBase, lastIndex.largestTimestamp());
@@ -582,7 +583,7 @@ public final class LogRecovery {
         startOffset = offset;
         endOffset = offset;
         lastIndex = new SegmentIndex(offset);
-        ProducerTable producers = new ProducerTable();
+        ProducerTable producers = files.noProducers(offset);
         producers.markForgetful();
         return recovered(offset, producers);
     }

@@ -1,5 +1,8 @@
 package io.lograft.dataplane.log.recovery;
 
+import io.lograft.dataplane.log.producer.ProducerSnapshot;
+import io.lograft.base.NoSpaceException;
+import io.lograft.dataplane.log.producer.EvictedFiles;
 import io.lograft.base.DiskFile;
 import io.lograft.dataplane.log.disk.CorruptFileException;
 import io.lograft.dataplane.log.producer.ProducerTable;
@@ -16,6 +19,7 @@ import java.util.List;
 public final class ProducerReplay {
     private final LogFiles files;
     private final long nowMs;
+    private boolean noSpace;
 
     public ProducerReplay(LogFiles files, long nowMs) {
         this.files = files;
@@ -28,27 +32,33 @@ public final class ProducerReplay {
      * @param endOffset where the log ends
      */
     public ProducerTable rebuild(List<Long> segments, SegmentIndex last, long endOffset) throws IOException {
-        return rebuild(files.snapshots(), segments, last, endOffset);
+        return rebuild(files.names(), segments, last, endOffset);
     }
 
-    /** As above, with these snapshots. */
-    ProducerTable rebuild(List<Long> snapshots, List<Long> segments, SegmentIndex last, long endOffset)
+    /** As above, with these names of files. */
+    ProducerTable rebuild(List<String> names, List<Long> segments, SegmentIndex last, long endOffset)
             throws IOException {
+        List<Long> snapshots = LogFiles.snapshots(names);
         for (int i = snapshots.size() - 1; i >= 0; i--) {
             long offset = snapshots.get(i);
             if (offset <= endOffset && offset >= segments.get(0)) {
                 try {
-                    return replay(files.readSnapshot(offset), offset, segments, last, endOffset);
+                    return replay(attach(files.readSnapshot(offset), names, offset), offset, segments, last, endOffset);
                 } catch (CorruptFileException damaged) {
                     files.disk().delete(files.producers(offset));
                 }
             }
         }
-        ProducerTable empty = new ProducerTable();
+        ProducerTable empty = attach(new ProducerTable(), names, segments.get(0));
+        empty.readEvictedIds();
         if (segments.get(0) > 0) {
             empty.markForgetful();
         }
         return replay(empty, segments.get(0), segments, last, endOffset);
+    }
+
+    private ProducerTable attach(ProducerTable producers, List<String> names, long offset) throws IOException {
+        return producers.attach(EvictedFiles.recover(files.disk(), files.directory(), names, offset), offset);
     }
 
     private ProducerTable replay(
@@ -56,6 +66,11 @@ public final class ProducerReplay {
             throws IOException {
         for (int i = 0; i < segments.size(); i++) {
             boolean isLast = i == segments.size() - 1;
+            if (segments.get(i) > from) {
+                // The snapshot of this roll is missing, and deleting the earlier segments would lose their producers.
+                files.writeSnapshot(segments.get(i), ProducerSnapshot.encode(producers, segments.get(i)), true);
+                files.sync();
+            }
             if (from < endOffset && (isLast || segments.get(i + 1) > from)) {
                 long end = isLast ? endOffset : Math.min(endOffset, segments.get(i + 1));
                 replaySegment(producers, segments.get(i), from, isLast ? last : null, end);
@@ -77,6 +92,7 @@ public final class ProducerReplay {
                 // Compaction may have merged the offsets around the snapshot into one empty batch.
                 if (walker.batch().nextOffset() > from) {
                     producers.update(walker.batch(), nowMs);
+                    evictIfFull(producers);
                     TransactionIndex.Sealed sealed = producers.transactions().seal(TransactionIndex.PAGE_ENTRIES);
                     if (sealed != null) {
                         files.writeAborted(sealed);
@@ -86,6 +102,17 @@ public final class ProducerReplay {
             if (walker.problem() != null) {
                 throw new CorruptFileException(files.log(base), walker.position(), walker.problem());
             }
+        }
+    }
+
+    /** A full disk must not prevent recovery. The node's budget evicts later. */
+    private void evictIfFull(ProducerTable producers) throws IOException {
+        try {
+            if (!noSpace) {
+                producers.evictIfFull();
+            }
+        } catch (NoSpaceException full) {
+            noSpace = true;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.lograft.dataplane.log.segment;
 
+import io.lograft.dataplane.log.producer.EvictedFiles;
 import io.lograft.base.Clock;
 import io.lograft.base.Disk;
 import io.lograft.base.DiskFile;
@@ -237,16 +238,32 @@ public final class LogFiles {
         }
     }
 
-    /** Writes a producer snapshot and drops all but the newest few. */
-    public void writeSnapshot(long offset, ByteBuffer content) throws IOException {
+    /** Writes a producer snapshot, unless the disk is full. An unsynced one never replaces another. */
+    public void writeSnapshot(long offset, ByteBuffer content, boolean force) throws IOException {
+        if (!force && disk.exists(producers(offset))) {
+            return;
+        }
         try {
-            WholeFile.replace(disk, producers(offset), content, false);
+            EvictedFiles.sync(disk, directory, names());
+            WholeFile.replace(disk, producers(offset), content, force);
         } catch (NoSpaceException full) {
             return;
         }
-        List<Long> snapshots = snapshots();
-        for (int i = 0; i < snapshots.size() - SNAPSHOTS_KEPT; i++) {
-            disk.delete(producers(snapshots.get(i)));
+    }
+
+    /**
+     * Keeps the newest few snapshots, and those at the start of a segment that a truncation can reach. Once earlier segments are deleted,
+     * nothing else has their producers.
+     */
+    public void trimSnapshots(long highWatermark) throws IOException {
+        List<String> names = names();
+        List<Long> snapshots = snapshots(names);
+        List<Long> segments = segments(names);
+        long reachable = segments.stream().filter(base -> base <= highWatermark).reduce(0L, Math::max);
+        for (long offset : snapshots.subList(0, Math.max(0, snapshots.size() - SNAPSHOTS_KEPT))) {
+            if (offset < reachable || !segments.contains(offset)) {
+                disk.delete(producers(offset));
+            }
         }
     }
 
@@ -275,6 +292,11 @@ public final class LogFiles {
 
     private Path aborted(long lastMarker) {
         return directory.resolve(name(lastMarker, ABORTED_SUFFIX));
+    }
+
+    /** The producer state of a log that is empty at this offset. Does not block. */
+    public ProducerTable noProducers(long offset) {
+        return new ProducerTable().attach(new EvictedFiles(disk, directory), offset);
     }
 
     public ProducerTable readSnapshot(long offset) throws IOException {
@@ -307,6 +329,7 @@ public final class LogFiles {
         disk.delete(next());
         deleteSnapshotsAbove(-1);
         deleteAbortedBelow(Long.MAX_VALUE);
+        EvictedFiles.deleteAll(disk, directory, names());
         sync();
         return withDurableName(createSegment(offset));
     }

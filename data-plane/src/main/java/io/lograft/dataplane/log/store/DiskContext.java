@@ -39,6 +39,17 @@ record DiskContext(
         DiskJournal journal) {
     void trackProducers(TopicIdPartition id, ProducerTable table) {
         producers.track(directory, id, table);
+        limitProducers(table, clock.wallMs());
+    }
+
+    /** Not on the readers, where cold reads could delay it. */
+    void limitProducers(ProducerTable grown, long nowMs) {
+        producers.enforce(grown, flushers, nowMs);
+    }
+
+    /** With {@link ProducerBudget#awaitEviction}, must precede any rebuild of the table from the log's files. */
+    void releaseProducers(TopicIdPartition id) {
+        producers.release(directory, id);
     }
 
     LogFiles files(String name, TopicIdPartition id) {

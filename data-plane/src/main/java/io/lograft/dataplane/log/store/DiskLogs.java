@@ -1,5 +1,6 @@
 package io.lograft.dataplane.log.store;
 
+import io.lograft.dataplane.log.producer.EvictedFiles;
 import io.lograft.base.Clock;
 import io.lograft.base.Disk;
 import io.lograft.base.ErrorCode;
@@ -284,6 +285,14 @@ public final class DiskLogs implements LogStore {
     @Override
     public void enableJournalCopy() {
         context.journal().enableCopy();
+    }
+
+    @Override
+    public void enableEvictedFiles() {
+        context.jobs()
+                .submit(
+                        "creating " + directory.resolve(EvictedFiles.ENABLED_FILE),
+                        () -> reserve.using(() -> EvictedFiles.enable(disk, directory)));
     }
 
     @Override

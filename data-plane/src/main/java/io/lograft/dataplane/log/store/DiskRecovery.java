@@ -258,6 +258,7 @@ final class DiskRecovery {
             RecoveredLog log = recover(partition, path, trust(clean, partition), changes);
             recovered.put(partition.id(), log);
             options.producers().track(directory, log.id(), log.producers());
+            options.producers().enforceNow();
             if (log.health().state() != LogStore.Health.GOOD) {
                 LOG.warn(
                         "Partition {} in {} is {}: {}",
@@ -283,7 +284,7 @@ final class DiskRecovery {
             if (trust == LogRecovery.Trust.NONE) {
                 throw damaged;
             }
-            // Without producer snapshots, which nobody syncs, segments are read that were taken for granted.
+            // Without producer snapshots, segments are read that were taken for granted.
             PartitionCheckpoint noted = checkpoints.partitions().get(partition.id());
             return recover(noted, path, LogRecovery.Trust.NONE, changes);
         }

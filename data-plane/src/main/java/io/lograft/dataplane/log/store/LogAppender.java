@@ -69,6 +69,13 @@ final class LogAppender {
     /** @param view at the last of the batches */
     private AppendResult append(ByteBuffer batches, long baseOffset, RecordBatch view) {
         long nowMs = loops.nowMs();
+        if (!loops.context().producers().hasRoom() && addsProducer(batches)) {
+            loops.context().limitProducers(state.producers, nowMs);
+            return AppendResult.refused(
+                    ErrorCode.THROTTLED,
+                    "producer.state.bytes.max is reached, and a new producer must wait until idle ones are evicted;"
+                            + " retry");
+        }
         AppendResult failure = roller.makeRoom(batches.remaining(), view.nextOffset(), host.config(), nowMs)
                 ? write(batches)
                 : noSuccessor();
@@ -78,9 +85,21 @@ final class LogAppender {
         for (int at = batches.position(); at < batches.limit(); at = view.endPosition()) {
             noteBatch(view.wrap(batches, at), nowMs);
         }
-        loops.context().producers().enforce(loops.context().readers());
+        loops.context().limitProducers(state.producers, nowMs);
         host.onWritten(batches, baseOffset);
         return AppendResult.appended(baseOffset, state.endOffset);
+    }
+
+    private boolean addsProducer(ByteBuffer batches) {
+        RecordBatch batch = new RecordBatch();
+        for (int at = batches.position(); at < batches.limit(); at = batch.endPosition()) {
+            if (batch.wrap(batches, at).hasProducerId()
+                    && !batch.isControl()
+                    && state.producers.epochOf(batch.producerId()) < 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Writes to the newest segment; null if it went well. */

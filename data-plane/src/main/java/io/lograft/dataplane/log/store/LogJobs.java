@@ -68,6 +68,9 @@ final class LogJobs {
         void onCorrupt(String detail);
     }
 
+    /** The producers' state at an offset, and the high watermark at that time. */
+    record Snapshot(long offset, ByteBuffer content, long highWatermark) {}
+
     /** What is left after a cut. */
     record Remainder(
             List<Segment> sealed, ActiveSegment active, ProducerTable producers, long endOffset, boolean reset) {}
@@ -184,7 +187,7 @@ final class LogJobs {
     }
 
     /** After a roll: completes the old segment's index, names the new one, keeps the producers' state at the border. */
-    void nameNext(ActiveSegment old, ByteBuffer frames, ByteBuffer snapshot, ActiveSegment next) {
+    void nameNext(ActiveSegment old, ByteBuffer frames, Snapshot snapshot, ActiveSegment next) {
         long offset = next.baseOffset();
         boolean fresh = old.persistedBlocks() == 0;
         submit(
@@ -193,19 +196,24 @@ final class LogJobs {
         cutSpareRoom(old);
         submit("rolling a segment", () -> {
             files.nameNext(offset);
-            files.writeSnapshot(offset, snapshot.duplicate());
+            write(snapshot, true);
             files.sync();
             loop.execute(() -> owner.onNamed(next));
         });
     }
 
     /** Saves the newest segment's index and the producers' state, to spare recovery the walk. */
-    void persist(ActiveSegment active, ByteBuffer frames, long offset, ByteBuffer snapshot) {
+    void persist(ActiveSegment active, ByteBuffer frames, Snapshot snapshot) {
         boolean fresh = active.persistedBlocks() == 0;
         submit(
                 "saving an index",
                 () -> files.writeIndex(active.baseOffset(), active.uuid(), frames.duplicate(), fresh, false));
-        submit("saving the producers' state", () -> files.writeSnapshot(offset, snapshot.duplicate()));
+        submit("saving the producers' state", () -> write(snapshot, true));
+    }
+
+    private void write(Snapshot snapshot, boolean force) throws IOException {
+        files.writeSnapshot(snapshot.offset(), snapshot.content(), force);
+        files.trimSnapshots(snapshot.highWatermark());
     }
 
     void writeAborted(TransactionIndex.Sealed sealed, Runnable done) {
@@ -219,6 +227,10 @@ final class LogJobs {
         submit("deleting aborted transactions", () -> files.deleteAbortedBelow(offset));
     }
 
+    void deleteEvicted(Path file) {
+        submit("deleting expired producer state", () -> files.disk().delete(file));
+    }
+
     /** Cuts a failed write off the active segment. */
     void cutBack(ActiveSegment active, int sizeBytes, String detail) {
         submit("cutting back a segment", () -> {
@@ -230,9 +242,11 @@ final class LogJobs {
 
     /** Cuts the log to whole batches that end at or before the target; FORMAT.md gives the order and the reasons. */
     void truncate(long target, Extent extent, Runnable done) {
+        context.releaseProducers(id());
         context.journal().remove(id());
         AtomicReference<Cut> found = new AtomicReference<>();
         submit("finding where to cut a log", () -> {
+            context.producers().awaitEviction();
             if (!extent.newestNamed()) {
                 files.nameNext(extent.newestBase());
             }
@@ -381,8 +395,10 @@ final class LogJobs {
 
     /** Drops everything and starts again at this offset. */
     void reset(long offset, Runnable done) {
+        context.releaseProducers(id());
         submit("noting a reset", () -> checkpoints.append(List.of(new CheckpointRecord.ResetBegun(id(), offset))));
         submit("resetting a log", () -> {
+            context.producers().awaitEviction();
             ActiveSegment active = files.reset(offset);
             try {
                 checkpoints.append(List.of(new CheckpointRecord.ResetDone(id())));
@@ -390,7 +406,7 @@ final class LogJobs {
                 active.file().close();
                 throw e;
             }
-            ProducerTable producers = new ProducerTable();
+            ProducerTable producers = files.noProducers(offset);
             if (offset > 0) {
                 producers.markForgetful();
             }
@@ -439,14 +455,14 @@ final class LogJobs {
     }
 
     /** Saves what a clean start relies on, then calls back. */
-    void finish(ActiveSegment active, ByteBuffer frames, long offset, ByteBuffer snapshot, Runnable done) {
+    void finish(ActiveSegment active, ByteBuffer frames, Snapshot snapshot, Runnable done) {
         boolean fresh = active.persistedBlocks() == 0;
         submit(
                 "completing an index",
                 () -> files.writeIndex(active.baseOffset(), active.uuid(), frames.duplicate(), fresh, false));
         cutSpareRoom(active);
         submit("closing a log", () -> {
-            files.writeSnapshot(offset, snapshot.duplicate());
+            write(snapshot, false);
             loop.execute(done);
         });
     }

@@ -35,7 +35,7 @@ final class LogState {
     int idlePersistedBlocks;
 
     EpochLog epochs = new EpochLog();
-    ProducerTable producers = new ProducerTable();
+    ProducerTable producers;
 
     /** Written on the loop, read from anywhere. */
     volatile LogHealth health = LogHealth.GOOD;
@@ -64,6 +64,7 @@ final class LogState {
         this.id = id;
         this.files = files;
         this.tail = tail;
+        this.producers = files.noProducers(0);
     }
 
     void load(RecoveredLog recovered) {

@@ -82,8 +82,9 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
         if (!host.isOpen() && !host.isIdle()) {
             return;
         }
-        state.producers.expire(nowMs - loops.context().producers().expirationMs());
-        state.producers.expireRetries(nowMs);
+        long expiredBeforeMs = nowMs - loops.context().producers().expirationMs();
+        state.producers.expire(expiredBeforeMs);
+        state.producers.expireFiles(expiredBeforeMs).forEach(jobs::deleteEvicted);
         aborted.trim();
         freeDeletedSegments(nowMs);
         if (host.config().delete()) {
@@ -209,7 +210,7 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
                                 state.startOffset,
                                 cleanedTo,
                                 nowMs,
-                                state.producers.neededHeaders(nowMs),
+                                state.producers.neededHeaders(),
                                 found.get(),
                                 scanOnly));
             }

@@ -16,7 +16,6 @@ import io.lograft.dataplane.log.recovery.RecoveredLog;
 import io.lograft.dataplane.log.segment.ActiveSegment;
 import io.lograft.dataplane.log.segment.Segment;
 import io.lograft.dataplane.log.transaction.TransactionIndex;
-import io.lograft.proto.batch.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -433,14 +432,8 @@ final class PartitionLog
     }
 
     @Override
-    public long producerExpirationMs() {
-        return loops.context().producers().expirationMs();
-    }
-
-    @Override
-    public void restoreProducer(List<RecordBatch> headers) {
-        headers.forEach(header -> state.producers.update(header, loops.nowMs()));
-        loops.context().producers().enforce(loops.context().readers());
+    public void restoreProducer(long producerId, RestoreCallback callback) {
+        new ProducerRestore(state, loops, producerId, callback).step();
     }
 
     // ---------------------------------------------------------------------------------------------- cutting
@@ -586,6 +579,7 @@ final class PartitionLog
         }
         LOG.error("The log of partition {} failed: {}. Its replica leaves the ISR.", state.id, reason);
         phase = Phase.FAILED;
+        loops.context().releaseProducers(state.id);
         loops.endRetention(this);
         state.tail.clear();
         roller.letGo();

@@ -144,7 +144,7 @@ final class SegmentRoller {
         int closed = index.closedBlocks();
         ByteBuffer frames =
                 IndexFile.encodeFrames(index, active.persistedBlocks(), closed, index.largestTimestamp(), false);
-        jobs.persist(active, frames, state.endOffset, snapshot());
+        jobs.persist(active, frames, snapshot());
         active.notePersisted(closed);
         savedPosition = active.sizeBytes();
     }
@@ -156,7 +156,7 @@ final class SegmentRoller {
         index.closeBlock();
         ByteBuffer frames = IndexFile.encodeFrames(
                 index, active.persistedBlocks(), index.blocks(), index.largestTimestamp(), false);
-        jobs.finish(active, frames, state.endOffset, snapshot(), done);
+        jobs.finish(active, frames, snapshot(), done);
         state.idleBase = active.baseOffset();
         state.idleIndex = index;
         state.idlePersistedBlocks = index.blocks();
@@ -186,7 +186,7 @@ final class SegmentRoller {
         }
     }
 
-    private ByteBuffer snapshot() {
-        return ProducerSnapshot.encode(state.producers, state.endOffset);
+    private LogJobs.Snapshot snapshot() {
+        return new LogJobs.Snapshot(state.endOffset, ProducerSnapshot.encode(state.producers, state.endOffset), state.highWatermark);
     }
 }

@@ -93,16 +93,19 @@ final class CompactionTest {
     }
 
     @Test
-    void keepsTheHeadersOfEvictedProducersOnlyWhileARetryIsPossible() {
+    void keepsTheHeadersOfEvictedProducersUntilTheyExpire() {
         fixture.stop();
         fixture.node.restart();
         fixture.producerBytes = 2L * ProducerBudget.ENTRY_BYTES;
+        fixture.producerExpirationMs = 1_000_000;
+        fixture.evictedFiles = true;
         fixture.start();
         LogFixture.OpenLog log = open(config(0, 0, Long.MAX_VALUE, 1));
         for (long producerId = 0; producerId < 5; producerId++) {
             ByteBuffer batch = one("key", "value-" + producerId);
             RecordBatch.of(batch).setProducer(producerId, (short) 0, 0);
             log.appended(1, batch);
+            fixture.scheduler.runFor(20);
         }
         seal(log);
         rounds(3);
@@ -111,17 +114,18 @@ final class CompactionTest {
         assertEquals(List.of("key=value-4@4"), records(log));
         assertEquals(List.of(0L, 1L, 2L, 3L, 4L), producerIds(log));
 
-        fixture.scheduler.runFor(120_000);
+        fixture.scheduler.runFor(800_000);
         log.appended(1, one("key", "later"));
         seal(log);
         rounds(3);
-        assertTrue(producerIds(log).contains(0L), "librdkafka still retries");
+        assertTrue(producerIds(log).contains(0L), "a new replica needs it");
 
-        fixture.scheduler.runFor(180_000);
+        fixture.scheduler.runFor(3_700_000);
         for (long producerId = 5; producerId < 10; producerId++) {
             ByteBuffer batch = one("key", "value-" + producerId);
             RecordBatch.of(batch).setProducer(producerId, (short) 0, 0);
             log.appended(1, batch);
+            fixture.scheduler.runFor(20);
         }
         seal(log);
         rounds(3);

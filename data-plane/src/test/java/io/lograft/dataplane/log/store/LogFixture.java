@@ -1,5 +1,6 @@
 package io.lograft.dataplane.log.store;
 
+import java.util.function.Supplier;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
@@ -51,6 +52,7 @@ final class LogFixture {
     int journalFileBytes;
 
     boolean journalCopy = true;
+    boolean evictedFiles;
 
     ProducerBudget producers;
     TailCache tailCache;
@@ -123,6 +125,9 @@ final class LogFixture {
                     tailCache,
                     node.rng("logs"),
                     (directory, reason) -> diskFailures.add(reason));
+            if (evictedFiles) {
+                store.enableEvictedFiles();
+            }
             if (journalFileBytes > 0) {
                 if (journalCopy) {
                     store.enableJournalCopy();
@@ -174,6 +179,16 @@ final class LogFixture {
     /** Opens a log and waits until it takes appends. */
     OpenLog writable() {
         return open().writable();
+    }
+
+    /** Retries as a producer does while the state of others is being evicted. */
+    AppendResult untilNotThrottled(Supplier<AppendResult> append) {
+        AppendResult result = append.get();
+        for (int i = 0; i < 10 && result.error() == ErrorCode.THROTTLED; i++) {
+            scheduler.runFor(20);
+            result = append.get();
+        }
+        return result;
     }
 
     Path directory() {

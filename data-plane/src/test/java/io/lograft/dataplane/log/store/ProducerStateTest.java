@@ -1,16 +1,12 @@
 package io.lograft.dataplane.log.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.log.AppendResult;
-import io.lograft.dataplane.log.EvictedBatches;
-import io.lograft.dataplane.log.ProducerStates;
 import io.lograft.dataplane.log.producer.ProducerBudget;
-import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.batch.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -87,6 +83,7 @@ class ProducerStateTest {
             leader.appended(0, Batches.from(300L * i, 0, 0, "once"));
             follower.follow(Batches.stamped(Batches.from(i, 0, 0, "once"), i - 1, 0));
             assertTrue(fixture.producers.usedBytes() <= fixture.producerBytes);
+            fixture.scheduler.runFor(20);
         }
         leader.appended(0, Batches.from(0, 0, 2, "active"));
         if (cleanStop) {
@@ -105,33 +102,6 @@ class ProducerStateTest {
         }
         assertEquals(303, leader.appended(0, Batches.from(0, 0, 3, "active")));
         assertEquals(304, leader.appended(0, Batches.from(90_001, 0, 0, "new")));
-    }
-
-    @Test
-    void afterARestartAnEvictedBatchMayBeRetriedUntilTheWindowEnds() {
-        LogFixture fixture = new LogFixture(6);
-        fixture.producerBytes = 2L * ProducerBudget.ENTRY_BYTES;
-        fixture.start();
-        LogFixture.OpenLog log = fixture.writable();
-        long aheadMs = fixture.node.clock().wallMs() + 600_000;
-        log.appended(0, Batches.of("without a producer"));
-        for (int producerId = 0; producerId < 5; producerId++) {
-            log.appended(0, batchAt(producerId, 0, 0, aheadMs).buffer());
-        }
-        log.closed();
-        fixture.stopAndStart();
-
-        ProducerStates producers = fixture.writable().log.producers();
-        long nowMs = fixture.node.clock().wallMs();
-        RecordBatch retry = batchAt(0, 0, 0, aheadMs);
-        assertFalse(producers.possibleOriginals(retry, nowMs).isEmpty());
-        assertEquals(List.of(), producers.possibleOriginals(retry, nowMs + EvictedBatches.RETRY_WINDOW_MS));
-    }
-
-    private static RecordBatch batchAt(long producerId, int epoch, int sequence, long timestampMs) {
-        BatchBuilder builder = new BatchBuilder(64, 1_024);
-        builder.tryAppend(timestampMs, null, new byte[1], List.of());
-        return RecordBatch.of(builder.build(producerId, (short) epoch, sequence));
     }
 
     @Test

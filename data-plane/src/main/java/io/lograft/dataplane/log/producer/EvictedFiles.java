@@ -1,0 +1,140 @@
+package io.lograft.dataplane.log.producer;
+
+import io.lograft.base.Disk;
+import io.lograft.base.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The evicted producer state of one log, in a file per hour. A snapshot and the records written before it hold the whole state at its
+ * offset. So the files are synced before each snapshot, and recovery drops the later records and evicts again as it replays.
+ * Thread-safe, with one writer at a time.
+ */
+@NullMarked
+public final class EvictedFiles {
+    public static final String SUFFIX = ".evicted";
+
+    /** Exists in a data directory from feature level 9. An older release would truncate a log and leave its files stale. */
+    public static final String ENABLED_FILE = "evicted.enabled";
+
+    private static final long HOUR_MS = 3_600_000;
+
+    private final Disk disk;
+    private final Path directory;
+
+    /** By the end of each file's hour, an offset that none of its batches is below. */
+    private final NavigableMap<Long, Long> firstOffsets = new ConcurrentSkipListMap<>();
+
+    /** Encoded entries. None has a batch below {@code firstOffset}, or wrote after {@code newestMs}. */
+    record Chunk(ByteBuffer records, long firstOffset, long newestMs) {
+        static Chunk of(List<ProducerEntry> entries, long logEndOffset, long newestMs) {
+            long firstOffset = entries.stream()
+                    .filter(entry -> entry.batches() > 0)
+                    .mapToLong(entry -> entry.offset(0))
+                    .reduce(logEndOffset, Math::min);
+            return new Chunk(EvictedRecords.encode(entries, logEndOffset), firstOffset, newestMs);
+        }
+    }
+
+    /** For a log that has no files. */
+    public EvictedFiles(Disk disk, Path directory) {
+        this.disk = disk;
+        this.directory = directory;
+    }
+
+    public static void enable(Disk disk, Path dataDirectory) throws IOException {
+        if (!disk.exists(dataDirectory.resolve(ENABLED_FILE))) {
+            disk.open(dataDirectory.resolve(ENABLED_FILE), true).close();
+            disk.syncDirectory(dataDirectory);
+        }
+    }
+
+    /** Opens the files among {@code names} as they were when the log ended at this offset. */
+    public static EvictedFiles recover(Disk disk, Path directory, List<String> names, long offset) throws IOException {
+        EvictedFiles files = new EvictedFiles(disk, directory);
+        for (long hourEndMs : hours(names)) {
+            try (DiskFile file = disk.open(path(directory, hourEndMs), false)) {
+                long valid = EvictedRecords.bytesUpTo(file, offset);
+                if (valid < file.size()) {
+                    file.truncate(valid);
+                }
+            }
+            files.firstOffsets.put(hourEndMs, 0L);
+        }
+        return files;
+    }
+
+    /** Makes the files among {@code names} durable. */
+    public static void sync(Disk disk, Path directory, List<String> names) throws IOException {
+        List<Long> hours = hours(names);
+        for (long hourEndMs : hours) {
+            try (DiskFile file = disk.open(path(directory, hourEndMs), false)) {
+                file.force();
+            }
+        }
+        if (!hours.isEmpty()) {
+            disk.syncDirectory(directory);
+        }
+    }
+
+    public static void deleteAll(Disk disk, Path directory, List<String> names) throws IOException {
+        for (long hourEndMs : hours(names)) {
+            disk.delete(path(directory, hourEndMs));
+        }
+    }
+
+    private static List<Long> hours(List<String> names) {
+        return names.stream()
+                .filter(name -> name.endsWith(SUFFIX))
+                .map(name -> name.substring(0, name.length() - SUFFIX.length()))
+                .filter(digits -> digits.matches("[0-9]{1,18}"))
+                .map(Long::valueOf)
+                .toList();
+    }
+
+    private static Path path(Path directory, long hourEndMs) {
+        return directory.resolve(hourEndMs + SUFFIX);
+    }
+
+    /** Stores entries that are about to be evicted, if the feature level allows it. Does not sync. */
+    void append(Chunk chunk) throws IOException {
+        if (!disk.exists(directory.resolveSibling(ENABLED_FILE))) {
+            return;
+        }
+        long hourEndMs = firstOffsets.keySet().stream().reduce((chunk.newestMs() / HOUR_MS + 1) * HOUR_MS, Math::max);
+        try (DiskFile file = disk.open(path(directory, hourEndMs), true)) {
+            firstOffsets.merge(hourEndMs, chunk.firstOffset(), Math::min);
+            file.write(chunk.records(), EvictedRecords.wholeBytes(file));
+        } catch (NoSuchFileException directoryGone) {
+            // The log is lost with its directory, and its next recovery starts without any state.
+            return;
+        }
+    }
+
+    /** No stored batch is below this offset. */
+    long firstOffset() {
+        return firstOffsets.values().stream().reduce(Long.MAX_VALUE, Math::min);
+    }
+
+    /** Forgets the files whose producers all wrote before this time, and returns them for deletion. */
+    List<Path> expire(long beforeMs) {
+        List<Long> expired = List.copyOf(firstOffsets.headMap(beforeMs, true).keySet());
+        expired.forEach(firstOffsets::remove);
+        return paths(expired);
+    }
+
+    EvictedScan scan(long producerId) {
+        return new EvictedScan(disk, paths(firstOffsets.keySet()), producerId);
+    }
+
+    private List<Path> paths(Collection<Long> hours) {
+        return hours.stream().map(hourEndMs -> path(directory, hourEndMs)).toList();
+    }
+}

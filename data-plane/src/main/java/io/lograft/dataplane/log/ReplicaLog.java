@@ -148,7 +148,9 @@ public interface ReplicaLog {
     ProducerStates producers();
 
     /** Reads the state of an evicted producer back from disk. Nothing may be appended for it while the result is wanted. */
-    void restoreProducer(long producerId, RestoreCallback callback);
+    default void restoreProducer(long producerId, RestoreCallback callback) {
+        callback.onRestored();
+    }
 
     /** Final flush and checkpoint; {@code done} on the loop. The log is unusable afterwards. */
     void close(Runnable done);

@@ -62,7 +62,8 @@ final class LeaderAppends {
         this.onAppended = onAppended;
         this.queue = new AdmissionQueue(context.admissionBudget());
         this.evicted = new EvictionGate(context, log, this::answer);
-        this.gate = new TransactionGate(context.loop(), log, leaderEpoch, produce -> evicted.admit(produce, this::append), this::answer);
+        this.gate = new TransactionGate(
+                context.loop(), log, leaderEpoch, produce -> evicted.admit(produce, this::append), this::answer);
     }
 
     boolean hasUnacknowledged() {

@@ -1,8 +1,8 @@
 package io.lograft.dataplane.replica;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicId;
@@ -18,16 +18,12 @@ import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.dataplane.log.AppendResult;
 import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.ProducerStates;
-import io.lograft.dataplane.log.producer.ProducerBudget;
-import io.lograft.dataplane.log.producer.ProducerTable;
 import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.batch.BatchLayout;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.v1.ActiveProducer;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

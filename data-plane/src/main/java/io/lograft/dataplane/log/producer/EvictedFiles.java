@@ -2,6 +2,7 @@ package io.lograft.dataplane.log.producer;
 
 import io.lograft.base.Disk;
 import io.lograft.base.DiskFile;
+import io.lograft.base.NoSpaceException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -9,7 +10,9 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -31,6 +34,11 @@ public final class EvictedFiles {
 
     /** By the end of each file's hour, an offset that none of its batches is below. */
     private final NavigableMap<Long, Long> firstOffsets = new ConcurrentSkipListMap<>();
+
+    private final Set<Long> unsynced = new ConcurrentSkipListSet<>();
+
+    /** A later time can only come from a clock that was wrong, and would keep a file from expiring. */
+    private volatile long latestMs = Long.MAX_VALUE;
 
     /** Encoded entries. None has a batch below {@code firstOffset}, or wrote after {@code newestMs}. */
     record Chunk(ByteBuffer records, long firstOffset, long newestMs) {
@@ -64,6 +72,7 @@ public final class EvictedFiles {
                 long valid = EvictedRecords.bytesUpTo(file, offset);
                 if (valid < file.size()) {
                     file.truncate(valid);
+                    file.force();
                 }
             }
             files.firstOffsets.put(hourEndMs, 0L);
@@ -71,16 +80,19 @@ public final class EvictedFiles {
         return files;
     }
 
-    /** Makes the files among {@code names} durable. */
-    public static void sync(Disk disk, Path directory, List<String> names) throws IOException {
-        List<Long> hours = hours(names);
-        for (long hourEndMs : hours) {
+    /** Makes what has been appended durable. For one thread at a time. */
+    public void sync() throws IOException {
+        for (long hourEndMs : List.copyOf(unsynced)) {
+            unsynced.remove(hourEndMs);
             try (DiskFile file = disk.open(path(directory, hourEndMs), false)) {
                 file.force();
+                disk.syncDirectory(directory);
+            } catch (NoSuchFileException expired) {
+                continue;
+            } catch (IOException failed) {
+                unsynced.add(hourEndMs);
+                throw failed;
             }
-        }
-        if (!hours.isEmpty()) {
-            disk.syncDirectory(directory);
         }
     }
 
@@ -108,13 +120,25 @@ public final class EvictedFiles {
         if (!disk.exists(directory.resolveSibling(ENABLED_FILE))) {
             return;
         }
-        long hourEndMs = firstOffsets.keySet().stream().reduce((chunk.newestMs() / HOUR_MS + 1) * HOUR_MS, Math::max);
+        long hourEndMs = firstOffsets.keySet().stream()
+                .reduce((Math.min(chunk.newestMs(), latestMs) / HOUR_MS + 1) * HOUR_MS, Math::max);
         try (DiskFile file = disk.open(path(directory, hourEndMs), true)) {
             firstOffsets.merge(hourEndMs, chunk.firstOffset(), Math::min);
-            file.write(chunk.records(), EvictedRecords.wholeBytes(file));
+            write(file, chunk.records());
+            unsynced.add(hourEndMs);
         } catch (NoSuchFileException directoryGone) {
             // The log is lost with its directory, and its next recovery starts without any state.
             return;
+        }
+    }
+
+    private static void write(DiskFile file, ByteBuffer records) throws IOException {
+        long end = EvictedRecords.wholeBytes(file);
+        try {
+            file.write(records, end);
+        } catch (NoSpaceException full) {
+            file.truncate(end);
+            throw full;
         }
     }
 
@@ -123,9 +147,12 @@ public final class EvictedFiles {
         return firstOffsets.values().stream().reduce(Long.MAX_VALUE, Math::min);
     }
 
-    /** Forgets the files whose producers all wrote before this time, and returns them for deletion. */
-    List<Path> expire(long beforeMs) {
-        List<Long> expired = List.copyOf(firstOffsets.headMap(beforeMs, true).keySet());
+    /** Forgets the files that have expired or lie as far in the future, and returns them for deletion. */
+    public List<Path> expire(long nowMs, long expirationMs) {
+        latestMs = nowMs + Math.min(expirationMs, Long.MAX_VALUE - nowMs);
+        List<Long> expired = firstOffsets.keySet().stream()
+                .filter(hourEndMs -> hourEndMs <= nowMs - expirationMs || hourEndMs - 2 * HOUR_MS > latestMs)
+                .toList();
         expired.forEach(firstOffsets::remove);
         return paths(expired);
     }

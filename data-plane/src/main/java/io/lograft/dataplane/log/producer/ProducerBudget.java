@@ -1,21 +1,20 @@
 package io.lograft.dataplane.log.producer;
 
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.concurrent.locks.Lock;
-import org.apache.logging.log4j.Logger;
-import org.apache.logging.log4j.LogManager;
-import java.io.IOException;
-import java.util.Set;
-import java.util.HashSet;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.WorkerPool;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -40,12 +39,24 @@ public final class ProducerBudget {
     private final AtomicLong entries = new AtomicLong();
     private final AtomicLong evictions = new AtomicLong();
     private final AtomicBoolean scheduled = new AtomicBoolean();
-    private final Map<Replica, ProducerTable> tables = new LinkedHashMap<>();
+    private final Map<Replica, Tracked> tables = new LinkedHashMap<>();
 
-    private final Lock evictionLock = new ReentrantLock();
+    private final Object evictionLock = new Object();
 
-    /** When an eviction last failed to write. */
-    private volatile long failedMs = Long.MIN_VALUE / 2;
+    private volatile boolean failing;
+    private volatile long attemptMs;
+
+    /** Returns the number of evicted entries. */
+    public interface Eviction {
+        int run() throws IOException;
+    }
+
+    /** Runs an eviction where a stall of its disk is noticed. */
+    public interface Watch {
+        int run(Eviction eviction) throws IOException;
+    }
+
+    private record Tracked(ProducerTable table, Watch watch) {}
 
     private record Replica(Path dataDirectory, TopicIdPartition id) {}
 
@@ -69,40 +80,53 @@ public final class ProducerBudget {
     }
 
     /** Charges a replica's table in place of its previous one. */
-    public synchronized void track(Path dataDirectory, TopicIdPartition id, ProducerTable table) {
+    public synchronized void track(Path dataDirectory, TopicIdPartition id, ProducerTable table, Watch watch) {
         release(dataDirectory, id);
-        tables.put(new Replica(dataDirectory, id), table);
+        tables.put(new Replica(dataDirectory, id), new Tracked(table, watch));
         table.countIn(entries);
     }
 
-    /** No eviction of the replica's table begins after this. See {@link #awaitEviction}. */
     public synchronized void release(Path dataDirectory, TopicIdPartition id) {
-        ProducerTable table = tables.remove(new Replica(dataDirectory, id));
-        if (table != null) {
-            table.retire();
-        }
+        retire(dataDirectory, id);
+        tables.remove(new Replica(dataDirectory, id));
     }
 
-    /** Blocks until no table that has been released writes to its files any more. */
-    public void awaitEviction() {
-        evictionLock.lock();
-        evictionLock.unlock();
+    /** Stops charging the replica's table and evicting from it. See {@link #awaitEviction}. */
+    public void retire(Path dataDirectory, TopicIdPartition id) {
+        tableOf(dataDirectory, id).ifPresent(ProducerTable::retire);
     }
 
-    /** False while a new producer must wait for an eviction. */
-    public boolean hasRoom() {
-        return entries.get() < entriesMax;
+    /** Blocks until the replica's retired table no longer writes to its files. */
+    public void awaitEviction(Path dataDirectory, TopicIdPartition id) {
+        tableOf(dataDirectory, id).ifPresent(ProducerTable::awaitEviction);
+    }
+
+    private synchronized Optional<ProducerTable> tableOf(Path dataDirectory, TopicIdPartition id) {
+        return Optional.ofNullable(tables.get(new Replica(dataDirectory, id))).map(Tracked::table);
+    }
+
+    /**
+     * False while a producer that is new to this table must wait for an eviction. A follower that waits delays all producers of its
+     * partition, so it may exceed the bound by a quarter.
+     */
+    public boolean hasRoom(ProducerTable table, boolean follower) {
+        long used = entries.get();
+        return used < entriesMax + (follower ? entriesMax / 4 : 0) && !(failing && table.isOverfull());
+    }
+
+    /** Whether the last eviction could not write some entries. */
+    public boolean isFailing() {
+        return failing;
     }
 
     /** Called when this table may have grown. Evicts on a worker, ahead of the bound. */
     public void enforce(ProducerTable grown, WorkerPool workers, long nowMs) {
         if ((entries.get() > threshold() || grown.isFull())
-                && Math.abs(nowMs - failedMs) >= RETRY_MS
+                && (!failing || Math.abs(nowMs - attemptMs) >= RETRY_MS)
                 && scheduled.compareAndSet(false, true)) {
+            attemptMs = nowMs;
             workers.execute(() -> {
-                if (!evict()) {
-                    failedMs = nowMs;
-                }
+                evict();
                 scheduled.set(false);
             });
         }
@@ -119,58 +143,52 @@ public final class ProducerBudget {
         return entriesMax - Math.max(1, entriesMax / 8);
     }
 
-    private synchronized List<ProducerTable> tables() {
+    private synchronized List<Tracked> tables() {
         return List.copyOf(tables.values());
     }
 
-    /** Returns false if a table could not write its entries. It keeps them, and the others evict more. */
-    private boolean evict() {
-        evictionLock.lock();
-        try {
-            Set<ProducerTable> failed = new HashSet<>();
-            tables().forEach(table -> evictFrom(table, table::evictIfFull, failed));
+    /** A table that cannot write keeps its entries. The others evict more, but keep half of the threshold. */
+    private void evict() {
+        synchronized (evictionLock) {
+            Set<Tracked> failed = new HashSet<>();
+            tables().forEach(tracked -> evictFrom(tracked, tracked.table()::evictIfFull, failed));
             while (entries.get() > threshold()) {
-                List<ProducerTable> usable =
-                        tables().stream().filter(table -> !failed.contains(table)).toList();
+                List<Tracked> usable = tables().stream()
+                        .filter(tracked -> !failed.contains(tracked))
+                        .toList();
                 long[] ranks = usable.stream()
-                        .map(ProducerTable::ranks)
-                        .flatMapToLong(Arrays::stream)
+                        .flatMapToLong(tracked -> Arrays.stream(tracked.table().ranks()))
                         .sorted()
                         .toArray();
-                if (ranks.length == 0) {
+                if (ranks.length <= threshold() / 2) {
                     break;
                 }
                 evictLowestQuarter(usable, ranks, failed);
             }
-            return failed.isEmpty();
-        } finally {
-            evictionLock.unlock();
+            failing = !failed.isEmpty();
         }
     }
 
-    private interface Eviction {
-        int run() throws IOException;
-    }
-
-    private void evictFrom(ProducerTable table, Eviction eviction, Set<ProducerTable> failed) {
+    private void evictFrom(Tracked tracked, Eviction eviction, Set<Tracked> failed) {
         try {
-            evictions.addAndGet(eviction.run());
+            evictions.addAndGet(tracked.watch().run(eviction));
         } catch (IOException why) {
             if (failed.isEmpty()) {
                 LOG.warn("Evicted producer state could not be written, and stays in memory: {}", why.toString());
             }
-            failed.add(table);
+            failed.add(tracked);
         }
     }
 
     /** Recovery gives many entries the same rank. Every table loses the same share of those. */
-    private void evictLowestQuarter(List<ProducerTable> usable, long[] ranks, Set<ProducerTable> failed) {
+    private void evictLowestQuarter(List<Tracked> usable, long[] ranks, Set<Tracked> failed) {
         long cutoff = ranks[ranks.length / 4];
         long below = Arrays.stream(ranks).filter(rank -> rank < cutoff).count();
         long ties = Arrays.stream(ranks).filter(rank -> rank == cutoff).count();
         long tiesToEvict = ranks.length / 4 + 1 - below;
         long remainder = 0;
-        for (ProducerTable table : usable) {
+        for (Tracked tracked : usable) {
+            ProducerTable table = tracked.table();
             int count = 0;
             for (long rank : table.ranks()) {
                 if (rank < cutoff) {
@@ -180,7 +198,7 @@ public final class ProducerBudget {
                 }
             }
             int countMax = count + (int) (remainder / ties);
-            evictFrom(table, () -> table.evict(countMax), failed);
+            evictFrom(tracked, () -> table.evict(countMax), failed);
             remainder %= ties;
         }
     }

@@ -1,7 +1,5 @@
 package io.lograft.dataplane.log.producer;
 
-import java.nio.file.Path;
-import java.io.IOException;
 import io.lograft.base.ErrorCode;
 import io.lograft.dataplane.log.AppendResult;
 import io.lograft.dataplane.log.ProducerStates;
@@ -10,12 +8,15 @@ import io.lograft.proto.batch.EmptyBatch;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.TransactionMarker;
 import io.lograft.proto.v1.ActiveProducer;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -38,6 +39,7 @@ public final class ProducerTable implements ProducerStates {
 
     private final EvictedProducers evicted = new EvictedProducers();
     private final TransactionIndex transactions = new TransactionIndex();
+    private final Lock evictionLock = new ReentrantLock();
     private AtomicLong counter = new AtomicLong();
     private ProducerEntry[] slots = NO_SLOTS;
     private int size;
@@ -65,9 +67,14 @@ public final class ProducerTable implements ProducerStates {
         return this;
     }
 
+    /** For a table that has been attached. */
+    public synchronized EvictedFiles files() {
+        return Objects.requireNonNull(files);
+    }
+
     /** Learns from the files which producers were evicted, when no snapshot says so. Blocks. */
     public synchronized void readEvictedIds() throws IOException {
-        EvictedScan scan = Objects.requireNonNull(files).scan(EvictedScan.ANY_PRODUCER);
+        EvictedScan scan = files().scan(EvictedScan.ANY_PRODUCER);
         for (boolean more = true; more; ) {
             more = scan.step(entry -> {
                 noteEvicted(entry);
@@ -375,12 +382,19 @@ public final class ProducerTable implements ProducerStates {
     }
 
     synchronized long[] ranks() {
-        return evictable().stream().mapToLong(ProducerEntry::rank).toArray();
+        return retired
+                ? new long[0]
+                : evictable().stream().mapToLong(ProducerEntry::rank).toArray();
     }
 
     /** Whether the table has reached its own limit, apart from the node's. */
     public synchronized boolean isFull() {
         return size - inTransaction >= MAX_PRODUCERS;
+    }
+
+    /** Whether eviction has fallen so far behind that a snapshot could become too large. */
+    synchronized boolean isOverfull() {
+        return size - inTransaction >= 2 * MAX_PRODUCERS;
     }
 
     /** Blocks, like {@link #evict}. */
@@ -390,9 +404,24 @@ public final class ProducerTable implements ProducerStates {
 
     /**
      * Writes up to this many entries to the files, lowest rank first, and drops those that have not changed meanwhile. Returns their
-     * number. Blocks without holding the table's lock; for one thread at a time.
+     * number. Writes without holding the table's lock.
      */
     int evict(int countMax) throws IOException {
+        evictionLock.lock();
+        try {
+            return evictAlone(countMax);
+        } finally {
+            evictionLock.unlock();
+        }
+    }
+
+    /** Blocks until an eviction that is in progress has ended. */
+    void awaitEviction() {
+        evictionLock.lock();
+        evictionLock.unlock();
+    }
+
+    private int evictAlone(int countMax) throws IOException {
         EvictedFiles target;
         EvictedFiles.Chunk chunk;
         synchronized (this) {
@@ -430,11 +459,6 @@ public final class ProducerTable implements ProducerStates {
 
     synchronized void noteEvicted(EvictedProducers.Range range) {
         evicted.add(range);
-    }
-
-    /** Forgets the files of evicted producers that all wrote before this time, and returns them for deletion. */
-    public synchronized List<Path> expireFiles(long beforeMs) {
-        return files == null ? List.of() : files.expire(beforeMs);
     }
 
     synchronized List<EvictedProducers.Range> evictedRanges() {

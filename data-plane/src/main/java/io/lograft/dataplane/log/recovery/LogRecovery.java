@@ -521,6 +521,7 @@ public final class LogRecovery {
         }
         if (LogFiles.snapshots(names).stream().anyMatch(offset -> offset > endOffset)) {
             files.deleteSnapshotsAbove(endOffset);
+            files.sync();
         }
         ProducerTable producers = new ProducerReplay(files, nowMs).rebuild(names, bases, lastIndex, endOffset);
         startOffset = Math.min(startOffset, endOffset);

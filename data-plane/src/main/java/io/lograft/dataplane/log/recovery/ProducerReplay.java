@@ -1,10 +1,10 @@
 package io.lograft.dataplane.log.recovery;
 
-import io.lograft.dataplane.log.producer.ProducerSnapshot;
-import io.lograft.base.NoSpaceException;
-import io.lograft.dataplane.log.producer.EvictedFiles;
 import io.lograft.base.DiskFile;
+import io.lograft.base.NoSpaceException;
 import io.lograft.dataplane.log.disk.CorruptFileException;
+import io.lograft.dataplane.log.producer.EvictedFiles;
+import io.lograft.dataplane.log.producer.ProducerSnapshot;
 import io.lograft.dataplane.log.producer.ProducerTable;
 import io.lograft.dataplane.log.segment.IndexFile;
 import io.lograft.dataplane.log.segment.LogFiles;
@@ -66,9 +66,10 @@ public final class ProducerReplay {
             throws IOException {
         for (int i = 0; i < segments.size(); i++) {
             boolean isLast = i == segments.size() - 1;
-            if (segments.get(i) > from) {
+            if (isLast && segments.get(i) > from) {
                 // The snapshot of this roll is missing, and deleting the earlier segments would lose their producers.
-                files.writeSnapshot(segments.get(i), ProducerSnapshot.encode(producers, segments.get(i)), true);
+                files.writeSnapshot(
+                        segments.get(i), ProducerSnapshot.encode(producers, segments.get(i)), producers.files(), true);
                 files.sync();
             }
             if (from < endOffset && (isLast || segments.get(i + 1) > from)) {

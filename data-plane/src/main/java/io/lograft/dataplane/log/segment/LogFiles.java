@@ -1,6 +1,5 @@
 package io.lograft.dataplane.log.segment;
 
-import io.lograft.dataplane.log.producer.EvictedFiles;
 import io.lograft.base.Clock;
 import io.lograft.base.Disk;
 import io.lograft.base.DiskFile;
@@ -10,6 +9,7 @@ import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.log.disk.CorruptFileException;
 import io.lograft.dataplane.log.disk.PartitionDirectory;
 import io.lograft.dataplane.log.disk.WholeFile;
+import io.lograft.dataplane.log.producer.EvictedFiles;
 import io.lograft.dataplane.log.producer.ProducerSnapshot;
 import io.lograft.dataplane.log.producer.ProducerTable;
 import io.lograft.dataplane.log.transaction.AbortedPage;
@@ -238,21 +238,23 @@ public final class LogFiles {
         }
     }
 
-    /** Writes a producer snapshot, unless the disk is full. An unsynced one never replaces another. */
-    public void writeSnapshot(long offset, ByteBuffer content, boolean force) throws IOException {
+    /** Returns false if the disk is full. An unsynced snapshot never replaces another. */
+    public boolean writeSnapshot(long offset, ByteBuffer content, EvictedFiles evicted, boolean force)
+            throws IOException {
         if (!force && disk.exists(producers(offset))) {
-            return;
+            return true;
         }
         try {
-            EvictedFiles.sync(disk, directory, names());
+            evicted.sync();
             WholeFile.replace(disk, producers(offset), content, force);
+            return true;
         } catch (NoSpaceException full) {
-            return;
+            return false;
         }
     }
 
     /**
-     * Keeps the newest few snapshots, and those at the start of a segment that a truncation can reach. Once earlier segments are deleted,
+     * Keeps the newest few snapshots, and those at the start of the segments from the one with the high watermark. Once earlier segments are deleted,
      * nothing else has their producers.
      */
     public void trimSnapshots(long highWatermark) throws IOException {

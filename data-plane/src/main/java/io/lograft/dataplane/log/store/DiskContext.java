@@ -38,7 +38,14 @@ record DiskContext(
         StallDetector stalls,
         DiskJournal journal) {
     void trackProducers(TopicIdPartition id, ProducerTable table) {
-        producers.track(directory, id, table);
+        producers.track(directory, id, table, eviction -> {
+            StallDetector.Call call = stalls.begin();
+            try {
+                return eviction.run();
+            } finally {
+                stalls.end(call);
+            }
+        });
         limitProducers(table, clock.wallMs());
     }
 
@@ -47,9 +54,13 @@ record DiskContext(
         producers.enforce(grown, flushers, nowMs);
     }
 
-    /** With {@link ProducerBudget#awaitEviction}, must precede any rebuild of the table from the log's files. */
-    void releaseProducers(TopicIdPartition id) {
-        producers.release(directory, id);
+    /** With {@link #awaitEviction}, must precede any rebuild of the table from the log's files. */
+    void retireProducers(TopicIdPartition id) {
+        producers.retire(directory, id);
+    }
+
+    void awaitEviction(TopicIdPartition id) {
+        producers.awaitEviction(directory, id);
     }
 
     LogFiles files(String name, TopicIdPartition id) {

@@ -1,6 +1,5 @@
 package io.lograft.dataplane.log.store;
 
-import io.lograft.dataplane.log.producer.EvictedFiles;
 import io.lograft.base.Clock;
 import io.lograft.base.Disk;
 import io.lograft.base.ErrorCode;
@@ -27,6 +26,7 @@ import io.lograft.dataplane.log.disk.DiskJobs;
 import io.lograft.dataplane.log.disk.PartitionDirectory;
 import io.lograft.dataplane.log.disk.SpaceGuard;
 import io.lograft.dataplane.log.disk.SpaceReserve;
+import io.lograft.dataplane.log.producer.EvictedFiles;
 import io.lograft.dataplane.log.read.Tail;
 import io.lograft.dataplane.log.read.TailCache;
 import io.lograft.dataplane.log.recovery.RecoveredLog;

@@ -20,6 +20,7 @@ import io.lograft.dataplane.log.disk.PartitionDirectory;
 import io.lograft.dataplane.log.disk.SpaceReserve;
 import io.lograft.dataplane.log.journal.JournalFormat;
 import io.lograft.dataplane.log.journal.JournalReplay;
+import io.lograft.dataplane.log.producer.ProducerBudget;
 import io.lograft.dataplane.log.recovery.LogRecovery;
 import io.lograft.dataplane.log.recovery.RecoveredLog;
 import io.lograft.dataplane.log.segment.LogFiles;
@@ -257,7 +258,7 @@ final class DiskRecovery {
             Path path = directory.resolve(partition.directory());
             RecoveredLog log = recover(partition, path, trust(clean, partition), changes);
             recovered.put(partition.id(), log);
-            options.producers().track(directory, log.id(), log.producers());
+            options.producers().track(directory, log.id(), log.producers(), ProducerBudget.Eviction::run);
             options.producers().enforceNow();
             if (log.health().state() != LogStore.Health.GOOD) {
                 LOG.warn(

@@ -55,6 +55,9 @@ final class LogAppender {
                     "the append names leader epoch " + leaderEpoch + ", the log has " + state.epochs.newest()
                             + "; another leader wrote since");
         }
+        if (lacksRoom(batch, false)) {
+            return noRoom(ErrorCode.THROTTLED);
+        }
         long baseOffset = state.endOffset;
         view.stamp(baseOffset, leaderEpoch);
         return append(batch, baseOffset, view);
@@ -63,19 +66,16 @@ final class LogAppender {
     /** Batches as a leader stamped them; they must go on where the log ends. */
     AppendResult asFollower(ByteBuffer batches) {
         AppendResult refusal = Continuity.refusal(batches, state, loops.view());
+        if (refusal == null && lacksRoom(batches, true)) {
+            // A storage error takes the replica out of the ISR at once.
+            return noRoom(loops.context().producers().isFailing() ? ErrorCode.STORAGE_ERROR : ErrorCode.THROTTLED);
+        }
         return refusal == null ? append(batches, state.endOffset, loops.view()) : refusal;
     }
 
     /** @param view at the last of the batches */
     private AppendResult append(ByteBuffer batches, long baseOffset, RecordBatch view) {
         long nowMs = loops.nowMs();
-        if (!loops.context().producers().hasRoom() && addsProducer(batches)) {
-            loops.context().limitProducers(state.producers, nowMs);
-            return AppendResult.refused(
-                    ErrorCode.THROTTLED,
-                    "producer.state.bytes.max is reached, and a new producer must wait until idle ones are evicted;"
-                            + " retry");
-        }
         AppendResult failure = roller.makeRoom(batches.remaining(), view.nextOffset(), host.config(), nowMs)
                 ? write(batches)
                 : noSuccessor();
@@ -88,6 +88,17 @@ final class LogAppender {
         loops.context().limitProducers(state.producers, nowMs);
         host.onWritten(batches, baseOffset);
         return AppendResult.appended(baseOffset, state.endOffset);
+    }
+
+    private boolean lacksRoom(ByteBuffer batches, boolean follower) {
+        return !loops.context().producers().hasRoom(state.producers, follower) && addsProducer(batches);
+    }
+
+    private AppendResult noRoom(ErrorCode code) {
+        loops.context().limitProducers(state.producers, loops.nowMs());
+        return AppendResult.refused(
+                code,
+                "producer.state.bytes.max is reached, and a new producer must wait until idle ones are evicted; retry");
     }
 
     private boolean addsProducer(ByteBuffer batches) {

@@ -8,6 +8,7 @@ import io.lograft.dataplane.log.checkpoint.CheckpointLog;
 import io.lograft.dataplane.log.checkpoint.CheckpointRecord;
 import io.lograft.dataplane.log.disk.CorruptFileException;
 import io.lograft.dataplane.log.disk.DiskJobs;
+import io.lograft.dataplane.log.producer.EvictedFiles;
 import io.lograft.dataplane.log.producer.ProducerTable;
 import io.lograft.dataplane.log.recovery.ProducerReplay;
 import io.lograft.dataplane.log.segment.ActiveSegment;
@@ -44,6 +45,9 @@ final class LogJobs {
     private final EventLoop loop;
     private Owner owner;
 
+    /** The newest snapshot, if the disk was too full for it. Owned by the I/O loop. */
+    private Snapshot unwritten;
+
     /** The log; called on its loop. */
     interface Owner {
         /** The newest segment's file is open; for a new log, its directory and registration are durable. */
@@ -69,7 +73,7 @@ final class LogJobs {
     }
 
     /** The producers' state at an offset, and the high watermark at that time. */
-    record Snapshot(long offset, ByteBuffer content, long highWatermark) {}
+    record Snapshot(long offset, ByteBuffer content, EvictedFiles evicted, long highWatermark) {}
 
     /** What is left after a cut. */
     record Remainder(
@@ -212,8 +216,18 @@ final class LogJobs {
     }
 
     private void write(Snapshot snapshot, boolean force) throws IOException {
-        files.writeSnapshot(snapshot.offset(), snapshot.content(), force);
-        files.trimSnapshots(snapshot.highWatermark());
+        if (files.writeSnapshot(snapshot.offset(), snapshot.content(), snapshot.evicted(), force)) {
+            unwritten = null;
+            files.trimSnapshots(snapshot.highWatermark());
+        } else {
+            unwritten = snapshot;
+        }
+    }
+
+    private void writeUnwritten() throws IOException {
+        if (unwritten != null) {
+            write(unwritten, true);
+        }
     }
 
     void writeAborted(TransactionIndex.Sealed sealed, Runnable done) {
@@ -242,11 +256,12 @@ final class LogJobs {
 
     /** Cuts the log to whole batches that end at or before the target; FORMAT.md gives the order and the reasons. */
     void truncate(long target, Extent extent, Runnable done) {
-        context.releaseProducers(id());
+        context.retireProducers(id());
         context.journal().remove(id());
         AtomicReference<Cut> found = new AtomicReference<>();
         submit("finding where to cut a log", () -> {
-            context.producers().awaitEviction();
+            context.awaitEviction(id());
+            unwritten = null;
             if (!extent.newestNamed()) {
                 files.nameNext(extent.newestBase());
             }
@@ -395,10 +410,11 @@ final class LogJobs {
 
     /** Drops everything and starts again at this offset. */
     void reset(long offset, Runnable done) {
-        context.releaseProducers(id());
+        context.retireProducers(id());
         submit("noting a reset", () -> checkpoints.append(List.of(new CheckpointRecord.ResetBegun(id(), offset))));
         submit("resetting a log", () -> {
-            context.producers().awaitEviction();
+            context.awaitEviction(id());
+            unwritten = null;
             ActiveSegment active = files.reset(offset);
             try {
                 checkpoints.append(List.of(new CheckpointRecord.ResetDone(id())));
@@ -419,13 +435,16 @@ final class LogJobs {
     void deleteSegments(List<Segment> segments) {
         submit("deleting segments", () -> {
             checkpoints.write();
+            writeUnwritten();
             for (Segment segment : segments) {
-                if (segment.sizeBytes() > GentleDeletion.STEP_BYTES) {
+                // Only a snapshot keeps the producers of these segments, so it needs their space at once.
+                if (unwritten == null && segment.sizeBytes() > GentleDeletion.STEP_BYTES) {
                     files.setSegmentApart(segment.baseOffset()).ifPresent(context.deletion()::add);
                 } else {
                     files.deleteSegment(segment.baseOffset());
                 }
             }
+            writeUnwritten();
             files.sync();
         });
     }

@@ -82,9 +82,9 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
         if (!host.isOpen() && !host.isIdle()) {
             return;
         }
-        long expiredBeforeMs = nowMs - loops.context().producers().expirationMs();
-        state.producers.expire(expiredBeforeMs);
-        state.producers.expireFiles(expiredBeforeMs).forEach(jobs::deleteEvicted);
+        long expirationMs = loops.context().producers().expirationMs();
+        state.producers.expire(nowMs - expirationMs);
+        state.producers.files().expire(nowMs, expirationMs).forEach(jobs::deleteEvicted);
         aborted.trim();
         freeDeletedSegments(nowMs);
         if (host.config().delete()) {

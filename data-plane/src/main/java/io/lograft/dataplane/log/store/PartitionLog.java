@@ -579,7 +579,7 @@ final class PartitionLog
         }
         LOG.error("The log of partition {} failed: {}. Its replica leaves the ISR.", state.id, reason);
         phase = Phase.FAILED;
-        loops.context().releaseProducers(state.id);
+        loops.context().retireProducers(state.id);
         loops.endRetention(this);
         state.tail.clear();
         roller.letGo();

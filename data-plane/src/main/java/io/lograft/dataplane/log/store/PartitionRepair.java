@@ -30,7 +30,7 @@ final class PartitionRepair {
 
     /** {@code done} gets the log as it is then, on the I/O loop. From any thread. */
     void run(TopicIdPartition id, Consumer<RecoveredLog> done) {
-        context.releaseProducers(id);
+        context.retireProducers(id);
         context.journal().remove(id);
         context.jobs().submit(id, "repairing partition " + id, () -> begin(id, done));
     }
@@ -45,7 +45,7 @@ final class PartitionRepair {
     }
 
     private void recover(PartitionCheckpoint checkpoint, Consumer<RecoveredLog> done) {
-        context.producers().awaitEviction();
+        context.awaitEviction(checkpoint.id());
         LogFiles files = context.files(checkpoint.directory(), checkpoint.id());
         List<CheckpointRecord> noted = new ArrayList<>();
         LogRecovery recovery = new LogRecovery(

@@ -187,6 +187,10 @@ final class SegmentRoller {
     }
 
     private LogJobs.Snapshot snapshot() {
-        return new LogJobs.Snapshot(state.endOffset, ProducerSnapshot.encode(state.producers, state.endOffset), state.highWatermark);
+        return new LogJobs.Snapshot(
+                state.endOffset,
+                ProducerSnapshot.encode(state.producers, state.endOffset),
+                state.producers.files(),
+                state.highWatermark);
     }
 }

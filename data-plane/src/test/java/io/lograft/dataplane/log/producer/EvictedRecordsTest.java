@@ -23,13 +23,19 @@ class EvictedRecordsTest {
         entry.lastSeenMs = 5_000;
         entry.add(4, 1, 50);
         entry.add(6, 0, 52);
-        assertEquals(GOLDEN, HexFormat.of().formatHex(EvictedRecords.encode(List.of(entry), 63).array()));
+        assertEquals(
+                GOLDEN,
+                HexFormat.of()
+                        .formatHex(EvictedRecords.encode(List.of(entry), 63).array()));
     }
 
     @Test
     void readsTheGoldenRecord() throws IOException {
-        ProducerEntry entry = EvictedRecords.decode(ByteBuffer.wrap(HexFormat.of().parseHex(GOLDEN)), 0, Path.of("golden"));
-        assertEquals(List.of(9L, 5_000L, 50L, 52L), List.of(entry.producerId, entry.lastSeenMs, entry.offset(0), entry.offset(1)));
+        ProducerEntry entry =
+                EvictedRecords.decode(ByteBuffer.wrap(HexFormat.of().parseHex(GOLDEN)), 0, Path.of("golden"));
+        assertEquals(
+                List.of(9L, 5_000L, 50L, 52L),
+                List.of(entry.producerId, entry.lastSeenMs, entry.offset(0), entry.offset(1)));
         assertEquals(7, entry.nextSequence());
     }
 }

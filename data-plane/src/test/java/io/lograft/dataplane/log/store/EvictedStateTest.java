@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A log recognizes the retries of Kafka producers whose state it has evicted, whatever became of their batches. */
 class EvictedStateTest {
-    private static final LogConfig SMALL = new LogConfig(1_024, Long.MAX_VALUE / 2, -1, -1, 1 << 20, false, false, true);
+    private static final LogConfig SMALL =
+            new LogConfig(1_024, Long.MAX_VALUE / 2, -1, -1, 1 << 20, false, false, true);
     private static final int ENTRIES = 4;
 
     private LogFixture fixture;
@@ -138,6 +139,54 @@ class EvictedStateTest {
     }
 
     @Test
+    void aFollowerThatCannotEvictExceedsTheBoundByAQuarterAndThenFails() {
+        start(11, true);
+        fixture.disk.faults().failOpens(path -> path.toString().endsWith(EvictedFiles.SUFFIX));
+        for (int producerId = 0; producerId <= ENTRIES; producerId++) {
+            follow(producerId, 0);
+            fixture.scheduler.runFor(20);
+        }
+        ByteBuffer next = Batches.stamped(Batches.from(9, 0, 0, "v"), log.log.endOffset(), 0);
+        assertEquals(ErrorCode.STORAGE_ERROR, log.follow(next).error());
+    }
+
+    @Test
+    void aSnapshotForWhichTheDiskWasFullIsWrittenWhenItsSegmentsAreDeleted() {
+        start(12, true);
+        send(5, 0);
+        while (!fixture.files().contains(StoredFiles.NEXT)) {
+            log.appended(0, Batches.of("v"));
+            fixture.scheduler.runFor(20);
+        }
+        log.appended(0, Batches.sized(1_000));
+        fixture.disk.faults().capacity(0);
+        fixture.scheduler.runFor(100);
+        assertTrue(fixture.files().stream().noneMatch(name -> name.endsWith(StoredFiles.PRODUCERS_SUFFIX)));
+
+        fixture.disk.faults().capacity(Long.MAX_VALUE);
+        deleteSealed();
+        fixture.killAndStart();
+        open();
+        assertDuplicate(0, send(5, 0));
+    }
+
+    @Test
+    void theFilesOfAClockThatWasFarAheadAreDeleted() throws IOException {
+        start(13, true);
+        log.closed();
+        fixture.stop();
+        fixture.node.restart();
+        long nextYearMs = fixture.node.clock().wallMs() + 365 * 86_400_000L;
+        fixture.disk
+                .open(fixture.directory().resolve(nextYearMs + EvictedFiles.SUFFIX), true)
+                .close();
+        fixture.start();
+        open();
+        fixture.scheduler.runFor(60_000);
+        assertEquals(List.of(), evictedFiles());
+    }
+
+    @Test
     void theFilesAreReadPastADamagedRecordAndWithoutASnapshot() throws IOException {
         start(8, true);
         send(5, 0);
@@ -146,7 +195,8 @@ class EvictedStateTest {
         log.closed();
         fixture.stop();
         fixture.node.restart();
-        try (DiskFile file = fixture.disk.open(fixture.directory().resolve(evictedFiles().get(0)), false)) {
+        try (DiskFile file =
+                fixture.disk.open(fixture.directory().resolve(evictedFiles().get(0)), false)) {
             file.write(ByteBuffer.allocate(10), 130);
         }
         for (String name : fixture.files()) {
@@ -188,7 +238,9 @@ class EvictedStateTest {
         List<Sent> model = new ArrayList<>();
         for (int step = 0; step < 400; step++) {
             long producerId = random.nextInt(5 * ENTRIES);
-            int next = (int) model.stream().filter(sent -> sent.producerId() == producerId).count();
+            int next = (int) model.stream()
+                    .filter(sent -> sent.producerId() == producerId)
+                    .count();
             int action = random.nextInt(100);
             if (action < 30) {
                 assertAppended(send(producerId, next));
@@ -245,7 +297,9 @@ class EvictedStateTest {
     }
 
     private List<String> evictedFiles() {
-        return fixture.files().stream().filter(name -> name.endsWith(EvictedFiles.SUFFIX)).toList();
+        return fixture.files().stream()
+                .filter(name -> name.endsWith(EvictedFiles.SUFFIX))
+                .toList();
     }
 
     private AppendResult send(long producerId, int sequence) {

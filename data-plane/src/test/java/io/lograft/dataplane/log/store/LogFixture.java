@@ -1,6 +1,5 @@
 package io.lograft.dataplane.log.store;
 
-import java.util.function.Supplier;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
@@ -27,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /** One simulated machine with one data directory, whose store is opened, killed and opened again. */
 final class LogFixture {

@@ -9,6 +9,7 @@ import io.lograft.junit.LograftCluster;
 import io.lograft.junit.LograftTest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
@@ -116,15 +117,25 @@ class QuietProducerTest {
         assertEquals(4_002, produce(idempotent(6, 1)).baseOffset());
     }
 
-    /** Writes 4,000 batches. */
+    /** Writes 4,000 batches, and retries those that came faster than the eviction. */
     private void evictProducers() throws IOException {
         for (int other = 1_000; other < 5_000; other += 500) {
             for (int i = 0; i < 500; i++) {
                 client.send(request(idempotent(other + i, 0)), 11);
             }
+            List<Integer> waiting = new ArrayList<>();
             for (int i = 0; i < 500; i++) {
-                assertEquals(Errors.NONE, error(result()));
+                if (error(result()) != Errors.NONE) {
+                    waiting.add(other + i);
+                }
             }
+            waiting.forEach(id -> await().pollInSameThread()
+                    .pollDelay(Duration.ZERO)
+                    .until(() -> {
+                        Errors error = error(produce(idempotent(id, 0)));
+                        assertTrue(error == Errors.NONE || error == Errors.NOT_ENOUGH_REPLICAS, error::name);
+                        return error == Errors.NONE;
+                    }));
         }
         assertTrue(knownProducers().stream().allMatch(id -> id >= 1_000));
     }

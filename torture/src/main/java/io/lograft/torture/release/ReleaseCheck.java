@@ -23,17 +23,27 @@ record ReleaseCheck(SourceTree tree, Results results, Runner runner, Listener li
         void onSaved(List<Result> results) throws IOException;
     }
 
-    /**
-     * Returns the exit status for the selected steps, including those that had a result already.
-     *
-     * @param again whether to run those too
-     */
-    int run(List<Step> selected, boolean again) throws IOException, InterruptedException {
+    /** Which of the steps that have a result run again. */
+    enum Repeat {
+        /** Those that failed on other product sources. */
+        FIXED,
+        /** All that ran on other product sources. */
+        OUTDATED,
+        ALL;
+
+        boolean includes(Result result, String sources) {
+            return this == ALL
+                    || (result.isOutdatedBy(sources) && (this == OUTDATED || result.status() == Status.FAILED));
+        }
+    }
+
+    /** Returns the exit status for the selected steps, including those that had a result already. */
+    int run(List<Step> selected, Repeat repeat) throws IOException, InterruptedException {
         String commit = tree.commit();
         tree.requireCleanAt(commit);
         String sources = tree.productHash();
         for (Step step : selected) {
-            if (again || results.of(step).status() == Status.NOT_RUN) {
+            if (repeat.includes(results.of(step), sources) || results.of(step).status() == Status.NOT_RUN) {
                 out.println(step.name() + ": running " + String.join(" ", step.command()));
                 String date = LocalDate.now(ZoneOffset.UTC).toString();
                 long beganNs = System.nanoTime();
@@ -52,6 +62,10 @@ record ReleaseCheck(SourceTree tree, Results results, Runner runner, Listener li
             out.println(status.label() + ": "
                     + statuses.stream().filter(status::equals).count());
         }
+        out.println("from other product sources: "
+                + selected.stream()
+                        .filter(step -> results.of(step).isOutdatedBy(sources))
+                        .count());
         if (statuses.contains(Status.FAILED)) {
             return FAILED;
         }

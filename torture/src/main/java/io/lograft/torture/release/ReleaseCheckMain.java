@@ -1,6 +1,7 @@
 package io.lograft.torture.release;
 
 import io.lograft.torture.release.Outcome.Status;
+import io.lograft.torture.release.ReleaseCheck.Repeat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.channels.FileChannel;
@@ -44,6 +45,9 @@ public final class ReleaseCheckMain implements Callable<Integer> {
     @Option(names = "--list", description = "List the steps with their estimated minutes and results.")
     private boolean list;
 
+    @Option(names = "--current", description = "Also run steps whose result is from other product sources.")
+    private boolean current;
+
     @Option(names = "--again", description = "Also run steps that have a result.")
     private boolean again;
 
@@ -86,7 +90,7 @@ public final class ReleaseCheckMain implements Callable<Integer> {
         List<Step> selected = select(steps);
         SourceTree tree = new SourceTree(root);
         Path file = otherFile == null ? root.resolve(Results.FILE) : otherFile.toAbsolutePath();
-        Results results = new Results(file, steps, tree.productHash());
+        Results results = new Results(file, steps);
         PrintWriter out = spec.commandLine().getOut();
         if (list) {
             list(selected.stream().map(results::of).toList(), out);
@@ -104,7 +108,8 @@ public final class ReleaseCheckMain implements Callable<Integer> {
             StepRunner runner = new StepRunner(root, logs, List.of("--base-port", Integer.toString(basePort)));
             Runtime.getRuntime().addShutdownHook(new Thread(runner::stop, "end-of-step"));
             out.println("Results go to " + file + ", and each step's output to " + logs);
-            return new ReleaseCheck(tree, results, runner, this::updatePage, out).run(selected, again);
+            Repeat repeat = again ? Repeat.ALL : current ? Repeat.OUTDATED : Repeat.FIXED;
+            return new ReleaseCheck(tree, results, runner, this::updatePage, out).run(selected, repeat);
         }
     }
 

@@ -19,6 +19,11 @@ record Result(Step step, Origin origin, long seconds, int earlierFailures, Outco
         return new Result(step, new Origin("", "", "", ""), 0, 0, Outcome.of(Status.NOT_RUN));
     }
 
+    /** Whether the step ran on other product sources than these. */
+    boolean isOutdatedBy(String sources) {
+        return status() != Status.NOT_RUN && !origin.sources().equals(sources);
+    }
+
     Status status() {
         return outcome.status();
     }

@@ -22,14 +22,13 @@ final class Results {
     private final Path file;
     private final List<Result> results = new ArrayList<>();
 
-    /** A saved result counts only if it comes from the same command and the same product sources. */
-    Results(Path file, List<Step> steps, String sources) throws IOException {
+    /** A saved result counts only if it comes from the same command. */
+    Results(Path file, List<Step> steps) throws IOException {
         this.file = file;
         List<Result> saved = Files.exists(file) ? read(file) : List.of();
         for (Step step : steps) {
             results.add(saved.stream()
-                    .filter(result -> result.step().command().equals(step.command())
-                            && result.origin().sources().equals(sources))
+                    .filter(result -> result.step().command().equals(step.command()))
                     .map(result -> new Result(
                             step, result.origin(), result.seconds(), result.earlierFailures(), result.outcome()))
                     .findFirst()
@@ -60,7 +59,9 @@ final class Results {
     /** Replaces the step's result, and the file atomically. */
     void save(Step step, Result.Origin origin, long seconds, Outcome outcome) throws IOException {
         Result before = of(step);
-        int failures = before.earlierFailures() + (before.status() == Status.FAILED ? 1 : 0);
+        int failures = before.isOutdatedBy(origin.sources())
+                ? 0
+                : before.earlierFailures() + (before.status() == Status.FAILED ? 1 : 0);
         results.set(results.indexOf(before), new Result(step, origin, seconds, failures, outcome));
         Path next = file.resolveSibling(file.getFileName() + ".next");
         Files.writeString(next, GSON.toJson(results) + "\n");

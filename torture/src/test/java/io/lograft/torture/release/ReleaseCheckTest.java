@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.torture.release.Outcome.Status;
+import io.lograft.torture.release.ReleaseCheck.Repeat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -41,7 +42,7 @@ final class ReleaseCheckTest {
     void anInterruptedRunResumesAtTheStepThatDidNotEnd() throws Exception {
         assertThrows(
                 InterruptedException.class,
-                () -> check(false, step -> {
+                () -> check(Repeat.FIXED, step -> {
                     if (step.name().equals("b")) {
                         throw new InterruptedException();
                     }
@@ -49,50 +50,63 @@ final class ReleaseCheckTest {
                 }));
         assertEquals(List.of(Status.MISSED, Status.NOT_RUN), statuses());
 
-        assertEquals(0, check(false, PASSES));
+        assertEquals(0, check(Repeat.FIXED, PASSES));
         assertEquals(List.of("b"), ran);
         assertEquals(tree.commit(), saved().get(1).origin().commit());
     }
 
     @Test
-    void resultsOutliveDocumentsAndTestsButNotAChangeOfTheProduct() throws Exception {
-        check(false, PASSES);
+    void onlyAChangeOfTheProductOutdatesAResult() throws Exception {
+        check(Repeat.FIXED, PASSES);
         commit("README.md", "server/src/test/java/NodeTest.java", "torture/run");
-        check(false, PASSES);
+        check(Repeat.OUTDATED, PASSES);
         assertEquals(List.of(), ran);
 
         commit(PRODUCT);
-        check(false, PASSES);
+        check(Repeat.OUTDATED, PASSES);
         assertEquals(List.of("a", "b"), ran);
     }
 
     @Test
+    void afterAFixOnlyTheFailedStepRunsAgainAndEachKeepsItsCommit() throws Exception {
+        String before = tree.commit();
+        check(Repeat.FIXED, step -> Outcome.of(step.name().equals("b") ? Status.FAILED : Status.PASSED));
+        commit(PRODUCT);
+
+        assertEquals(0, check(Repeat.FIXED, PASSES));
+        assertEquals(
+                List.of(before, tree.commit()),
+                saved().stream().map(result -> result.origin().commit()).toList());
+        assertEquals(0, saved().get(1).earlierFailures());
+    }
+
+    @Test
     void aStepWhoseCommandChangedRunsAgain() throws Exception {
-        check(false, PASSES);
+        check(Repeat.FIXED, PASSES);
         steps = List.of(scenario("a"), new Step(Section.MATRIX, "b", "", 1, Step.Kind.SCENARIO, List.of("other")));
-        check(false, PASSES);
+        check(Repeat.FIXED, PASSES);
         assertEquals(List.of("b"), ran);
     }
 
     @Test
     void aFailureStaysUntilItIsRunAgainAndIsThenStillCounted() throws Exception {
-        assertEquals(ReleaseCheck.FAILED, check(false, step -> Outcome.of(Status.FAILED)));
-        assertEquals(ReleaseCheck.FAILED, check(false, PASSES));
-        assertEquals(0, check(true, PASSES));
+        assertEquals(ReleaseCheck.FAILED, check(Repeat.FIXED, step -> Outcome.of(Status.FAILED)));
+        assertEquals(ReleaseCheck.FAILED, check(Repeat.FIXED, PASSES));
+        assertEquals(0, check(Repeat.ALL, PASSES));
         assertEquals(1, saved().get(0).earlierFailures());
     }
 
     @Test
     void aStepThatCannotRunLeavesTheCheckIncomplete() throws Exception {
-        assertEquals(ReleaseCheck.INCOMPLETE, check(false, step -> Outcome.of(Status.NOT_RUN, "needs root")));
-        check(false, PASSES);
+        assertEquals(ReleaseCheck.INCOMPLETE, check(Repeat.FIXED, step -> Outcome.of(Status.NOT_RUN, "needs root")));
+        check(Repeat.FIXED, PASSES);
         assertEquals(List.of("a", "b"), ran);
     }
 
     @Test
     void aDirtyTreeIsRefused() throws Exception {
         change("server/src/main/java/New.java");
-        IOException refused = assertThrows(IOException.class, () -> check(false, PASSES));
+        IOException refused = assertThrows(IOException.class, () -> check(Repeat.FIXED, PASSES));
         assertTrue(refused.getMessage().contains("New.java"), refused.getMessage());
         assertEquals(List.of(), ran);
     }
@@ -101,25 +115,25 @@ final class ReleaseCheckTest {
     void anEditDuringAStepDiscardsItsResult() {
         assertThrows(
                 IOException.class,
-                () -> check(false, step -> {
+                () -> check(Repeat.FIXED, step -> {
                     change(PRODUCT);
                     return Outcome.of(Status.PASSED);
                 }));
         assertFalse(Files.exists(root.resolve(Results.FILE)));
     }
 
-    private int check(boolean again, ReleaseCheck.Runner runner) throws IOException, InterruptedException {
+    private int check(Repeat repeat, ReleaseCheck.Runner runner) throws IOException, InterruptedException {
         ran.clear();
         return new ReleaseCheck(
                         tree,
-                        new Results(root.resolve(Results.FILE), steps, tree.productHash()),
+                        new Results(root.resolve(Results.FILE), steps),
                         step -> {
                             ran.add(step.name());
                             return runner.run(step);
                         },
                         results -> change(ReliabilityPage.FILE),
                         new PrintWriter(new StringWriter()))
-                .run(steps, again);
+                .run(steps, repeat);
     }
 
     private List<Result> saved() throws IOException {

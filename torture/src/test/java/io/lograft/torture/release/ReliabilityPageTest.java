@@ -37,7 +37,7 @@ final class ReliabilityPageTest {
     void missedLimitsFailuresAndStepsThatDidNotRunAreShownAsSuch(@TempDir Path directory) throws IOException {
         List<Step> steps = List.of(scenario("a"), scenario("b"), scenario("c"), scenario("d"), scenario("e"));
         Path file = directory.resolve("results.json");
-        Results results = new Results(file, steps, ORIGIN.sources());
+        Results results = new Results(file, steps);
         results.save(steps.get(0), ORIGIN, 1, outcomeOf(withGap(600)));
         results.save(steps.get(1), ORIGIN, 1, outcomeOf(withGap(1_200)));
         results.save(steps.get(2), ORIGIN, 1, Outcome.of(Status.FAILED, "lost|write\nof record 5"));

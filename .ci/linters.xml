@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The tools of .ci/lint and .ci/api. -->
+<!-- The tools of .ci/lint, .ci/api and .ci/coverage. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.lograft</groupId>
@@ -31,6 +31,23 @@
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp</artifactId>
           <version>0.23.1</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>coverage</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.jacoco</groupId>
+          <artifactId>org.jacoco.agent</artifactId>
+          <version>0.8.16</version>
+          <classifier>runtime</classifier>
+        </dependency>
+        <dependency>
+          <groupId>org.jacoco</groupId>
+          <artifactId>org.jacoco.cli</artifactId>
+          <version>0.8.16</version>
+          <classifier>nodeps</classifier>
         </dependency>
       </dependencies>
     </profile>

@@ -102,8 +102,8 @@ final class ConsoleIT {
             for (String acks : List.of("all", "leader", "none")) {
                 produce("codecs", lines, "--compression", codec, "--acks", acks).expect(0);
                 round++;
-                assertEquals(lines.repeat(round), all("codecs"), codec + ", acks " + acks);
             }
+            assertEquals(lines.repeat(round), all("codecs"), codec);
         }
     }
 

@@ -1,6 +1,9 @@
 import { defineConfig } from '@playwright/test';
 import { BROWSER } from './src/test/browser/cluster.js';
 
+// These nodes run for minutes: C2 would cost more CPU time than it saves.
+process.env.LOGRAFT_JVM_OPTS ??= '-XX:TieredStopAtLevel=1 -XX:ThreadPriorityPolicy=0';
+
 export default defineConfig({
   testDir: 'src/test/browser',
   outputDir: 'target/browser',

@@ -17,13 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The SQL server on a standalone Flink cluster: a JobManager and two TaskManagers, which have only what Flink's distribution has. */
-@Tag("long")
 final class FlinkClusterIT {
     private static final String NOT_IN_FLINK =
             "(lograft|kafka|jackson|avro|zstd|jetty|micrometer|prometheus|antlr|gson|picocli|scala"

@@ -19,9 +19,6 @@ final class StepRunner implements ReleaseCheck.Runner {
     /** The exit statuses after SIGINT and SIGTERM. */
     private static final Set<Integer> INTERRUPTED = Set.of(130, 143);
 
-    /** Where Debian installs the PostgreSQL that the SQL tests compare with. */
-    private static final Path POSTGRESQL = Path.of("/usr/lib/postgresql");
-
     private static final Duration GRACE = Duration.ofSeconds(20);
 
     private final Path root;
@@ -41,9 +38,6 @@ final class StepRunner implements ReleaseCheck.Runner {
 
     @Override
     public Outcome run(Step step) throws IOException, InterruptedException {
-        if (step.name().equals("FlinkClusterIT") && !Files.isDirectory(POSTGRESQL)) {
-            return Outcome.of(Status.NOT_RUN, "PostgreSQL is not installed");
-        }
         Path directory = Files.createDirectories(logs.resolve(step.name()));
         Path stdout = directory.resolve("stdout");
         Path stderr = directory.resolve("stderr");

@@ -68,7 +68,7 @@ public final class SteadyClock implements Clock {
         if (nowMs >= silentUntilMs) {
             silentUntilMs = nowMs + BELIEVED_AFTER_MS;
             LOG.warn(
-                    "The system's clock jumped ahead by {} s. Unless it is put right, ages are told by it in {} min; until then"
+                    "The system's clock jumped ahead by {} s. Unless it is corrected, retention uses it in {} min; until then"
                             + " nothing is deleted because of the jump.",
                     jumpMs / 1_000,
                     BELIEVED_AFTER_MS / 60_000);

@@ -19,7 +19,7 @@ final class ScratchDirectory implements AutoCloseable {
         } catch (IOException failed) {
             throw new UncheckedIOException(
                     "no directory for the brokers' data could be made below java.io.tmpdir="
-                            + System.getProperty("java.io.tmpdir") + "; check that it exists and has room",
+                            + System.getProperty("java.io.tmpdir") + "; check that it exists and has free space",
                     failed);
         }
     }

@@ -193,7 +193,7 @@ final class Node {
     }
 
     private void addPages(HttpEndpoint http) {
-        http.add(new HttpPage("/metrics", "figures, in Prometheus' format", parts.metrics()));
+        http.add(new HttpPage("/metrics", "metrics, in Prometheus' format", parts.metrics()));
         http.add(new HttpPage("/health/live", "200 while the process runs", () -> HttpAnswer.text(200, "live\n")));
         http.add(new HttpPage("/health/ready", "200 while the node serves, else 503 with the reason", readiness::page));
         http.add(new HttpPage(
@@ -319,7 +319,7 @@ final class Node {
         if (clusterWorks) {
             // Most often it has worked without this node until now, and loses less by waiting than by being kept
             // waiting.
-            readiness.stage("rehearsing a change of leaders");
+            readiness.stage("warming up");
             Rehearsal.begin(new SystemClock())
                     .completeOnTimeout(false, REHEARSAL_MS, TimeUnit.MILLISECONDS)
                     .join();

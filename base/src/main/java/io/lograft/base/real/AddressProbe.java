@@ -30,7 +30,7 @@ public record AddressProbe(Address address, List<String> resolved, String proble
         } catch (UnknownHostException nameless) {
             return new AddressProbe(address, resolved, "the name " + address.host() + " does not resolve");
         } catch (SocketTimeoutException silent) {
-            return new AddressProbe(address, resolved, "nobody answers within " + timeoutMs + " ms");
+            return new AddressProbe(address, resolved, "no response within " + timeoutMs + " ms");
         } catch (ConnectException refused) {
             return new AddressProbe(address, resolved, "connections are refused");
         } catch (IOException failure) {

@@ -97,7 +97,7 @@ public final class LogVerify {
             if (state == null) {
                 found(path, FindingKind.MISSING, "the directory has no state");
             } else if (state.phase().equals("failed")) {
-                found(path, FindingKind.STATE, "the disk was given up: " + state.detail());
+                found(path, FindingKind.STATE, "the disk failed: " + state.detail());
             } else if (state.journal()
                     && (state.bootId().isEmpty() || !state.bootId().equals(BootId.read(disk)))) {
                 found(

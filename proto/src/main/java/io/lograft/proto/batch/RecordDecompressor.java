@@ -73,7 +73,8 @@ public final class RecordDecompressor {
                 ErrorCode.BATCH_TOO_LARGE,
                 where(batch) + " takes " + length(batch) + " bytes compressed with " + batch.compression()
                         + " and more than the limit of " + records.limit() + " bytes decompressed; if its producer is"
-                        + " trusted, raise max.decompressed.batch.bytes; else go on at offset " + batch.nextOffset());
+                        + " trusted, raise max.decompressed.batch.bytes; otherwise continue at offset "
+                        + batch.nextOffset());
     }
 
     private static String where(RecordBatch batch) {

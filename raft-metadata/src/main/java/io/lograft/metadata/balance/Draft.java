@@ -120,7 +120,7 @@ final class Draft {
     /** A sentence. */
     String lackingRoom(DraftPartition partition, int broker) {
         if (!disks.knows(broker)) {
-            return "broker " + broker + " gets nothing as long as it does not tell what its disks can take";
+            return "broker " + broker + " gets no replica until it reports the free space of its disks";
         }
         return "broker " + broker + " has no room for " + partition + " with " + ByteCount.text(partition.bytes())
                 + ": the disk where it would go takes "

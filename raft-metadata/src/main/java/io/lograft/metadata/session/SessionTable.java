@@ -125,7 +125,7 @@ final class SessionTable {
             return List.of();
         }
         session.linked = false;
-        return List.of(fence(brokerId, session, "it left in good order"));
+        return List.of(fence(brokerId, session, "it shut down gracefully"));
     }
 
     /** A probe came back. */

@@ -98,7 +98,7 @@ public final class LiveOptions {
             return Optional.of(option.type().parse(text));
         } catch (IllegalArgumentException refused) {
             LOG.warn(
-                    "{}={} {}, allowed is {}; this node goes on with what it was started with.",
+                    "{}={} {}, allowed is {}; this node keeps the value that it was started with.",
                     name,
                     text,
                     refused.getMessage(),

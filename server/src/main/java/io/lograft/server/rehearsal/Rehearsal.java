@@ -68,7 +68,7 @@ public final class Rehearsal {
 
     private Rehearsal(Clock clock) {
         loop = new LoopThread("rehearsal", clock, (what, why) -> {
-            LOG.debug("what the rehearsal met", why);
+            LOG.debug("The warm-up failed", why);
             end(false);
         });
         cluster = new HeapCluster(loop, () -> loop.execute(this::checkAwaited));

@@ -175,7 +175,7 @@ final class CheckpointCodec {
 
     private static void need(ByteBuffer source, int bytes) {
         if (source.remaining() < bytes) {
-            throw new IllegalArgumentException("a record is cut off");
+            throw new IllegalArgumentException("a record is truncated");
         }
     }
 

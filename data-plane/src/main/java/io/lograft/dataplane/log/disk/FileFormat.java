@@ -48,7 +48,7 @@ public final class FileFormat {
     /** The same for a file that has versions 1 to {@code newest}; returns its version. */
     public static int check(ByteBuffer source, long magic, int newest, Path file) throws IOException {
         if (source.remaining() < PREAMBLE_BYTES) {
-            throw new CorruptFileException(file, 0, "it has " + source.remaining() + " bytes, no room for its header");
+            throw new CorruptFileException(file, 0, "it has " + source.remaining() + " bytes, too few for its header");
         }
         long found = source.getLong();
         if (found != magic) {

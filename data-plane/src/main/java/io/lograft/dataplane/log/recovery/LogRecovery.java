@@ -596,7 +596,7 @@ public final class LogRecovery {
     private LogHealth cut(Path file, long position, String why) {
         LogHealth torn = new LogHealth(
                 LogStore.Health.CUT,
-                file + " was cut at byte " + position + ", past the recovery point (offset "
+                file + " was truncated at byte " + position + ", past the recovery point (offset "
                         + checkpoint.recoveryPoint() + "): " + why);
         return worse(health, torn);
     }

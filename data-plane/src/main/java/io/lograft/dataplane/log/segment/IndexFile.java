@@ -153,7 +153,7 @@ public final class IndexFile {
 
     private static Header header(ByteBuffer content, Path path) throws IOException {
         if (content.remaining() < HEADER_BYTES) {
-            throw new CorruptFileException(path, 0, "its header is cut off");
+            throw new CorruptFileException(path, 0, "its header is truncated");
         }
         ByteBuffer header = content.slice(0, HEADER_BYTES);
         FileFormat.check(header, FileFormat.INDEX_MAGIC, path);

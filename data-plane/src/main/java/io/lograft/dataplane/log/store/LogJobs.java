@@ -247,7 +247,7 @@ final class LogJobs {
 
     /** Cuts a failed write off the active segment. */
     void cutBack(ActiveSegment active, int sizeBytes, String detail) {
-        submit("cutting back a segment", () -> {
+        submit("removing a failed write", () -> {
             context.space().onNoSpace(detail);
             active.file().truncate(sizeBytes);
             loop.execute(owner::onCutBack);
@@ -259,7 +259,7 @@ final class LogJobs {
         context.retireProducers(id());
         context.journal().remove(id());
         AtomicReference<Cut> found = new AtomicReference<>();
-        submit("finding where to cut a log", () -> {
+        submit("finding a truncation point", () -> {
             context.awaitEviction(id());
             unwritten = null;
             if (!extent.newestNamed()) {
@@ -267,7 +267,7 @@ final class LogJobs {
             }
             found.set(findCut(target, extent));
         });
-        submitForCut("noting a cut", found, cut -> {
+        submitForCut("recording a truncation", found, cut -> {
             checkpoints.append(List.of(new CheckpointRecord.Truncated(id(), cut.endOffset())));
         });
         submitForCut("truncating a log", found, cut -> {
@@ -411,7 +411,7 @@ final class LogJobs {
     /** Drops everything and starts again at this offset. */
     void reset(long offset, Runnable done) {
         context.retireProducers(id());
-        submit("noting a reset", () -> checkpoints.append(List.of(new CheckpointRecord.ResetBegun(id(), offset))));
+        submit("recording a reset", () -> checkpoints.append(List.of(new CheckpointRecord.ResetBegun(id(), offset))));
         submit("resetting a log", () -> {
             context.awaitEviction(id());
             unwritten = null;
@@ -462,12 +462,12 @@ final class LogJobs {
 
     /** Ordered after the replacements: aborts below this offset are forgotten, so their records must be gone. */
     void noteCleaned(long offset) {
-        submit("noting a compaction", () -> checkpoints.append(List.of(new CheckpointRecord.Cleaned(id(), offset))));
+        submit("recording a compaction", () -> checkpoints.append(List.of(new CheckpointRecord.Cleaned(id(), offset))));
     }
 
     /** Notes durably how the log is flushed. */
     void noteFlush(boolean flushAsync) {
-        submit("noting a flush mode", () -> {
+        submit("recording a flush mode", () -> {
             checkpoints.append(List.of(new CheckpointRecord.FlushNoted(id(), flushAsync)));
             loop.execute(() -> owner.onFlushNoted(flushAsync));
         });
@@ -494,7 +494,7 @@ final class LogJobs {
         if (segment.hasSpareRoom()) {
             long base = segment.baseOffset();
             int sizeBytes = segment.sizeBytes();
-            submit("cutting off spare room", () -> files.cutSpareRoom(base, sizeBytes));
+            submit("removing preallocated space", () -> files.cutSpareRoom(base, sizeBytes));
         }
     }
 

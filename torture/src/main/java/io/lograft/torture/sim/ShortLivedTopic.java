@@ -23,7 +23,6 @@ final class ShortLivedTopic {
     private final RenewedReader reader;
     private boolean busy;
     private boolean written;
-    private int renewals;
 
     ShortLivedTopic(SimulatedClient client, Writer writer, RenewedReader reader) {
         this.client = client;
@@ -69,16 +68,10 @@ final class ShortLivedTopic {
         return reader.hasReadAll();
     }
 
-    /** How often the topic was made again. */
-    int renewals() {
-        return renewals;
-    }
-
     private void delete() {
         deletion.delete(NAME, CALL_MS).whenComplete((done, failed) -> {
             // It is gone already, by an earlier call, if that was not answered in time.
             if (failed == null || Failures.of(failed).code() == ErrorCode.UNKNOWN_TOPIC) {
-                renewals++;
                 create();
             } else {
                 client.loop().schedule(PAUSE_MS, this::delete);

@@ -63,11 +63,6 @@ final class Writer {
         return acknowledged;
     }
 
-    /** Records that timed out, or whose topic was deleted. */
-    long failed() {
-        return failed;
-    }
-
     private void burst() {
         if (stopped) {
             return;

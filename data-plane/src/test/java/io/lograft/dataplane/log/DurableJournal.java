@@ -73,8 +73,14 @@ final class DurableJournal {
         }
     }
 
-    /** A read-only file. */
-    private record Image(ByteBuffer bytes) implements DiskFile {
+    /** A read-only file. Not a record, because files are keys of maps, and a buffer's hash reads all its bytes. */
+    private static final class Image implements DiskFile {
+        private final ByteBuffer bytes;
+
+        Image(ByteBuffer bytes) {
+            this.bytes = bytes;
+        }
+
         @Override
         public long size() {
             return bytes.remaining();

@@ -135,16 +135,34 @@ class ProduceAndFetchTest {
         create(1, Map.of());
         outcome(Requests.record(1));
         outcome(Requests.record(1));
-        var deletion = new DeleteRecordsRequestData().setTimeoutMs(30_000);
-        deletion.topics()
-                .add(new DeleteRecordsRequestData.DeleteRecordsTopic()
-                        .setName(topic)
-                        .setPartitions(List.of(new DeleteRecordsRequestData.DeleteRecordsPartition().setOffset(1))));
-        client.call(deletion, 2, ApiMessage.class);
+        deleteFirstRecord();
 
         client.send(produce(0, Requests.record(1)), VERSION);
 
         assertEquals(1, result().logStartOffset());
+    }
+
+    @Test
+    void aSessionReportsBoundsThatMovedWithoutRecordsToRead() throws IOException {
+        create(1, Map.of());
+        outcome(Requests.record(1));
+        outcome(Requests.record(1));
+        FetchRequestData full = Requests.fetch(topic, Uuid.ZERO_UUID, Requests.at(0, 2));
+        int session = client.call(full.setSessionEpoch(0), VERSION, FetchResponseData.class)
+                .sessionId();
+        deleteFirstRecord();
+
+        FetchRequestData unchanged = Requests.fetch(topic, Uuid.ZERO_UUID).setSessionId(session);
+        List<Long> starts =
+                client.call(unchanged.setSessionEpoch(1), VERSION, FetchResponseData.class).responses().stream()
+                        .map(response -> response.partitions().get(0).logStartOffset())
+                        .toList();
+
+        assertEquals(List.of(1L), starts);
+        assertEquals(
+                List.of(),
+                client.call(unchanged.setSessionEpoch(2), VERSION, FetchResponseData.class)
+                        .responses());
     }
 
     @Test
@@ -246,6 +264,15 @@ class ProduceAndFetchTest {
     private void create(int partitions, Map<String, String> configs) {
         cluster.admin().createTopic(new NewTopic(topic, partitions, 1, configs)).join();
         Requests.awaitPartitions(client, topic, partitions);
+    }
+
+    private void deleteFirstRecord() throws IOException {
+        var deletion = new DeleteRecordsRequestData().setTimeoutMs(30_000);
+        deletion.topics()
+                .add(new DeleteRecordsRequestData.DeleteRecordsTopic()
+                        .setName(topic)
+                        .setPartitions(List.of(new DeleteRecordsRequestData.DeleteRecordsPartition().setOffset(1))));
+        client.call(deletion, 2, ApiMessage.class);
     }
 
     private static MemoryRecords sequence(int sequence) {

@@ -98,6 +98,15 @@ final class LeaderReads {
     /** The high watermark moved: parked reads go on. */
     void onHighWatermark(long offset) {
         highWatermark = offset;
+        retryParked();
+    }
+
+    /** Parked reads learn the new bounds. */
+    void onStartOffset() {
+        retryParked();
+    }
+
+    private void retryParked() {
         if (parked != null && !parked.isEmpty()) {
             takeParked().forEach(this::read);
         }

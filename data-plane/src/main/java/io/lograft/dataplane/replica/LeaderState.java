@@ -229,6 +229,7 @@ final class LeaderState {
     /** The log begins later now. */
     void onStartOffset() {
         if (!closed) {
+            reads.onStartOffset();
             followers.onBounds();
         }
     }

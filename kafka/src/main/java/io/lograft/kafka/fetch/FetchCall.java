@@ -207,7 +207,7 @@ final class FetchCall {
                 result.readCommitted());
         reads++;
         promisedBytes += memoryBytes;
-        partition.read = new PartitionRead(partition, source, request.loop(), memory, session.waker(partition));
+        partition.read = new PartitionRead(partition, source, request.loop(), memory, session);
         Reading reading = new Reading(partition, found.id(), memoryBytes);
         String topic = found.topic().name();
         partition.read.start(
@@ -226,6 +226,8 @@ final class FetchCall {
     }
 
     private void finish() {
+        session.idleChanged().forEach(result::part);
+        session.idleChanged().clear();
         FetchResponseData built = result.build();
 
         session.unread().addAll(deferred);

@@ -41,6 +41,9 @@ public final class FetchSession implements ConnectionState {
     /** The partitions without a read. One that has returned records goes to the end, so that none starves. */
     private final Set<SessionPartition> unread = new LinkedHashSet<>();
 
+    /** The partitions whose bounds have moved while their reads stayed parked. */
+    private final Set<SessionPartition> idleChanged = new LinkedHashSet<>();
+
     private @Nullable FetchCall call;
     private long turns;
     private int id;
@@ -162,6 +165,7 @@ public final class FetchSession implements ConnectionState {
         if (partition != null) {
             partition.reset();
             unread.remove(partition);
+            idleChanged.remove(partition);
             memory.connections().release(key.bytes());
         }
     }
@@ -195,14 +199,17 @@ public final class FetchSession implements ConnectionState {
         unread.addAll(ordered);
     }
 
-    /** What to run when records arrive for the partition's parked read. */
-    Runnable waker(SessionPartition partition) {
-        return () -> {
-            unread.add(partition);
-            if (call != null) {
-                call.scheduleAdvance();
-            }
-        };
+    /** Records have arrived for the partition's parked read. */
+    void wake(SessionPartition partition) {
+        unread.add(partition);
+        if (call != null) {
+            call.scheduleAdvance();
+        }
+    }
+
+    /** The next response must list these, although it reads nothing from them. As in Kafka, they do not end a wait. */
+    Set<SessionPartition> idleChanged() {
+        return idleChanged;
     }
 
     @Override

@@ -30,7 +30,7 @@ final class PartitionRead implements FetchSubscription.Reader {
     private final FetchSubscription source;
     private final EventLoop loop;
     private final MemoryPool.Reservation memory;
-    private final Runnable onWoken;
+    private final FetchSession session;
     private @Nullable Outcome outcome;
     private boolean cancelled;
 
@@ -48,12 +48,12 @@ final class PartitionRead implements FetchSubscription.Reader {
             FetchSubscription source,
             EventLoop loop,
             MemoryPool.Reservation memory,
-            Runnable onWoken) {
+            FetchSession session) {
         this.partition = partition;
         this.source = source;
         this.loop = loop;
         this.memory = memory;
-        this.onWoken = onWoken;
+        this.session = session;
     }
 
     /** Reads up to {@code maxBytes}, or one larger batch, unless that takes more memory than {@code memoryBytesMax}. */
@@ -144,7 +144,9 @@ final class PartitionRead implements FetchSubscription.Reader {
             if (receiver != null) {
                 event.accept(receiver);
             } else if (!parked) {
-                onWoken.run();
+                session.wake(partition);
+            } else if (partition.changed) {
+                session.idleChanged().add(partition);
             }
         });
     }

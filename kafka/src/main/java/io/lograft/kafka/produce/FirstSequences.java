@@ -32,7 +32,26 @@ final class FirstSequences {
         NO
     }
 
-    private record Position(long producerId, short epoch, int sequence, long arrivedMs) {}
+    /** A partition's unacknowledged batches: the first sequence of the oldest, and of the one that arrived last. */
+    private static final class Position {
+        final long producerId;
+        final short epoch;
+        int sequence;
+        int newestSequence;
+        long sinceMs;
+
+        Position(RecordBatch batch, long nowMs) {
+            this.producerId = batch.producerId();
+            this.epoch = batch.producerEpoch();
+            this.sequence = batch.baseSequence();
+            this.newestSequence = batch.baseSequence();
+            this.sinceMs = nowMs;
+        }
+
+        boolean isOf(RecordBatch batch) {
+            return producerId == batch.producerId() && epoch == batch.producerEpoch();
+        }
+    }
 
     private final InFlightBudget memory;
     private final Map<Key, Position> oldest = new HashMap<>();
@@ -58,27 +77,30 @@ final class FirstSequences {
         if (zeroOnly) {
             return batch.baseSequence() == 0 ? Start.YES : Start.NO;
         }
-        int unacknowledged = known != null
-                        && known.producerId() == batch.producerId()
-                        && known.epoch() == batch.producerEpoch()
-                        && nowMs - known.arrivedMs() < EXPIRY_MS
-                ? known.sequence()
-                : -1;
-        if (unacknowledged >= 0 && unacknowledged < batch.baseSequence()) {
+        int unacknowledged =
+                known != null && known.isOf(batch) && nowMs - known.sinceMs < EXPIRY_MS ? known.sequence : -1;
+        if (known != null && unacknowledged >= 0 && unacknowledged < batch.baseSequence()) {
+            known.newestSequence = batch.baseSequence();
             return Start.NO;
         }
-        oldest.put(id, new Position(batch.producerId(), batch.producerEpoch(), batch.baseSequence(), nowMs));
+        oldest.put(id, new Position(batch, nowMs));
         return mayOvertake && batch.baseSequence() != 0 && unacknowledged != batch.baseSequence()
                 ? Start.WHEN_RETRIED
                 : Start.YES;
     }
 
-    /** The log knows the producer now, and checks its sequences. */
-    void onAcknowledged(Key id, RecordBatch batch) {
+    /** The batch behind this one is the oldest now: the log can forget the producer again, and refuse it. */
+    void onAcknowledged(Key id, RecordBatch batch, long nowMs) {
         Position known = oldest.get(id);
-        if (known != null && known.producerId() == batch.producerId()) {
+        if (known == null || !known.isOf(batch)) {
+            return;
+        }
+        if (batch.baseSequence() >= known.newestSequence) {
             oldest.remove(id);
             memory.release(id.bytes());
+        } else if (batch.baseSequence() >= known.sequence) {
+            known.sequence = batch.lastSequence() + 1;
+            known.sinceMs = nowMs;
         }
     }
 

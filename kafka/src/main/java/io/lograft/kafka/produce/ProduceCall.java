@@ -217,7 +217,8 @@ final class ProduceCall {
         @Override
         public void onAppended(long baseOffset) {
             request.loop().run(() -> {
-                session.sequences().onAcknowledged(key, batch);
+                session.sequences()
+                        .onAcknowledged(key, batch, request.loop().clock().monotonicMs());
                 result.setBaseOffset(baseOffset)
                         .setLogStartOffset(logStartOffset)
                         .setLogAppendTimeMs(batch.isLogAppendTime() ? batch.maxTimestamp() : -1);

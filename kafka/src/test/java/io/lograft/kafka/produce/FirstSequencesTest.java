@@ -1,19 +1,22 @@
 package io.lograft.kafka.produce;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.broker.memory.InFlightBudget;
 import io.lograft.kafka.request.TopicRef;
 import io.lograft.proto.batch.RecordBatch;
-import java.nio.ByteBuffer;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 
 class FirstSequencesTest {
-    private final FirstSequences sequences = new FirstSequences(new InFlightBudget(1 << 20));
+    private static final FirstSequences.Key KEY = new FirstSequences.Key(TopicRef.named("t"), 0);
+
+    private final InFlightBudget memory = new InFlightBudget(1 << 20);
+    private final FirstSequences sequences = new FirstSequences(memory);
 
     @Test
     void aBatchThatIsNeverRetriedHereStopsBlockingLaterOnes() {
@@ -23,11 +26,42 @@ class FirstSequencesTest {
         assertFalse(mayStart(101, FirstSequences.EXPIRY_MS));
     }
 
+    @Test
+    void anAcknowledgementDoesNotLetANewBatchOvertakeOneInFlight() {
+        assertTrue(mayStart(7, 0));
+        assertFalse(mayStart(8, 0));
+        sequences.onAcknowledged(KEY, batch(0, 7), FirstSequences.EXPIRY_MS - 1);
+
+        assertFalse(mayStart(9, FirstSequences.EXPIRY_MS));
+        assertTrue(mayStart(8, FirstSequences.EXPIRY_MS));
+    }
+
+    @Test
+    void nothingIsKeptOnceTheNewestBatchIsAcknowledged() {
+        assertTrue(mayStart(7, 0));
+        assertFalse(mayStart(8, 0));
+        sequences.onAcknowledged(KEY, batch(0, 7), 0);
+        sequences.onAcknowledged(KEY, batch(0, 8), 0);
+
+        assertEquals(0, memory.bytesInFlight());
+        assertTrue(mayStart(20, 0));
+    }
+
+    @Test
+    void anAcknowledgementOfAnEarlierEpochChangesNothing() {
+        assertEquals(FirstSequences.Start.YES, sequences.mayStart(KEY, batch(1, 0), false, 0));
+        sequences.onAcknowledged(KEY, batch(0, 0), 0);
+
+        assertEquals(FirstSequences.Start.NO, sequences.mayStart(KEY, batch(1, 1), false, 0));
+    }
+
     private boolean mayStart(int sequence, long nowMs) {
-        ByteBuffer batch = MemoryRecords.withIdempotentRecords(
-                        Compression.NONE, 5, (short) 0, sequence, new SimpleRecord(new byte[1]))
-                .buffer();
-        return sequences.mayStart(new FirstSequences.Key(TopicRef.named("t"), 0), RecordBatch.of(batch), false, nowMs)
-                == FirstSequences.Start.YES;
+        return sequences.mayStart(KEY, batch(0, sequence), false, nowMs) == FirstSequences.Start.YES;
+    }
+
+    private static RecordBatch batch(int epoch, int sequence) {
+        return RecordBatch.of(MemoryRecords.withIdempotentRecords(
+                        Compression.NONE, 5, (short) epoch, sequence, new SimpleRecord(new byte[1]))
+                .buffer());
     }
 }

@@ -26,6 +26,16 @@ final class LostMarkerTest {
         assertEquals("record abort", log());
     }
 
+    /** A deposed leader lacks the marker too, so a refusal would abort a transaction that only needs a retry at the new leader. */
+    @Test
+    void theFirstBatchOfANewerEpochAbortsTheRecordsOfAnOlderOne() {
+        assertEquals(ErrorCode.NONE, cluster.produceInTransaction(7, 0));
+        assertEquals(ErrorCode.NONE, cluster.produceInTransaction(7, 1));
+        assertEquals(ErrorCode.NONE, cluster.commit(7, 1));
+
+        assertEquals("record abort record commit", log());
+    }
+
     @ParameterizedTest
     @CsvSource({"false, record abort record record commit", "true, record commit record record abort"})
     void theNextBatchOfTheSameEpochEndsTheEarlierTransaction(boolean committed, String expected) {

@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  * the partition's loop.
  *
  * <p>A log loses a marker only with its tail, and so with a change of leader. A transaction that an earlier leader opened is therefore
- * verified again, and ended first if the producer has gone on to a later one.
+ * verified again, and ended first if the producer has gone on to a later one. A deposed leader lacks markers too, but cannot commit
+ * the ones that it writes.
  */
 @NullMarked
 final class TransactionGate {
@@ -173,7 +174,6 @@ final class TransactionGate {
             return;
         }
         for (PendingProduce produce : verification.waiting) {
-            int openEpoch = openEpoch(producerId);
             if (verification.outdated || RecordBatch.of(produce.batch()).producerEpoch() != verification.epoch) {
                 admit(produce);
             } else if (response.hasError()) {
@@ -183,24 +183,22 @@ final class TransactionGate {
                         response.getError().getMessage());
             } else if (hasEnded(producerId, verification.epoch, response.getTransactionNumber())) {
                 refuse(produce, ErrorCode.TRANSACTION_PENDING, "the transaction's coordinator is out of date; retry");
-            } else if (openEpoch >= 0 && openEpoch < verification.epoch) {
-                refuse(
-                        produce,
-                        ErrorCode.INVALID_TRANSACTION_STATE,
-                        "partition " + log.id() + " lost the marker of producer " + producerId + " for epoch "
-                                + openEpoch + "; abort the transaction");
             } else {
-                appendVerified(produce, producerId, response);
+                appendVerified(produce, producerId, verification.epoch, response);
             }
         }
     }
 
-    private void appendVerified(PendingProduce produce, long producerId, TransactionResponse verified) {
+    private void appendVerified(PendingProduce produce, long producerId, short epoch, TransactionResponse verified) {
         ActiveProducer open = open(producerId);
-        if (open != null && isEarlier(open, verified.getHistory())) {
+        boolean olderEpoch = open != null && open.getProducerEpoch() < epoch;
+        if (open != null && (olderEpoch || isEarlier(open, verified.getHistory()))) {
             int number = (verified.getTransactionNumber() - 1) & Integer.MAX_VALUE;
             ByteBuffer marker = replaceLostMarker(
-                    open, (short) open.getProducerEpoch(), number, hasCommitted(open, verified.getHistory()));
+                    open,
+                    (short) open.getProducerEpoch(),
+                    number,
+                    !olderEpoch && hasCommitted(open, verified.getHistory()));
             append.accept(new PendingProduce(Acks.NONE, produce.deadlineMs(), marker, NO_REPLY));
             if (open(producerId) != null) {
                 refuse(produce, ErrorCode.TRANSACTION_PENDING, "the log cannot append a lost marker yet; retry");

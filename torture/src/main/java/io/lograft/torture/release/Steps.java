@@ -57,6 +57,7 @@ final class Steps {
             entry("transactions", 5));
 
     private static final int SEEDS = 1_000;
+    private static final int KAFKA_SEEDS = 500;
     private static final int SEEDS_PER_STEP = 250;
 
     /** How many later seeds are tried when a canary's own seed no longer finds it. */
@@ -141,6 +142,11 @@ final class Steps {
         }
         addSimulation("seeds.transactions", 10, "--transactions --seeds 1.." + SEEDS);
         addSimulation("seeds.twice", 2, "--twice --seeds 1..20");
+        for (int first = 1; first <= KAFKA_SEEDS; first += SEEDS_PER_STEP) {
+            addSimulation("seeds.kafka." + first, 8, "--kafka --seeds " + first + ".." + (first + SEEDS_PER_STEP - 1));
+        }
+        addSimulation("seeds.kafka.transactions", 8, "--kafka --transactions --seeds 1.." + SEEDS);
+        addSimulation("seeds.kafka.twice", 1, "--kafka --twice --seeds 1..8");
     }
 
     private void addSimulation(String name, int minutes, String options) {

@@ -13,6 +13,9 @@ import java.util.function.IntPredicate;
 
 /** All that was ever committed to one partition, in order. */
 final class CommittedLog {
+    /** Sequences start again in each epoch. */
+    private record Producer(long id, short epoch) {}
+
     private final List<CommittedBatch> batches = new ArrayList<>();
 
     /** Of each batch, the leader epoch in which it was committed. */
@@ -23,11 +26,12 @@ final class CommittedLog {
     private final Map<Long, SentRecord> records = new HashMap<>();
     private final Map<SentRecord, Long> offsets = new HashMap<>();
     private final Map<Integer, Long> newestOfWriter = new HashMap<>();
-    private final Map<Long, Integer> nextSequence = new HashMap<>();
+    private final Map<Producer, Integer> nextSequence = new HashMap<>();
     private final RecordCursor cursor = new RecordCursor();
     private final Map<Long, Long> sentMs = new HashMap<>();
     private final Map<Integer, Long> newestOfKey = new HashMap<>();
     private final Set<SentRecord> givenUp = new HashSet<>();
+    private final Set<Integer> skippingWriters = new HashSet<>();
     private long startOffset;
 
     /** The highest log start offset that any replica has had. */
@@ -51,6 +55,11 @@ final class CommittedLog {
     /** A record whose writer gave up may still be written, also behind later ones. */
     void onGivenUp(SentRecord record) {
         givenUp.add(record);
+    }
+
+    /** After a timeout Kafka's producer goes on with its sequence, and a log without its state accepts the gap. */
+    void allowSequenceGaps(int writer) {
+        skippingWriters.add(writer);
     }
 
     long end() {
@@ -131,8 +140,9 @@ final class CommittedLog {
     String add(RecordBatch batch, int leaderEpoch) {
         boolean rewritten = batch.hasProducerId() && repeatsDeleted(batch);
         if (batch.hasProducerId()) {
-            Integer due = nextSequence.put(batch.producerId(), batch.lastSequence() + 1);
-            if (due != null && batch.baseSequence() != due && !rewritten) {
+            Integer due =
+                    nextSequence.put(new Producer(batch.producerId(), batch.producerEpoch()), batch.lastSequence() + 1);
+            if (due != null && batch.baseSequence() != due && !rewritten && !maySkip(batch)) {
                 return "sequence " + batch.baseSequence() + " of producer " + batch.producerId() + " instead of " + due;
             }
         }
@@ -157,6 +167,11 @@ final class CommittedLog {
             offsets.put(record, cursor.offset());
         }
         return null;
+    }
+
+    private boolean maySkip(RecordBatch batch) {
+        return cursor.reset(batch).next()
+                && skippingWriters.contains(SentRecord.of(cursor).writer());
     }
 
     /** A replica that was copied after a batch was deleted cannot recognize a retry of it. */

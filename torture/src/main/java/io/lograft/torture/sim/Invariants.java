@@ -155,6 +155,12 @@ final class Invariants {
         }
     }
 
+    /** A Kafka producer's delivery timeout has passed. Its records must still be in order, and there only once. */
+    void onExpired(TopicIdPartition partition, SentRecord record) {
+        log(partition).allowSequenceGaps(record.writer());
+        onGivenUp(partition, record, new LograftException(ErrorCode.UNKNOWN_OUTCOME, "its delivery timed out"));
+    }
+
     /** Of the topic that has the name now, as the controller knows; null if none has. */
     TopicId topicNamed(String name) {
         return image.topics().stream()

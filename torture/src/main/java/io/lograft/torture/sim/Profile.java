@@ -36,6 +36,10 @@ enum Profile {
         return this != PLAIN;
     }
 
+    long deliveryTimeoutMs() {
+        return hasTimeouts() ? DELIVERY_TIMEOUT_MS : 600_000;
+    }
+
     /** Whether every committed batch of the topic must stay on disk byte for byte. */
     boolean keepsBatchesOf(String topic) {
         return this == PLAIN || this == EVICTION || !topic.equals(Workload.TOPIC);

@@ -11,8 +11,8 @@ import java.util.Map;
 
 /** A topic that is written to, read, deleted, and made again at once under the same name. */
 final class ShortLivedTopic {
-    private static final String NAME = "drafts";
-    private static final int PARTITIONS = 2;
+    static final String NAME = "drafts";
+    static final int PARTITIONS = 2;
     private static final long CALL_MS = 60_000;
     private static final long PAUSE_MS = 200;
 
@@ -24,6 +24,7 @@ final class ShortLivedTopic {
     private boolean busy;
     private boolean written;
 
+    /** @param reader null if another client reads the topic */
     ShortLivedTopic(SimulatedClient client, Writer writer, RenewedReader reader) {
         this.client = client;
         this.calls = client.calls();
@@ -104,7 +105,9 @@ final class ShortLivedTopic {
         if (!written) {
             written = true;
             writer.start();
-            reader.start();
+            if (reader != null) {
+                reader.start();
+            }
         }
     }
 }

@@ -61,6 +61,11 @@ public final class SimMain implements Callable<Integer> {
     @Option(names = "--transactions", description = "Run the transactional workload and check its invariants.")
     private boolean transactions;
 
+    @Option(
+            names = "--kafka",
+            description = "Use clients of Kafka's protocol; with --transactions, of transaction version 1.")
+    private boolean kafka;
+
     @Option(names = "--no-faults", description = "Inject no faults.")
     private boolean noFaults;
 
@@ -132,7 +137,8 @@ public final class SimMain implements Callable<Integer> {
         if (threads < 1) {
             throw new ParameterException(spec.commandLine(), "--threads must be 1 or more, was " + threads);
         }
-        transactions |= canary != null && canary.startsWith("transaction-");
+        kafka |= canary != null && canary.startsWith("kafka-");
+        transactions |= canary != null && canary.matches("(kafka-)?transaction-.*");
         if (canary != null && !planted) {
             return new CanaryLoader(new CanaryCompiler(sourceTree()).compile(namedCanary()))
                     .run(spec.commandLine().getParseResult().originalArgs().toArray(String[]::new));
@@ -238,7 +244,9 @@ public final class SimMain implements Callable<Integer> {
     }
 
     private Simulation.Outcome simulate(long seed, List<Fault> faults, Consumer<String> events) {
-        return transactions ? TransactionSimulation.run(seed, faults, events) : Simulation.run(seed, faults, events);
+        return transactions
+                ? TransactionSimulation.run(seed, faults, events, kafka)
+                : Simulation.run(seed, faults, events, kafka);
     }
 
     private List<Fault> chosen(List<Fault> plan) {
@@ -260,8 +268,8 @@ public final class SimMain implements Callable<Integer> {
     }
 
     private String again(long seed, List<Fault> plan, List<Fault> faults) {
-        return (transactions ? "--transactions " : "") + "--seeds " + seed + choosing(faults, plan)
-                + (canary == null ? " --trace" : " --canary " + canary + " --trace");
+        return (kafka ? "--kafka " : "") + (transactions ? "--transactions " : "") + "--seeds " + seed
+                + choosing(faults, plan) + (canary == null ? " --trace" : " --canary " + canary + " --trace");
     }
 
     static final class Version implements CommandLine.IVersionProvider {

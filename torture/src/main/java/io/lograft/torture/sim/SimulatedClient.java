@@ -37,7 +37,7 @@ final class SimulatedClient {
 
     SimulatedClient(SimulatedCluster cluster, String name) {
         this.scheduler = cluster.scheduler();
-        this.node = new SimNode(scheduler, name);
+        this.node = cluster.newClient(name);
         this.loop = node.newDataLoop("client");
         this.net = cluster.network().net(node);
         this.metadata =
@@ -70,7 +70,7 @@ final class SimulatedClient {
 
     /** Idempotent, waits for all in-sync replicas, and has a delivery timeout only if the profile says so. */
     ProducerCore producer() {
-        long deliveryTimeoutMs = Profile.of(scheduler.seed()).hasTimeouts() ? Profile.DELIVERY_TIMEOUT_MS : 600_000;
+        long deliveryTimeoutMs = Profile.of(scheduler.seed()).deliveryTimeoutMs();
         ProducerSettings settings = new ProducerSettings(
                 2_000,
                 4,

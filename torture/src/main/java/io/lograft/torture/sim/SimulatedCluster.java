@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import io.lograft.base.Address;
 import io.lograft.base.sim.SimNetwork;
+import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.dataplane.api.DataPlaneOptions;
@@ -27,12 +28,13 @@ final class SimulatedCluster {
     private final SimMetadataQuorum quorum;
     private final QuorumVoters voters;
     private final List<SimulatedNode> nodes = new ArrayList<>();
+    private final List<SimNode> clients = new ArrayList<>();
     private ClusterImage newest = ClusterImage.EMPTY;
 
     SimulatedCluster(SimScheduler scheduler) {
         this.scheduler = scheduler;
         SimRng rng = scheduler.rng("cluster");
-        this.network = new SimNetwork(scheduler, message -> ((MessageLite) message).getSerializedSize())
+        this.network = new SimNetwork(scheduler, SimulatedCluster::sizeOf)
                 .copying(SimulatedCluster::copy)
                 .silenceTimeoutMs(1_500)
                 .connectTimeoutMs(500)
@@ -54,8 +56,16 @@ final class SimulatedCluster {
         scheduler.note(loops + " loops for each node");
     }
 
+    /** A message is Kafka's frame, or one of gRPC. */
+    private static long sizeOf(Object message) {
+        return message instanceof byte[] frame ? frame.length : ((MessageLite) message).getSerializedSize();
+    }
+
     /** Brokers write into the batches that they get, and so must not get the sender's own. */
     private static Object copy(Object message) {
+        if (message instanceof byte[] frame) {
+            return frame.clone();
+        }
         try {
             MessageLite sent = (MessageLite) message;
             return sent.getParserForType().parseFrom(sent.toByteArray());
@@ -86,6 +96,17 @@ final class SimulatedCluster {
 
     List<SimulatedNode> nodes() {
         return nodes;
+    }
+
+    /** A machine for a client. */
+    SimNode newClient(String name) {
+        SimNode client = new SimNode(scheduler, name);
+        clients.add(client);
+        return client;
+    }
+
+    void killClients() {
+        clients.stream().filter(SimNode::isAlive).forEach(SimNode::kill);
     }
 
     List<Integer> nodeIds() {

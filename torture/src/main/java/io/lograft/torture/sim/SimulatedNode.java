@@ -24,6 +24,7 @@ import io.lograft.dataplane.NodeDataPlane;
 import io.lograft.dataplane.ReplicaPeek;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.replica.Partition;
+import io.lograft.kafka.KafkaFrontEnd;
 import io.lograft.metadata.balance.Balancer;
 import io.lograft.metadata.controller.Controller;
 import io.lograft.metadata.controller.ControllerSettings;
@@ -44,6 +45,7 @@ import io.lograft.server.bridge.JournalSwitch;
 import io.lograft.server.bridge.RecoveredReplicas;
 import io.lograft.server.bridge.TopicCatalogFeed;
 import io.lograft.server.service.GrpcFrontEnd;
+import io.lograft.torture.sim.kafka.AcceptedConnection;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -69,6 +71,7 @@ final class SimulatedNode {
     // Of the present life.
     private MetadataView view;
     private NodeDataPlane dataPlane;
+    private NodeMemory memory;
     private List<SimLoop> dataLoops = List.of();
     private String incarnation;
     private boolean serving;
@@ -108,6 +111,11 @@ final class SimulatedNode {
     /** The metadata as this life of the node knows it; empty while it is down. */
     ClusterImage image() {
         return node.isAlive() && view != null ? view.image() : ClusterImage.EMPTY;
+    }
+
+    /** The pools of the latest life that served clients. */
+    NodeMemory memory() {
+        return memory;
     }
 
     /** Whether the node answers clients. */
@@ -272,6 +280,8 @@ final class SimulatedNode {
         BrokerApi broker = requests(made, session, intake, net);
         broker.servePeers(deferred);
         new GrpcFrontEnd(broker, Listener.DEFAULT).serveClients(clientPort);
+        AcceptedConnection.serve(
+                clientPort, new KafkaFrontEnd(broker, id, Listener.DEFAULT, (api, latencyNs, error) -> {}));
         clientPort.start();
         session.startSession();
         serving = true;
@@ -280,7 +290,7 @@ final class SimulatedNode {
     private BrokerApi requests(NodeDataPlane plane, BrokerSession session, SimLoop intake, Net net) {
 
         // The response pool is small enough that fetches wait for each other.
-        NodeMemory memory = new NodeMemory(IN_FLIGHT_BYTES, 256 << 10, IN_FLIGHT_BYTES, IN_FLIGHT_BYTES);
+        memory = new NodeMemory(IN_FLIGHT_BYTES, 256 << 10, IN_FLIGHT_BYTES, IN_FLIGHT_BYTES);
         RequestChain chain =
                 new RequestChain(Authorizer.ALLOW_ALL, Quotas.UNLIMITED, memory, new ChangeLog(view), new Uncounted());
         ClusterAccess access = new ClusterAccess(

@@ -22,6 +22,9 @@ final class Simulation {
     private final Workload workload;
     private final FaultInjector injector;
 
+    /** Null without Kafka clients. */
+    private final KafkaHosts kafkaHosts;
+
     /**
      * How a run ended.
      *
@@ -63,7 +66,7 @@ final class Simulation {
         }
     }
 
-    private Simulation(long seed, Consumer<String> trace) {
+    private Simulation(long seed, Consumer<String> trace, boolean kafka) {
         scheduler = new SimScheduler(seed);
         if (trace != null) {
             scheduler.traceTo(trace);
@@ -71,7 +74,8 @@ final class Simulation {
         cluster = new SimulatedCluster(scheduler);
         invariants = new Invariants(cluster);
         groups = new GroupInvariants(cluster);
-        workload = new Workload(cluster, invariants);
+        kafkaHosts = kafka ? new KafkaHosts(cluster) : null;
+        workload = new Workload(cluster, invariants, kafka ? new KafkaLoad(cluster, invariants, kafkaHosts) : null);
         injector =
                 new FaultInjector(cluster, workload.admin(), invariants::end, workload::renewTopic, workload::beSilent);
     }
@@ -88,7 +92,12 @@ final class Simulation {
      * @param trace told every event; may be null
      */
     static Outcome run(long seed, List<Fault> faults, Consumer<String> trace) {
-        Simulation simulation = new Simulation(seed, trace);
+        return run(seed, faults, trace, false);
+    }
+
+    /** @param kafka whether most clients use Kafka's protocol */
+    static Outcome run(long seed, List<Fault> faults, Consumer<String> trace, boolean kafka) {
+        Simulation simulation = new Simulation(seed, trace, kafka);
         Violation violation = null;
         try {
             simulation.run(faults);
@@ -108,6 +117,9 @@ final class Simulation {
         workload.start();
         scheduler.runUntil("the topics are made", workload::isRunning, START_MS);
         injector.start(faults);
+        if (kafkaHosts != null) {
+            kafkaHosts.start(faults);
+        }
         scheduler.runFor(FAULTY_MS);
         injector.heal();
         try {
@@ -116,6 +128,9 @@ final class Simulation {
             cluster.describe();
             scheduler.note(groups.state());
             throw scheduler.failure(stuck.getMessage().lines().findFirst().orElse("stuck"), stuck.getCause());
+        }
+        if (kafkaHosts != null) {
+            kafkaHosts.killAll();
         }
         if (cluster.profile().hasTimeouts()) {
             invariants.cleanup().checkAfterIdling();

@@ -15,6 +15,9 @@ import io.lograft.proto.v1.CreateTopicResponse;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.FindCoordinatorRequest;
 import io.lograft.proto.v1.FindCoordinatorResponse;
+import io.lograft.torture.sim.kafka.ClientHost;
+import io.lograft.torture.sim.kafka.ClientRelease;
+import io.lograft.torture.sim.kafka.LogFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +70,7 @@ final class TransactionSimulation {
         return FaultPlan.of(seed, Simulation.NODES, FAULTY_MS);
     }
 
-    static Simulation.Outcome run(long seed, List<Fault> faults, @Nullable Consumer<String> trace) {
+    static Simulation.Outcome run(long seed, List<Fault> faults, @Nullable Consumer<String> trace, boolean kafka) {
         SimScheduler scheduler = new SimScheduler(seed);
         if (trace != null) {
             scheduler.traceTo(trace);
@@ -75,40 +78,91 @@ final class TransactionSimulation {
         TransactionSimulation simulation = new TransactionSimulation(scheduler);
         Simulation.Violation violation = null;
         try {
-            simulation.run(faults);
+            simulation.run(faults, kafka);
         } catch (SimFailure failure) {
             violation = Simulation.Violation.of(failure);
         }
         return new Simulation.Outcome(seed, simulation.coverage(), scheduler.digest(), violation);
     }
 
-    private void run(List<Fault> faults) {
+    private void run(List<Fault> faults, boolean kafka) {
         scheduler.afterEachEvent(replicas::check);
         cluster.start();
         scheduler.runUntil("all brokers are in service", cluster::isHealed, HEAL_MS);
         TopicId topic = createTopics();
+        if (kafka) {
+            runKafkaClients(topic, faults);
+        } else {
+            runClients(topic, faults);
+        }
+        scheduler.runFor(500);
+        replicas.checkAll();
+    }
+
+    private void runClients(TopicId topic, List<Fault> faults) {
         List<RawTransactor> writers = IntStream.range(0, PARTITIONS)
                 .mapToObj(index -> new RawTransactor(cluster, history, new TopicIdPartition(topic, index), index == 1))
                 .toList();
         writers.forEach(RawTransactor::start);
         CommittedReader reader = new CommittedReader(admin, history, topic);
         admin.loop().execute(() -> read(reader, 0));
-        boolean copies = cluster.profile().keepsBatchesOf(Workload.TOPIC);
-        if (copies) {
+        if (copies()) {
             startCopier(topic);
             startCopier(topic);
         }
+        inject(faults);
+        writers.forEach(RawTransactor::stop);
+        converge(() -> writers.stream().allMatch(RawTransactor::isStopped));
+    }
+
+    private void runKafkaClients(TopicId topic, List<Fault> faults) {
+        KafkaHosts hosts = new KafkaHosts(cluster);
+        Function<String, ClientHost> versionOne =
+                name -> hosts.add(name, ClientRelease.KAFKA_2_8, ClientRelease.KAFKA_3_9);
+        LogFacts facts = hosts.facts(
+                history::end, (id, offset) -> cluster.profile() == Profile.RETENTION && offset < history.end(id));
+        List<TopicIdPartition> partitions = KafkaLoad.partitionsOf(topic, PARTITIONS);
+        List<KafkaTransactor> writers = IntStream.range(0, PARTITIONS)
+                .mapToObj(index ->
+                        new KafkaTransactor(versionOne.apply("transactor" + index), history, cluster.profile()))
+                .toList();
+        writers.forEach(KafkaTransactor::start);
+        KafkaReader reader = new KafkaReader(
+                hosts.add("reader", ClientRelease.values()),
+                List.of(Workload.TOPIC),
+                true,
+                facts,
+                (id, position, batch) -> history.onRead(id, position, batch, "ReadCommitted"));
+        reader.start(partitions);
+        if (copies()) {
+            partitions.forEach(input -> new KafkaCopier(
+                            versionOne.apply("copier" + input.partition()), history, cluster.profile(), facts, input)
+                    .start());
+        }
+        hosts.start(faults);
+        inject(faults);
+        writers.forEach(KafkaTransactor::stop);
+        reader.calm();
+        converge(() -> writers.stream().allMatch(KafkaTransactor::isStopped));
+        await("Progress", () -> reader.hasRead(partitions));
+        hosts.killAll();
+    }
+
+    /** The loop that copies the main topic must see every record. */
+    private boolean copies() {
+        return cluster.profile().keepsBatchesOf(Workload.TOPIC);
+    }
+
+    private void inject(List<Fault> faults) {
         injector.start(faults);
         scheduler.runFor(FAULTY_MS);
         injector.heal();
-        writers.forEach(RawTransactor::stop);
-        await(
-                "EveryTransactionEnds",
-                () -> writers.stream().allMatch(RawTransactor::isStopped) && !history.hasOpenTransactions());
-        await("CopiedExactlyOnce", () -> !copies || history.isCopied());
+    }
+
+    private void converge(BooleanSupplier writersStopped) {
+        await("EveryTransactionEnds", () -> writersStopped.getAsBoolean() && !history.hasOpenTransactions());
+        await("CopiedExactlyOnce", () -> !copies() || history.isCopied());
         await("Progress", () -> cluster.isHealed() && !history.hasOpenTransactions());
-        scheduler.runFor(500);
-        replicas.checkAll();
     }
 
     private void await(String invariant, BooleanSupplier condition) {

@@ -42,9 +42,14 @@ final class Workload {
     private final Invariants invariants;
     private final List<PipeliningWriter> pipelining = new ArrayList<>();
     private final RecordDeleter deleter;
+
+    /** Null unless Kafka clients take the place of most others. */
+    private final KafkaLoad kafka;
+
     private boolean created;
 
-    Workload(SimulatedCluster cluster, Invariants invariants) {
+    Workload(SimulatedCluster cluster, Invariants invariants, KafkaLoad kafka) {
+        this.kafka = kafka;
         this.scheduler = cluster.scheduler();
         this.rng = scheduler.rng("workload");
         this.partitions = 2 + rng.nextInt(3);
@@ -56,14 +61,15 @@ final class Workload {
         this.invariants = invariants;
         this.deleter = new RecordDeleter(admin, invariants);
         this.brokers = cluster.nodes().size();
-        for (int i = 0; i < WRITERS; i++) {
+        for (int i = 0; i < (kafka == null ? WRITERS : 1); i++) {
             writers.add(new Writer(new SimulatedClient(cluster, "writer" + i), i, TOPIC, invariants));
         }
         Writer drafts = ShortLivedTopic.writer(new SimulatedClient(cluster, "drafter"), WRITERS, invariants);
-        RenewedReader draftReader = ShortLivedTopic.reader(new SimulatedClient(cluster, "draft reader"), invariants);
+        RenewedReader draftReader =
+                kafka == null ? ShortLivedTopic.reader(new SimulatedClient(cluster, "draft reader"), invariants) : null;
         this.shortLived = new ShortLivedTopic(new SimulatedClient(cluster, "editor"), drafts, draftReader);
-        this.group = withGroup(scheduler.seed()) ? new GroupLoad(cluster, invariants) : null;
-        for (int i = 0; i < READERS; i++) {
+        this.group = kafka == null && withGroup(scheduler.seed()) ? new GroupLoad(cluster, invariants) : null;
+        for (int i = 0; kafka == null && i < READERS; i++) {
             readers.add(new Reader(new SimulatedClient(cluster, "reader" + i), all, i > 0, invariants));
         }
     }
@@ -112,7 +118,9 @@ final class Workload {
         if (cluster.profile() == Profile.RETENTION) {
             deleter.start(new TopicIdPartition(topic, 0));
         }
-        if (cluster.profile().hasTimeouts()) {
+        if (kafka != null) {
+            kafka.start(topic, partitions, WRITERS + 1);
+        } else if (cluster.profile().hasTimeouts()) {
             for (int i = 0; i < PIPELINING_WRITERS; i++) {
                 pipelining.add(new PipeliningWriter(
                         new SimulatedClient(cluster, "pipeliner" + i),
@@ -140,7 +148,9 @@ final class Workload {
     private long[] acknowledgedByWriter() {
         return LongStream.concat(
                         writers.stream().mapToLong(Writer::acknowledged),
-                        pipelining.stream().mapToLong(PipeliningWriter::acknowledged))
+                        kafka == null
+                                ? pipelining.stream().mapToLong(PipeliningWriter::acknowledged)
+                                : kafka.acknowledgedByWriter())
                 .toArray();
     }
 
@@ -178,11 +188,17 @@ final class Workload {
     /** Nobody writes for so long: what was acknowledged last stays the end of everything. */
     void beSilent(long forMs) {
         writers.forEach(writer -> writer.beSilent(forMs));
+        if (kafka != null) {
+            kafka.beSilent(forMs);
+        }
     }
 
     void stopWriting() {
         if (group != null) {
             group.calm();
+        }
+        if (kafka != null) {
+            kafka.stopWriting();
         }
         writers.forEach(Writer::stop);
         pipelining.forEach(PipeliningWriter::stop);
@@ -193,11 +209,14 @@ final class Workload {
     /** Whether every record that was taken was answered. */
     boolean isAnswered() {
         return writers.stream().allMatch(Writer::isAnswered)
-                && pipelining.stream().allMatch(PipeliningWriter::isAnswered);
+                && pipelining.stream().allMatch(PipeliningWriter::isAnswered)
+                && (kafka == null || kafka.isAnswered());
     }
 
     boolean hasReadAll() {
-        return readers.stream().allMatch(Reader::hasReadAll) && shortLived.hasReadAll();
+        return kafka == null
+                ? readers.stream().allMatch(Reader::hasReadAll) && shortLived.hasReadAll()
+                : kafka.hasReadAll();
     }
 
     long acknowledgedRecords() {
@@ -205,6 +224,8 @@ final class Workload {
     }
 
     long readRecords() {
-        return readers.stream().mapToLong(Reader::read).sum() + (group == null ? 0 : group.read());
+        return readers.stream().mapToLong(Reader::read).sum()
+                + (group == null ? 0 : group.read())
+                + (kafka == null ? 0 : kafka.read());
     }
 }

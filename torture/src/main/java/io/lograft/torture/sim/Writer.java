@@ -68,7 +68,8 @@ final class Writer {
             return;
         }
         TopicView topic = client.metadata().view().topic(topicName);
-        if (topic != null && !isQuiet()) {
+        long nowMs = client.scheduler().nowMs();
+        if (topic != null && nowMs >= silentUntilMs && !isQuiet(nowMs)) {
             int partition = rng.nextInt(topic.partitions().size());
             boolean room = true;
             for (int i = rng.nextInt(5); i >= 0 && room; i--) {
@@ -79,9 +80,8 @@ final class Writer {
     }
 
     /** Now and then nobody writes, so that replicas agree for once. */
-    private boolean isQuiet() {
-        long nowMs = client.scheduler().nowMs();
-        return nowMs < silentUntilMs || nowMs / QUIET_MS % QUIET_EVERY == 0;
+    static boolean isQuiet(long nowMs) {
+        return nowMs / QUIET_MS % QUIET_EVERY == 0;
     }
 
     /** Whether there was room for the record. */

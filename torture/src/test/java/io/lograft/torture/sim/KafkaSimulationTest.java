@@ -1,0 +1,24 @@
+package io.lograft.torture.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+/** A few seeds of {@code torture/sim --kafka}. */
+final class KafkaSimulationTest {
+    @Test
+    void pipelinedProducesAndFetchSessionsKeepTheirInvariants() {
+        Simulation.Outcome outcome = Simulation.run(1, Simulation.plan(1), null, true);
+
+        assertNull(outcome.violation(), () -> outcome.violation().text());
+        Coverage coverage = outcome.coverage();
+        assertTrue(coverage.readRecords() > 0 && coverage.deduplicatedRetries() > 0, coverage::toString);
+    }
+
+    @Test
+    void transactionsOfVersionOneKeepTheirInvariantsAndRepeatExactly() {
+        assertEquals(0, SimMain.run("--kafka", "--transactions", "--seeds", "7", "--twice", "--no-shrink"));
+    }
+}

@@ -206,6 +206,11 @@ public final class WitnessLog implements ReplicaLog, SimBroker.Readable {
     }
 
     @Override
+    public void restoreProducer(long producerId, RestoreCallback callback) {
+        real.restoreProducer(producerId, callback);
+    }
+
+    @Override
     public ProducerStates producers() {
         return real.producers();
     }

@@ -24,6 +24,7 @@ final class SimulatedCluster {
     private static final int NODES = 3;
 
     private final SimScheduler scheduler;
+    private final boolean kafka;
     private final SimNetwork network;
     private final SimMetadataQuorum quorum;
     private final QuorumVoters voters;
@@ -31,7 +32,9 @@ final class SimulatedCluster {
     private final List<SimNode> clients = new ArrayList<>();
     private ClusterImage newest = ClusterImage.EMPTY;
 
-    SimulatedCluster(SimScheduler scheduler) {
+    /** @param kafka whether Kafka clients will connect */
+    SimulatedCluster(SimScheduler scheduler, boolean kafka) {
+        this.kafka = kafka;
         this.scheduler = scheduler;
         SimRng rng = scheduler.rng("cluster");
         this.network = new SimNetwork(scheduler, SimulatedCluster::sizeOf)
@@ -80,6 +83,11 @@ final class SimulatedCluster {
 
     Profile profile() {
         return Profile.of(scheduler.seed());
+    }
+
+    /** Whether every life of a node must use the newest files. Without those, an evicted Kafka producer's retry can be written twice. */
+    boolean needsEvictedState() {
+        return kafka && profile() == Profile.EVICTION;
     }
 
     SimNetwork network() {

@@ -266,7 +266,7 @@ final class SimulatedNode {
             }
         });
         // Some lives run without a journal, as below its feature level.
-        if (node.rng("journal").chance(JOURNAL_PER_MILLE)) {
+        if (node.rng("journal").chance(JOURNAL_PER_MILLE) || cluster.needsEvictedState()) {
             JournalSwitch journal = new JournalSwitch(store, JOURNAL_FILE_BYTES);
             view.watch(journal, journal::begin);
         }

@@ -71,7 +71,7 @@ final class Simulation {
         if (trace != null) {
             scheduler.traceTo(trace);
         }
-        cluster = new SimulatedCluster(scheduler);
+        cluster = new SimulatedCluster(scheduler, kafka);
         invariants = new Invariants(cluster);
         groups = new GroupInvariants(cluster);
         kafkaHosts = kafka ? new KafkaHosts(cluster) : null;

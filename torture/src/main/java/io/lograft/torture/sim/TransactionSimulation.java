@@ -46,9 +46,9 @@ final class TransactionSimulation {
     private final FaultInjector injector;
     private int copiers;
 
-    private TransactionSimulation(SimScheduler scheduler) {
+    private TransactionSimulation(SimScheduler scheduler, boolean kafka) {
         this.scheduler = scheduler;
-        cluster = new SimulatedCluster(scheduler);
+        cluster = new SimulatedCluster(scheduler, kafka);
         history = new TransactionHistory(cluster);
         replicas = new TransactionalReplicas(cluster, history);
         admin = new SimulatedClient(cluster, "admin");
@@ -75,7 +75,7 @@ final class TransactionSimulation {
         if (trace != null) {
             scheduler.traceTo(trace);
         }
-        TransactionSimulation simulation = new TransactionSimulation(scheduler);
+        TransactionSimulation simulation = new TransactionSimulation(scheduler, kafka);
         Simulation.Violation violation = null;
         try {
             simulation.run(faults, kafka);

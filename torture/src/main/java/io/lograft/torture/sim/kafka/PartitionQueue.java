@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A producer's unfinished batches for one partition, and their sequence numbers. New batches are pipelined; a retry waits until it is
- * the oldest. Unlike the Java client, it never has more batches unfinished than a leader remembers, also across a leader change.
+ * the oldest. Unlike the Java client, it never gets further ahead of its oldest batch than a leader remembers, even after a leader change.
  */
 final class PartitionQueue {
     static final int WINDOW = 5;
@@ -19,6 +19,7 @@ final class PartitionQueue {
         final Delivery delivery;
         final long deadlineMs;
         int sequence = -1;
+        long ordinal;
         short epoch;
         boolean inFlight;
         long retryAtMs;
@@ -39,6 +40,7 @@ final class PartitionQueue {
 
     private final List<Batch> batches = new ArrayList<>();
     private short epoch;
+    private long numbered;
     private int nextSequence;
     private int acknowledgedEnd;
 
@@ -60,7 +62,7 @@ final class PartitionQueue {
     /** The batch that may be sent now, with its sequence; null if there is none. */
     @Nullable
     Batch take(short producerEpoch, long nowMs) {
-        for (int i = 0; i < Math.min(WINDOW, batches.size()); i++) {
+        for (int i = 0; i < batches.size(); i++) {
             Batch batch = batches.get(i);
             if (!batch.inFlight) {
                 batch.inFlight =
@@ -76,7 +78,8 @@ final class PartitionQueue {
         if (epoch != producerEpoch && !hasNumbered()) {
             renumber(producerEpoch);
         }
-        if (epoch != producerEpoch || unresolvedEnd >= 0) {
+        boolean full = hasNumbered() && numbered - batches.get(0).ordinal >= WINDOW;
+        if (full || epoch != producerEpoch || unresolvedEnd >= 0) {
             return false;
         }
         number(batch);
@@ -84,6 +87,7 @@ final class PartitionQueue {
     }
 
     private void number(Batch batch) {
+        batch.ordinal = numbered++;
         batch.epoch = epoch;
         batch.sequence = nextSequence;
         nextSequence += batch.records();

@@ -113,6 +113,11 @@ public final class WitnessedLogs implements LogStore {
     }
 
     @Override
+    public void enableEvictedFiles() {
+        real.enableEvictedFiles();
+    }
+
+    @Override
     public void enableJournalCopy() {
         real.enableJournalCopy();
     }

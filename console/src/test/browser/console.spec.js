@@ -9,7 +9,7 @@ let cluster;
 
 test.beforeAll(async () => {
   test.setTimeout(420_000);
-  cluster = new Cluster(28_600);
+  cluster = new Cluster(10_600);
   await cluster.up('--with', 'sql,connect');
   await cluster.run(['topic', 'create', 'flights', '--partitions', '12']);
   await cluster.run(['produce', 'flights'], readFileSync(join(ROOT, 'testdata/flights.jsonl')));

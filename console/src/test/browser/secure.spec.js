@@ -6,7 +6,7 @@ const PASSWORD = 'pässword: 1';
 let cluster;
 
 test.beforeAll(async () => {
-  cluster = new Cluster(28_700);
+  cluster = new Cluster(10_700);
   await cluster.up('--secure');
   await cluster.run(['user', 'create', 'ops', '--password-stdin'], `${PASSWORD}\n`);
   await cluster.run(['acl', 'grant', '--user', 'ops', '--cluster', '--topic', '*', '--operation', 'all']);

@@ -46,12 +46,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Messaging as a foreign program uses it: real gRPC, generated stubs, one real node. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("integration")
 class MessagingTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int LARGE_RECORDS = 20;

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real nodes on loopback, and the real client: a topic, records, a leader killed, nothing lost. */
+@Tag("integration")
 class ThreeNodesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int RECORDS = 300;
@@ -83,7 +84,6 @@ class ThreeNodesTest {
     }
 
     @Test
-    @Tag("integration")
     void aNodeThatComesBackWithAnOldOrAnEmptyDiskCatchesUpAndRejoins() throws IOException {
         Path disk = temp.resolve("data-3/data");
         try (LograftClient client = LograftClient.connect(nodes.bootstrap());

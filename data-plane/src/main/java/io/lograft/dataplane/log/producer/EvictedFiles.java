@@ -1,5 +1,8 @@
 package io.lograft.dataplane.log.producer;
 
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.HashMap;
 import io.lograft.base.Disk;
 import io.lograft.base.DiskFile;
 import io.lograft.base.NoSpaceException;
@@ -37,8 +40,11 @@ public final class EvictedFiles {
 
     private final Set<Long> unsynced = new ConcurrentSkipListSet<>();
 
-    /** A later time can only come from a clock that was wrong, and would keep a file from expiring. */
-    private volatile long latestMs = Long.MAX_VALUE;
+    /** When upkeep first saw each file, by the monotonic clock. It bounds the files of a wall clock that was far ahead. */
+    private final Map<Long, Long> seenMs = new HashMap<>();
+
+    /** The lowest name that a file may have to take more records. */
+    private volatile long openFromMs;
 
     /** Encoded entries. None has a batch below {@code firstOffset}, or wrote after {@code newestMs}. */
     record Chunk(ByteBuffer records, long firstOffset, long newestMs) {
@@ -120,8 +126,8 @@ public final class EvictedFiles {
         if (!disk.exists(directory.resolveSibling(ENABLED_FILE))) {
             return;
         }
-        long hourEndMs = firstOffsets.keySet().stream()
-                .reduce((Math.min(chunk.newestMs(), latestMs) / HOUR_MS + 1) * HOUR_MS, Math::max);
+        long earliestMs = Math.max((chunk.newestMs() / HOUR_MS + 1) * HOUR_MS, openFromMs);
+        long hourEndMs = firstOffsets.keySet().stream().reduce(earliestMs, Math::max);
         try (DiskFile file = disk.open(path(directory, hourEndMs), true)) {
             firstOffsets.merge(hourEndMs, chunk.firstOffset(), Math::min);
             write(file, chunk.records());
@@ -147,13 +153,20 @@ public final class EvictedFiles {
         return firstOffsets.values().stream().reduce(Long.MAX_VALUE, Math::min);
     }
 
-    /** Forgets the files that have expired or lie as far in the future, and returns them for deletion. */
-    public List<Path> expire(long nowMs, long expirationMs) {
-        latestMs = nowMs + Math.min(expirationMs, Long.MAX_VALUE - nowMs);
-        List<Long> expired = firstOffsets.keySet().stream()
-                .filter(hourEndMs -> hourEndMs <= nowMs - expirationMs || hourEndMs - 2 * HOUR_MS > latestMs)
-                .toList();
+    /** Forgets the files that have expired by either clock, and returns them for deletion. For the log's loop. */
+    public List<Path> expire(long wallMs, long monotonicMs, long expirationMs) {
+        List<Long> expired = new ArrayList<>();
+        for (long hourEndMs : firstOffsets.keySet()) {
+            long ageMs = monotonicMs - seenMs.computeIfAbsent(hourEndMs, first -> monotonicMs);
+            if (ageMs >= HOUR_MS) {
+                openFromMs = Math.max(openFromMs, hourEndMs + 1);
+            }
+            if (hourEndMs <= wallMs - expirationMs || ageMs - 2 * HOUR_MS >= expirationMs) {
+                expired.add(hourEndMs);
+            }
+        }
         expired.forEach(firstOffsets::remove);
+        expired.forEach(seenMs::remove);
         return paths(expired);
     }
 

@@ -114,11 +114,6 @@ public final class ProducerBudget {
         return used < entriesMax + (follower ? entriesMax / 4 : 0) && !(failing && table.isOverfull());
     }
 
-    /** Whether the last eviction could not write some entries. */
-    public boolean isFailing() {
-        return failing;
-    }
-
     /** Called when this table may have grown. Evicts on a worker, ahead of the bound. */
     public void enforce(ProducerTable grown, WorkerPool workers, long nowMs) {
         if ((entries.get() > threshold() || grown.isFull())
@@ -147,7 +142,7 @@ public final class ProducerBudget {
         return List.copyOf(tables.values());
     }
 
-    /** A table that cannot write keeps its entries. The others evict more, but keep half of the threshold. */
+    /** A table that cannot write keeps its entries. The others evict more, but keep half of the threshold while there is room. */
     private void evict() {
         synchronized (evictionLock) {
             Set<Tracked> failed = new HashSet<>();
@@ -160,7 +155,7 @@ public final class ProducerBudget {
                         .flatMapToLong(tracked -> Arrays.stream(tracked.table().ranks()))
                         .sorted()
                         .toArray();
-                if (ranks.length <= threshold() / 2) {
+                if (ranks.length == 0 || (ranks.length <= threshold() / 2 && entries.get() < entriesMax)) {
                     break;
                 }
                 evictLowestQuarter(usable, ranks, failed);

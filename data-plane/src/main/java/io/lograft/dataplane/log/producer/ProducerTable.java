@@ -47,6 +47,7 @@ public final class ProducerTable implements ProducerStates {
     private boolean forgetful;
     private long newestMs;
     private long endOffset;
+    private volatile boolean unwritable;
 
     /** Null if evicted state is not stored. */
     private @Nullable EvictedFiles files;
@@ -410,9 +411,17 @@ public final class ProducerTable implements ProducerStates {
         evictionLock.lock();
         try {
             return evictAlone(countMax);
+        } catch (IOException failed) {
+            unwritable = true;
+            throw failed;
         } finally {
             evictionLock.unlock();
         }
+    }
+
+    /** Whether the last eviction could not write to the files. */
+    public boolean isUnwritable() {
+        return unwritable;
     }
 
     /** Blocks until an eviction that is in progress has ended. */
@@ -440,6 +449,7 @@ public final class ProducerTable implements ProducerStates {
         if (target != null) {
             target.append(chunk);
         }
+        unwritable = false;
         return dropEvicting();
     }
 

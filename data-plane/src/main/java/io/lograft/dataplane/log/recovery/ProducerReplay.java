@@ -66,7 +66,7 @@ public final class ProducerReplay {
             throws IOException {
         for (int i = 0; i < segments.size(); i++) {
             boolean isLast = i == segments.size() - 1;
-            if (isLast && segments.get(i) > from) {
+            if (segments.get(i) > from) {
                 // The snapshot of this roll is missing, and deleting the earlier segments would lose their producers.
                 files.writeSnapshot(
                         segments.get(i), ProducerSnapshot.encode(producers, segments.get(i)), producers.files(), true);

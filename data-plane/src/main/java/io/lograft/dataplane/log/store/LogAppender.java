@@ -68,7 +68,7 @@ final class LogAppender {
         AppendResult refusal = Continuity.refusal(batches, state, loops.view());
         if (refusal == null && lacksRoom(batches, true)) {
             // A storage error takes the replica out of the ISR at once.
-            return noRoom(loops.context().producers().isFailing() ? ErrorCode.STORAGE_ERROR : ErrorCode.THROTTLED);
+            return noRoom(state.producers.isUnwritable() ? ErrorCode.STORAGE_ERROR : ErrorCode.THROTTLED);
         }
         return refusal == null ? append(batches, state.endOffset, loops.view()) : refusal;
     }

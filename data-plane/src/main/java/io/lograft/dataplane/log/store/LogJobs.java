@@ -45,7 +45,7 @@ final class LogJobs {
     private final EventLoop loop;
     private Owner owner;
 
-    /** The newest snapshot, if the disk was too full for it. Owned by the I/O loop. */
+    /** A snapshot that deleted segments need, while the disk is too full for it. Owned by the I/O loop. */
     private Snapshot unwritten;
 
     /** The log; called on its loop. */
@@ -200,7 +200,7 @@ final class LogJobs {
         cutSpareRoom(old);
         submit("rolling a segment", () -> {
             files.nameNext(offset);
-            write(snapshot, true);
+            unwritten = write(snapshot, true) ? null : snapshot;
             files.sync();
             loop.execute(() -> owner.onNamed(next));
         });
@@ -215,18 +215,17 @@ final class LogJobs {
         submit("saving the producers' state", () -> write(snapshot, true));
     }
 
-    private void write(Snapshot snapshot, boolean force) throws IOException {
-        if (files.writeSnapshot(snapshot.offset(), snapshot.content(), snapshot.evicted(), force)) {
-            unwritten = null;
+    private boolean write(Snapshot snapshot, boolean force) throws IOException {
+        boolean written = files.writeSnapshot(snapshot.offset(), snapshot.content(), snapshot.evicted(), force);
+        if (written) {
             files.trimSnapshots(snapshot.highWatermark());
-        } else {
-            unwritten = snapshot;
         }
+        return written;
     }
 
     private void writeUnwritten() throws IOException {
-        if (unwritten != null) {
-            write(unwritten, true);
+        if (unwritten != null && write(unwritten, true)) {
+            unwritten = null;
         }
     }
 
@@ -431,10 +430,14 @@ final class LogJobs {
         });
     }
 
-    /** Deletes segments below the log's start, which the checkpoint must know first. */
-    void deleteSegments(List<Segment> segments) {
+    /** Deletes segments below the log's start, which the checkpoint must know first. Writes the snapshot if no other is left. */
+    void deleteSegments(List<Segment> segments, Snapshot current) {
+        long firstKept = segments.get(segments.size() - 1).endOffset();
         submit("deleting segments", () -> {
             checkpoints.write();
+            if (unwritten == null && files.snapshots().stream().allMatch(offset -> offset < firstKept)) {
+                unwritten = current;
+            }
             writeUnwritten();
             for (Segment segment : segments) {
                 // Only a snapshot keeps the producers of these segments, so it needs their space at once.

@@ -677,7 +677,7 @@ final class PartitionLog
         loops.note(positions());
         if (!dropped.isEmpty()) {
             loops.flushRecords();
-            jobs.deleteSegments(dropped);
+            jobs.deleteSegments(dropped, roller.snapshot());
         }
         loops.whenDurable(() -> onStartDurable(target));
         listener.onStartOffset();

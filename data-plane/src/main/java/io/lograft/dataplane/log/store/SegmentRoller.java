@@ -186,7 +186,7 @@ final class SegmentRoller {
         }
     }
 
-    private LogJobs.Snapshot snapshot() {
+    LogJobs.Snapshot snapshot() {
         return new LogJobs.Snapshot(
                 state.endOffset,
                 ProducerSnapshot.encode(state.producers, state.endOffset),

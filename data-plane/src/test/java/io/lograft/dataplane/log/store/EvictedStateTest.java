@@ -150,8 +150,9 @@ class EvictedStateTest {
         assertEquals(ErrorCode.STORAGE_ERROR, log.follow(next).error());
     }
 
-    @Test
-    void aSnapshotForWhichTheDiskWasFullIsWrittenWhenItsSegmentsAreDeleted() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSnapshotForWhichTheDiskWasFullIsWrittenWhenItsSegmentsAreDeleted(boolean reopened) throws IOException {
         start(12, true);
         send(5, 0);
         while (!fixture.files().contains(StoredFiles.NEXT)) {
@@ -164,6 +165,11 @@ class EvictedStateTest {
         assertTrue(fixture.files().stream().noneMatch(name -> name.endsWith(StoredFiles.PRODUCERS_SUFFIX)));
 
         fixture.disk.faults().capacity(Long.MAX_VALUE);
+        if (reopened) {
+            fixture.killAndStart();
+            open();
+            deleteSnapshots();
+        }
         deleteSealed();
         fixture.killAndStart();
         open();
@@ -171,7 +177,7 @@ class EvictedStateTest {
     }
 
     @Test
-    void theFilesOfAClockThatWasFarAheadAreDeleted() throws IOException {
+    void aFileFromTheFutureExpiresByTheMonotonicClock() throws IOException {
         start(13, true);
         log.closed();
         fixture.stop();
@@ -182,7 +188,9 @@ class EvictedStateTest {
                 .close();
         fixture.start();
         open();
-        fixture.scheduler.runFor(60_000);
+        fixture.scheduler.runFor(fixture.producerExpirationMs);
+        assertEquals(1, evictedFiles().size(), "the clock may be wrong now, and have been right then");
+        fixture.scheduler.runFor(7_300_000);
         assertEquals(List.of(), evictedFiles());
     }
 
@@ -199,11 +207,7 @@ class EvictedStateTest {
                 fixture.disk.open(fixture.directory().resolve(evictedFiles().get(0)), false)) {
             file.write(ByteBuffer.allocate(10), 130);
         }
-        for (String name : fixture.files()) {
-            if (name.endsWith(StoredFiles.PRODUCERS_SUFFIX)) {
-                fixture.disk.delete(fixture.directory().resolve(name));
-            }
-        }
+        deleteSnapshots();
         fixture.start();
         open();
 
@@ -278,6 +282,14 @@ class EvictedStateTest {
             }
         }
         open();
+    }
+
+    private void deleteSnapshots() throws IOException {
+        for (String name : fixture.files()) {
+            if (name.endsWith(StoredFiles.PRODUCERS_SUFFIX)) {
+                fixture.disk.delete(fixture.directory().resolve(name));
+            }
+        }
     }
 
     private void evictAll() {

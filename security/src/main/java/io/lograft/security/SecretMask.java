@@ -22,6 +22,10 @@ public final class SecretMask {
     // The second group of each pattern is the secret. Repeated groups are possessive, so that a long value needs no
     // stack.
     private static final String QUOTED = "\"(?:\\\\.|[^\"\\\\\\n])*+\"";
+
+    /** An unquoted value takes in a secret that follows without a space, whose name the search would otherwise skip. */
+    private static final String NEXT_SECRET = "(?:" + WORDS + ")s?[\"']?\\s*+[=:]\\s*+(?:" + QUOTED + "|'[^'\\n]*+')?+";
+
     private static final String CONTINUED_LINE = "((?:.*\\\\\\r?\\n)*+.*)";
     private static final Pattern PRIVATE_KEY =
             Pattern.compile("(?s)(-----BEGIN [A-Z ]*PRIVATE KEY-----)(.*?(?:-----END [A-Z ]*-----|\\z))");
@@ -34,7 +38,7 @@ public final class SecretMask {
             ORACLE_URL,
             HEADER,
             Pattern.compile("(?i)((?:" + WORDS + ")s?(?:\\s*=|\"\\s*:)\\s*)(" + QUOTED
-                    + "|\"[^\"]*\"|'[^']*'|\\{[^}]*}|[^\\s&;]+)"));
+                    + "|\"[^\"]*\"|'[^']*'|\\{[^}]*}|(?:" + NEXT_SECRET + "|[^\\s&;])++)"));
 
     /** Also takes "token: word", which would garble a connector's errors. */
     private static final List<Pattern> IN_LOGS = List.of(
@@ -44,7 +48,7 @@ public final class SecretMask {
             HEADER,
             Pattern.compile("(?id)(jaas[._]config\\s*+[=:][ \\t]*+)" + CONTINUED_LINE),
             Pattern.compile("(?i)((?:" + WORDS + ")s?[\"']?\\s*+[=:]\\s*+)(" + QUOTED
-                    + "|'[^'\\n]*+'|\\{[^{}\\n]*+}\\S*|\\S+)"));
+                    + "|'[^'\\n]*+'|\\{[^{}\\n]*+}\\S*|(?:" + NEXT_SECRET + "|\\S)++)"));
 
     /** Also takes any ".key", which in a connector's setting is mostly a record's key. */
     private static final Pattern PROPERTY = Pattern.compile("(?im)^([ \\t\\f#!]*+(?=[\\w.-]*?(?:" + KEY_WORDS

@@ -13,6 +13,18 @@ final class SecretMaskTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "{\"private\":true,\"password\": \"hunter2\"}",
+                "apiKey=a,password=\"two hunter2\"",
+                "token=a,secret=b,password = 'two hunter2'"
+            })
+    void anUnquotedValueDoesNotHideTheNameOfTheNextSecret(String text) {
+        assertFalse(SecretMask.redactLog(text).contains("hunter2"), SecretMask.redactLog(text));
+        assertFalse(SecretMask.maskEmbedded(text).contains("hunter2"), SecretMask.maskEmbedded(text));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
                 "database.password=hunter2",
                 "declared=hunter2",
                 "aws.secretAccessKey=hunter2",

@@ -1,8 +1,5 @@
 package io.lograft.dataplane.log.producer;
 
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.HashMap;
 import io.lograft.base.Disk;
 import io.lograft.base.DiskFile;
 import io.lograft.base.NoSpaceException;
@@ -10,8 +7,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;

@@ -84,7 +84,10 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
         }
         long expirationMs = loops.context().producers().expirationMs();
         state.producers.expire(nowMs - expirationMs);
-        state.producers.files().expire(nowMs, loops.loop().clock().monotonicMs(), expirationMs).forEach(jobs::deleteEvicted);
+        state.producers
+                .files()
+                .expire(nowMs, loops.loop().clock().monotonicMs(), expirationMs)
+                .forEach(jobs::deleteEvicted);
         aborted.trim();
         freeDeletedSegments(nowMs);
         if (host.config().delete()) {

@@ -1,6 +1,7 @@
 package io.lograft.torture.sim.kafka;
 
 import io.lograft.proto.batch.BatchBuilder;
+import io.lograft.proto.batch.BatchLayout;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.torture.sim.kafka.PartitionQueue.Batch;
 import java.nio.ByteBuffer;
@@ -166,6 +167,10 @@ public final class BatchSender {
         for (Attempt attempt : attempts) {
             Batch batch = attempt.batch();
             RecordBatch.of(batch.bytes).setProducer(producerId, batch.epoch, batch.sequence);
+            // A leader that refuses the first batch sees the next one without knowing the producer.
+            if (transactionalId == null && host.rng().chance(batch.sequence == 0 ? 300 : 5)) {
+                batch.bytes.putInt(BatchLayout.CRC, ~batch.bytes.getInt(BatchLayout.CRC));
+            }
             topic.partitionData()
                     .add(new PartitionProduceData()
                             .setIndex(attempt.route().name().partition())

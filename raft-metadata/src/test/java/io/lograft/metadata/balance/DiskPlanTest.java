@@ -231,7 +231,7 @@ class DiskPlanTest {
         told.put(2, DiskUse.SILENT);
         Plan plan = Balancing.of(cluster.image(), told, 100);
         assertEquals(List.of(), plan.changes());
-        assertTrue(plan.blocked().get(0).contains("broker 2 gets nothing as long as"), plan.blocked()::toString);
+        assertTrue(plan.blocked().get(0).contains("broker 2 gets no replica until it reports"), plan.blocked()::toString);
         told.remove(2);
         assertEquals(2, Balancing.of(cluster.image(), told, 100).changes().size());
     }

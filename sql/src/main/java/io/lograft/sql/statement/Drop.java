@@ -70,10 +70,25 @@ record Drop(Call call) {
         if (deleteTopic) {
             call.access().require(Right.Operation.DELETE.on(relation.topic()));
         }
-        List<StoredQuery> own = metastore.queries.all().stream()
+        for (StoredQuery query :
+                queriesToTerminate(relation, deleteTopic, metastore.queries.all(), metastore.relations.all())) {
+            call.services().persistent().terminate(query);
+        }
+        call.services().copies().forget(relation);
+        if (deleteTopic && call.services().topics().describe(relation.topic()).isPresent()) {
+            call.services().topics().delete(relation.topic());
+        }
+        metastore.relations.remove(name);
+    }
+
+    /** The queries that end with the relation. Throws {@code SqlError} if it, or the topic to delete, is still needed. */
+    static List<StoredQuery> queriesToTerminate(
+            Relation relation, boolean deleteTopic, List<StoredQuery> queries, List<Relation> relations) {
+        String name = relation.name();
+        List<StoredQuery> own = queries.stream()
                 .filter(query -> query.writes(name) && query.created() != null)
                 .toList();
-        List<String> users = metastore.queries.all().stream()
+        List<String> users = queries.stream()
                 .filter(query -> !own.contains(query) && query.active())
                 .filter(query -> query.reads(name)
                         || query.writes(name)
@@ -84,23 +99,16 @@ record Drop(Call call) {
             throw new SqlError(name + " is used by " + String.join(", ", users) + "; TERMINATE them first");
         }
         if (deleteTopic) {
-            requireDeletable(relation);
+            requireDeletable(relation, relations);
         }
-        for (StoredQuery query : own) {
-            call.services().persistent().terminate(query);
-        }
-        call.services().copies().forget(relation);
-        if (deleteTopic && call.services().topics().describe(relation.topic()).isPresent()) {
-            call.services().topics().delete(relation.topic());
-        }
-        metastore.relations.remove(name);
+        return own;
     }
 
-    private void requireDeletable(Relation relation) {
+    private static void requireDeletable(Relation relation, List<Relation> relations) {
         if (relation.readOnly()) {
             throw new SqlError(relation.name() + " is read-only; drop it without DELETE TOPIC");
         }
-        for (Relation other : call.services().metastore().relations.all()) {
+        for (Relation other : relations) {
             if (other.topic().equals(relation.topic()) && !other.equals(relation)) {
                 throw new SqlError(other.name() + " also uses the topic " + relation.topic() + "; drop it first");
             }

@@ -2,22 +2,14 @@ package io.lograft.sql.statement;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.lograft.base.text.Values;
 import io.lograft.service.access.Right;
 import io.lograft.sql.access.Access;
 import io.lograft.sql.engine.Results;
 import io.lograft.sql.engine.TransientQueries;
-import io.lograft.sql.format.BadRecord;
-import io.lograft.sql.format.JsonReader;
-import io.lograft.sql.format.RecordEncoder;
 import io.lograft.sql.grammar.DialectParser.ExpressionContext;
-import io.lograft.sql.grammar.DialectParser.IdentifierContext;
 import io.lograft.sql.grammar.DialectParser.InsertValuesContext;
-import io.lograft.sql.grammar.DialectParser.ValueRowContext;
-import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Column.Role;
 import io.lograft.sql.schema.Json;
-import io.lograft.sql.schema.Pseudocolumn;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
@@ -30,13 +22,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
-import org.apache.flink.table.data.GenericRowData;
 import org.apache.flink.table.types.logical.RowType;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
 /** INSERT INTO ... VALUES, through the server's own producer. No row is sent unless all are valid. */
@@ -75,81 +64,16 @@ final class InsertValues {
         }
         Relation relation = found.get();
         requireWritable(relation, call.access());
-        List<Column> fields = fields(relation);
-        List<Integer> targets = targets(relation, fields);
+        ValueRows encoder = new ValueRows(relation, insert.columnList());
         evaluate();
-        RecordEncoder encoder = new RecordEncoder(relation);
         call.services()
                 .topics()
                 .send(insert.valueRow().stream()
-                        .map(row -> record(relation, encoder, row(row, fields, targets), row))
+                        .map(row -> encoder.record(row, values))
                         .toList());
         call.services().copies().noteWrite();
         int rows = insert.valueRow().size();
         call.out().message("inserted " + rows + (rows == 1 ? " row" : " rows"));
-    }
-
-    /** The relation's columns, ROWTIME and ROWKEY. */
-    private static List<Column> fields(Relation relation) {
-        List<Column> fields = new ArrayList<>(relation.columns());
-        for (Pseudocolumn column : List.of(Pseudocolumn.ROWTIME, Pseudocolumn.ROWKEY)) {
-            fields.add(Column.of(column.name(), column.dataType().getLogicalType(), Role.VALUE));
-        }
-        return fields;
-    }
-
-    private List<Integer> targets(Relation relation, List<Column> fields) {
-        if (insert.columnList() == null) {
-            return IntStream.range(0, relation.columns().size()).boxed().toList();
-        }
-        List<Integer> targets = new ArrayList<>();
-        for (IdentifierContext column : insert.columnList().identifier()) {
-            String name = Words.text(column);
-            int index = IntStream.range(0, fields.size() - (relation.keys().isEmpty() ? 0 : 1))
-                    .filter(i -> fields.get(i).name().equalsIgnoreCase(name))
-                    .findFirst()
-                    .orElseThrow(() -> new SqlError(column, "Column " + Values.shown(name) + " not found"));
-            if (targets.contains(index)) {
-                throw new SqlError(column, Values.shown(name) + " is listed twice; remove one");
-            }
-            targets.add(index);
-        }
-        return targets;
-    }
-
-    private GenericRowData row(ValueRowContext node, List<Column> fields, List<Integer> targets) {
-        if (node.expression().size() != targets.size()) {
-            throw new SqlError(
-                    node,
-                    "expected " + targets.size() + " values, got "
-                            + node.expression().size());
-        }
-        GenericRowData row = new GenericRowData(fields.size());
-        for (int i = 0; i < targets.size(); i++) {
-            Column field = fields.get(targets.get(i));
-            try {
-                JsonNode value = Objects.requireNonNull(values.get(node.expression(i)));
-                row.setField(targets.get(i), new JsonReader(field.name(), field.logicalType()).read(value));
-            } catch (BadRecord misfit) {
-                throw new SqlError(node.expression(i), String.valueOf(misfit.getMessage()));
-            }
-        }
-        return row;
-    }
-
-    private static ProducerRecord<byte[], byte[]> record(
-            Relation relation, RecordEncoder encoder, GenericRowData row, ValueRowContext node) {
-        if (relation.table() && IntStream.of(relation.indexes(Role.KEY)).anyMatch(row::isNullAt)) {
-            throw new SqlError(node, "a table's PRIMARY KEY cannot be NULL; give it a value");
-        }
-        int time = relation.columns().size();
-        if (!row.isNullAt(time) && row.getLong(time) < 0) {
-            throw new SqlError(node, "ROWTIME cannot be negative, got " + row.getLong(time));
-        }
-        return encoder.encode(
-                row,
-                (Long) row.getField(time),
-                row.isNullAt(time + 1) ? null : row.getString(time + 1).toBytes());
     }
 
     /** Expressions other than literals are evaluated by one job. */

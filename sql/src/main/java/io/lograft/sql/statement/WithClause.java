@@ -11,6 +11,7 @@ import io.lograft.sql.schema.Relation;
 import io.lograft.sql.schema.Types;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
+import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -153,8 +154,9 @@ final class WithClause {
 
     private Optional<Long> number(String name, long min, long max) {
         return get(name, text -> {
-            if (!text.matches("-?[0-9]{1,18}") || Long.parseLong(text) < min || Long.parseLong(text) > max) {
-                throw new IllegalArgumentException("use a whole number of at least " + min);
+            boolean isLong = text.matches("-?[0-9]{1,19}") && new BigInteger(text).bitLength() < Long.SIZE;
+            if (!isLong || Long.parseLong(text) < min || Long.parseLong(text) > max) {
+                throw new IllegalArgumentException("use a whole number within " + min + ".." + max);
             }
             return Long.valueOf(text);
         });

@@ -55,6 +55,9 @@ final class DeclaredColumns {
         if (node.HEADER() == null && node.HEADERS() == null) {
             return Column.of(name, type, key ? Role.KEY : Role.VALUE);
         }
+        if (key) {
+            throw new SqlError(node, "a header column cannot be part of the key; remove it from PRIMARY KEY");
+        }
         String required = node.HEADER() == null ? "ARRAY<STRUCT<key STRING, value BYTES>>" : "BYTES";
         if (!Types.shown(type).equalsIgnoreCase(required)) {
             throw new SqlError(node.type(), "this header column must be " + required + ", got " + Types.shown(type));
@@ -65,7 +68,7 @@ final class DeclaredColumns {
     }
 
     private static LogicalType type(ColumnContext node) {
-        if (Types.flink(node.type()).matches("(?s).*\\b(DECIMAL|NUMERIC)([,>].*)?")) {
+        if (Types.flink(node.type()).matches("(?s).*\\b(DECIMAL|DEC|NUMERIC)([,>].*)?")) {
             throw new SqlError(node.type(), "DECIMAL needs a precision and a scale, as in DECIMAL(10, 2)");
         }
         try {

@@ -87,7 +87,7 @@ class ProducerTest {
             LograftException refused = assertThrows(LograftException.class, () -> consumer.poll(PATIENCE));
             assertEquals(ErrorCode.BATCH_TOO_LARGE, refused.code());
             assertTrue(refused.getMessage().contains("flights-0"), refused.getMessage());
-            assertTrue(refused.getMessage().contains("go on at offset 1"), refused.getMessage());
+            assertTrue(refused.getMessage().contains("continue at offset 1"), refused.getMessage());
             consumer.seek(FLIGHTS_0, 1);
             assertArrayEquals(bytes("next"), consumer.poll(PATIENCE).get(0).value());
         }

@@ -24,7 +24,8 @@ public final class SecretMask {
     private static final String QUOTED = "\"(?:\\\\.|[^\"\\\\\\n])*+\"";
 
     /** An unquoted value takes in a secret that follows without a space, whose name the search would otherwise skip. */
-    private static final String NEXT_SECRET = "(?:" + WORDS + ")s?[\"']?\\s*+[=:]\\s*+(?:" + QUOTED + "|'[^'\\n]*+')?+";
+    private static final String NEXT_SECRET =
+            "(?:" + WORDS + ")s?[\"']?\\s*+[=:]\\s*+(?:" + QUOTED + "|'[^'\\n]*+'|\\{[^{}\\n]*+})?+";
 
     private static final String CONTINUED_LINE = "((?:.*\\\\\\r?\\n)*+.*)";
     private static final Pattern PRIVATE_KEY =
@@ -47,8 +48,8 @@ public final class SecretMask {
             ORACLE_URL,
             HEADER,
             Pattern.compile("(?id)(jaas[._]config\\s*+[=:][ \\t]*+)" + CONTINUED_LINE),
-            Pattern.compile("(?i)((?:" + WORDS + ")s?[\"']?\\s*+[=:]\\s*+)(" + QUOTED
-                    + "|'[^'\\n]*+'|\\{[^{}\\n]*+}\\S*|(?:" + NEXT_SECRET + "|\\S)++)"));
+            Pattern.compile("(?i)((?:" + WORDS + ")s?[\"']?\\s*+[=:]\\s*+)(" + QUOTED + "|'[^'\\n]*+'|\\{[^{}\\n]*+}(?:"
+                    + NEXT_SECRET + "|\\S)*+|(?:" + NEXT_SECRET + "|\\S)++)"));
 
     /** Also takes any ".key", which in a connector's setting is mostly a record's key. */
     private static final Pattern PROPERTY = Pattern.compile("(?im)^([ \\t\\f#!]*+(?=[\\w.-]*?(?:" + KEY_WORDS

@@ -15,7 +15,11 @@ final class SecretMaskTest {
             strings = {
                 "{\"private\":true,\"password\": \"hunter2\"}",
                 "apiKey=a,password=\"two hunter2\"",
-                "token=a,secret=b,password = 'two hunter2'"
+                "token=a,secret=b,password = 'two hunter2'",
+                "{\"credentials\":{\"a\":1},\"password\": \"hunter2\"}",
+                "token={a},password=\"two hunter2\"",
+                "token=a,pwd={two hunter2}",
+                "token=a,pwd={two;hunter2}"
             })
     void anUnquotedValueDoesNotHideTheNameOfTheNextSecret(String text) {
         assertFalse(SecretMask.redactLog(text).contains("hunter2"), SecretMask.redactLog(text));

@@ -142,7 +142,7 @@ public final class ProducerBudget {
         return List.copyOf(tables.values());
     }
 
-    /** A table that cannot write keeps its entries. The others evict more, but keep half of the threshold while there is room. */
+    /** A table that cannot write keeps its entries. The others evict more, but below half of the threshold only to make room. */
     private void evict() {
         synchronized (evictionLock) {
             Set<Tracked> failed = new HashSet<>();
@@ -155,7 +155,9 @@ public final class ProducerBudget {
                         .flatMapToLong(tracked -> Arrays.stream(tracked.table().ranks()))
                         .sorted()
                         .toArray();
-                if (ranks.length == 0 || (ranks.length <= threshold() / 2 && entries.get() < entriesMax)) {
+                long used = entries.get();
+                boolean makesRoom = used >= entriesMax && used - ranks.length < entriesMax;
+                if (ranks.length == 0 || (ranks.length <= threshold() / 2 && !makesRoom)) {
                     break;
                 }
                 evictLowestQuarter(usable, ranks, failed);

@@ -32,7 +32,7 @@ final class FirstSequences {
         NO
     }
 
-    /** A partition's unacknowledged batches: the first sequence of the oldest, and of the one that arrived last. */
+    /** A partition's unacknowledged batches: the first sequence of the oldest, and of the newest. */
     private static final class Position {
         final long producerId;
         final short epoch;
@@ -77,16 +77,27 @@ final class FirstSequences {
         if (zeroOnly) {
             return batch.baseSequence() == 0 ? Start.YES : Start.NO;
         }
-        int unacknowledged =
-                known != null && known.isOf(batch) && nowMs - known.sinceMs < EXPIRY_MS ? known.sequence : -1;
-        if (known != null && unacknowledged >= 0 && unacknowledged < batch.baseSequence()) {
-            known.newestSequence = batch.baseSequence();
+        int sequence = batch.baseSequence();
+        if (known == null || !known.isOf(batch) || nowMs - known.sinceMs >= EXPIRY_MS) {
+            known = new Position(batch, nowMs);
+            oldest.put(id, known);
+        } else if (precedes(known.sequence, sequence)) {
+            if (precedes(known.newestSequence, sequence)) {
+                known.newestSequence = sequence;
+            }
             return Start.NO;
+        } else if (known.sequence == sequence) {
+            known.sinceMs = nowMs;
+            return Start.YES;
         }
-        oldest.put(id, new Position(batch, nowMs));
-        return mayOvertake && batch.baseSequence() != 0 && unacknowledged != batch.baseSequence()
-                ? Start.WHEN_RETRIED
-                : Start.YES;
+        known.sequence = sequence;
+        known.sinceMs = nowMs;
+        return mayOvertake && sequence != 0 ? Start.WHEN_RETRIED : Start.YES;
+    }
+
+    /** Sequences wrap from the highest integer to 0. */
+    private static boolean precedes(int earlier, int later) {
+        return ((earlier - later) & Integer.MAX_VALUE) >= 1 << 30;
     }
 
     /** The batch behind this one is the oldest now: the log can forget the producer again, and refuse it. */
@@ -95,11 +106,11 @@ final class FirstSequences {
         if (known == null || !known.isOf(batch)) {
             return;
         }
-        if (batch.baseSequence() >= known.newestSequence) {
+        if (!precedes(batch.baseSequence(), known.newestSequence)) {
             oldest.remove(id);
             memory.release(id.bytes());
-        } else if (batch.baseSequence() >= known.sequence) {
-            known.sequence = batch.lastSequence() + 1;
+        } else if (!precedes(batch.baseSequence(), known.sequence)) {
+            known.sequence = (batch.lastSequence() + 1) & Integer.MAX_VALUE;
             known.sinceMs = nowMs;
         }
     }

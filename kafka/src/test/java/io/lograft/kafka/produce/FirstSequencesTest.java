@@ -55,6 +55,27 @@ class FirstSequencesTest {
         assertEquals(FirstSequences.Start.NO, sequences.mayStart(KEY, batch(1, 1), false, 0));
     }
 
+    @Test
+    void aRetryDoesNotForgetTheBatchesBehindIt() {
+        assertTrue(mayStart(7, 0));
+        assertFalse(mayStart(8, 0));
+        assertTrue(mayStart(7, 0));
+        sequences.onAcknowledged(KEY, batch(0, 7), 0);
+
+        assertFalse(mayStart(9, 0));
+        assertTrue(mayStart(8, 0));
+    }
+
+    @Test
+    void sequenceZeroFollowsTheHighestOne() {
+        assertTrue(mayStart(Integer.MAX_VALUE, 0));
+        assertFalse(mayStart(0, 0));
+        sequences.onAcknowledged(KEY, batch(0, Integer.MAX_VALUE), 0);
+
+        assertFalse(mayStart(1, 0));
+        assertTrue(mayStart(0, 0));
+    }
+
     private boolean mayStart(int sequence, long nowMs) {
         return sequences.mayStart(KEY, batch(0, sequence), false, nowMs) == FirstSequences.Start.YES;
     }

@@ -1,6 +1,6 @@
-package io.lograft.junit;
+package io.lograft.compat.embedded;
 
-import static io.lograft.junit.TransactionFixture.LIMIT;
+import static io.lograft.compat.embedded.TransactionFixture.LIMIT;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.lograft.client.TransactionDescription;
+import io.lograft.junit.LograftCluster;
 import io.lograft.proto.v1.AddToTransactionRequest;
 import io.lograft.proto.v1.EndTransactionRequest;
 import io.lograft.proto.v1.ErrorCode;

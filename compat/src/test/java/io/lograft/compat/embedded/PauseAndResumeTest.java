@@ -1,4 +1,4 @@
-package io.lograft.junit;
+package io.lograft.compat.embedded;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -10,6 +10,7 @@ import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerRecord;
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerRecord;
+import io.lograft.junit.LograftTest;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.lograft.junit;
+package io.lograft.compat.embedded;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
@@ -7,6 +7,7 @@ import io.lograft.base.TopicPartition;
 import io.lograft.client.ConfigTarget;
 import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
+import io.lograft.junit.LograftCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.lograft.junit;
+package io.lograft.compat.embedded;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;

@@ -1,4 +1,4 @@
-package io.lograft.junit;
+package io.lograft.compat.embedded;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,4 +1,4 @@
-package io.lograft.junit;
+package io.lograft.compat.embedded;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -11,6 +11,7 @@ import io.lograft.client.GroupSummary;
 import io.lograft.client.OffsetAndMetadata;
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerRecord;
+import io.lograft.junit.LograftCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

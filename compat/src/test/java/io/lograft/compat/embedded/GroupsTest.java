@@ -1,4 +1,4 @@
-package io.lograft.junit;
+package io.lograft.compat.embedded;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
@@ -14,6 +14,7 @@ import io.lograft.client.OffsetAndMetadata;
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerRecord;
 import io.lograft.client.RebalanceListener;
+import io.lograft.junit.LograftCluster;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,9 @@
 package io.lograft.compat.differential;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.lograft.bench.kafka.KafkaCluster;
 import io.lograft.bench.kafka.KafkaJava;
@@ -8,12 +11,17 @@ import io.lograft.compat.Programs;
 import io.lograft.junit.LograftCluster;
 import io.lograft.kafka.KafkaFrontEnd;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -22,6 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class DifferentialIT {
     private static final long SEED = Long.getLong("lograft.seed", 1);
+    private static final Deque<AutoCloseable> OPEN = new ArrayDeque<>();
+    private static Pair pair;
 
     private static List<Operations> areas() {
         List<Operations> areas = new ArrayList<>();
@@ -36,46 +46,64 @@ class DifferentialIT {
         return areas;
     }
 
-    @Test
-    void lograftAnswersEveryApiVersionAsKafkaDoes(@TempDir Path directory) throws Exception {
-        String running = System.getProperty("lograft.kafka.servers");
-        if (running != null) {
-            compareWith(running);
-            return;
-        }
-        KafkaJava java = new KafkaJava(
-                Programs.kafkaLibraries(), List.of("-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-        try (KafkaCluster kafka = new KafkaCluster(directory, 1, java, Map.of("num.partitions", "4"))) {
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
+        String kafkaServers = System.getProperty("lograft.kafka.servers");
+        if (kafkaServers == null) {
+            KafkaJava java = new KafkaJava(
+                    Programs.kafkaLibraries(), List.of("-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+            KafkaCluster kafka = opened(new KafkaCluster(directory, 1, java, Map.of("num.partitions", "4")));
             kafka.start();
-            compareWith(kafka.bootstrapServers());
+            kafkaServers = kafka.bootstrapServers();
         }
+        LograftCluster cluster = opened(LograftCluster.start(1, Map.of("num.partitions", "4")));
+        pair = new Pair(
+                opened(new Side(kafkaServers)),
+                opened(new Side(cluster.bootstrapServers())),
+                "p" + ProcessHandle.current().pid() + "-");
     }
 
-    private static void compareWith(String kafkaServers) throws Exception {
+    private static <T extends AutoCloseable> T opened(T resource) {
+        OPEN.push(resource);
+        return resource;
+    }
+
+    @AfterAll
+    static void stop() {
+        assertAll(OPEN.stream().map(resource -> resource::close));
+    }
+
+    @TestFactory
+    List<DynamicTest> lograftAnswersEveryApiVersionAsKafkaDoes() {
         String only = System.getProperty("lograft.operations", "");
-        try (LograftCluster cluster = LograftCluster.start(1, Map.of("num.partitions", "4"));
-                Side kafka = new Side(kafkaServers);
-                Side lograft = new Side(cluster.bootstrapServers())) {
-            Pair pair = new Pair(kafka, lograft, "p" + ProcessHandle.current().pid() + "-");
-            for (Operations area : areas()) {
-                if (area.getClass().getSimpleName().contains(only)) {
-                    area.run(pair, new Random(SEED));
-                }
-            }
-            assertEquals(
-                    0,
-                    pair.differences.size(),
-                    () -> "seed " + SEED + "\n"
-                            + pair.differences.stream().limit(20).collect(Collectors.joining("\n")));
-            if (only.isEmpty()) {
-                assertEquals(
-                        List.of(),
-                        KafkaFrontEnd.apis().stream()
-                                .flatMap(api -> Pair.versions(api).stream().map(version -> api + " " + version))
-                                .filter(version -> !pair.exercised.contains(version))
-                                .toList(),
-                        "versions that were not exercised");
+        List<DynamicTest> tests = new ArrayList<>();
+        for (Operations area : areas()) {
+            String name = area.getClass().getSimpleName();
+            if (name.contains(only)) {
+                tests.add(dynamicTest(name, () -> compare(area)));
             }
         }
+        assertFalse(tests.isEmpty(), "no class of operations has '" + only + "' in its name");
+        if (only.isEmpty()) {
+            tests.add(dynamicTest("every version was exercised", () -> assertEquals(List.of(), unexercised())));
+        }
+        return tests;
+    }
+
+    private static void compare(Operations area) throws Exception {
+        pair.differences.clear();
+        area.run(pair, new Random(SEED));
+        assertEquals(
+                0,
+                pair.differences.size(),
+                () -> area.getClass().getSimpleName() + ", seed " + SEED + "\n"
+                        + pair.differences.stream().limit(20).collect(Collectors.joining("\n")));
+    }
+
+    private static List<String> unexercised() {
+        return KafkaFrontEnd.apis().stream()
+                .flatMap(api -> Pair.versions(api).stream().map(version -> api + " " + version))
+                .filter(version -> !pair.exercised.contains(version))
+                .toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.lograft.compat.security;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.client.LograftClient;
 import io.lograft.compat.Programs;
+import io.lograft.diagnostics.health.Finding;
+import io.lograft.diagnostics.health.LimitCheck;
 import io.lograft.security.ClientSecurity;
 import io.lograft.security.Credentials;
 import java.io.IOException;
@@ -14,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -86,6 +90,25 @@ class LoginsIT {
     @ValueSource(strings = {"SCRAM-SHA-256", "PLAIN"})
     void aWrongPasswordAndAnUnknownUserLookTheSame(String mechanism) throws Exception {
         assertEquals(loginFailure(sasl(mechanism, "nobody", PASSWORD)), loginFailure(sasl(mechanism, USER, "wrong")));
+    }
+
+    @Test
+    void guessingShowsInTheClustersHealth() throws Exception {
+        List<Admin> guessers = new ArrayList<>();
+        try (LograftClient operator = cluster.connect(cluster.withCertificate("admin"))) {
+            for (int i = 0; i < 20; i++) {
+                guessers.add(Admin.create(sasl("PLAIN", "intruder", "guess" + i)));
+            }
+            var description = operator.admin().describeCluster().join();
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertEquals(
+                            List.of("broker 1 refuses logins from addresses that have had too many failed ones"),
+                            LimitCheck.run(operator.admin(), description, Duration.ofSeconds(30)).join().stream()
+                                    .map(Finding::what)
+                                    .toList()));
+        } finally {
+            guessers.forEach(guesser -> guesser.close(Duration.ZERO));
+        }
     }
 
     private static String loginFailure(Map<String, Object> properties) {

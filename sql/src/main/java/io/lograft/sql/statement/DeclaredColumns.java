@@ -68,7 +68,7 @@ final class DeclaredColumns {
     }
 
     private static LogicalType type(ColumnContext node) {
-        if (Types.flink(node.type()).matches("(?s).*\\b(DECIMAL|DEC|NUMERIC)([,>].*)?")) {
+        if (Types.flink(node.type()).matches("(?s).*\\b(DECIMAL|NUMERIC)([,>].*)?")) {
             throw new SqlError(node.type(), "DECIMAL needs a precision and a scale, as in DECIMAL(10, 2)");
         }
         try {

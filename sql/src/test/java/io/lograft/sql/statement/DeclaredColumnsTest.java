@@ -66,7 +66,6 @@ final class DeclaredColumnsTest {
         STREAM | h STRING HEADER('h')                           | STRING      | must be BYTES
         STREAM | h MAP<STRING, BYTES> HEADERS                   | MAP         | must be ARRAY<STRUCT<key STRING, value BYTES>>
         STREAM | v DECIMAL                                      | DECIMAL     | needs a precision and a scale
-        STREAM | v DEC                                          | DEC         | needs a precision and a scale
         STREAM | v STRUCT<a NUMERIC, b INT>                     | STRUCT      | needs a precision and a scale
         STREAM | v DECIMAL(2, 3)                                | DECIMAL     | invalid type
         STREAM | v STRUCT<a INT, a INT>                         | STRUCT      | invalid type

@@ -55,6 +55,23 @@ class ClientSecurityTest {
         assertTrue(message.contains("has no username") && !message.contains("hunter2"), message);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "TLS, PLAIN, '', 'use PLAINTEXT, SSL or SASL_SSL'",
+        "SASL_SSL, GSSAPI, '', use SCRAM-SHA-256",
+        "SASL_SSL, OAUTHBEARER, https://idp.example.org/token, is not a file: URL",
+        "SASL_SSL, OAUTHBEARER, file:///absent/token, holds no bearer token"
+    })
+    void aSettingThatCannotBeHonouredIsRefused(String protocol, String mechanism, String url, String advice) {
+        var properties = Map.of(
+                "security.protocol", protocol, "sasl.mechanism", mechanism, "sasl.oauthbearer.token.endpoint.url", url);
+
+        String message = assertThrows(LograftException.class, () -> ClientSecurity.fromProperties(properties))
+                .getMessage();
+
+        assertTrue(message.contains(advice), message);
+    }
+
     @Test
     void aPasswordIsNeverSentInPlaintext() {
         assertThrows(LograftException.class, () -> ClientSecurity.PLAINTEXT.withPassword("alice", "secret"));

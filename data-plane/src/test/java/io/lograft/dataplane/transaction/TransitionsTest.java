@@ -18,6 +18,7 @@ import io.lograft.proto.v1.InitTransactionsRequest;
 import io.lograft.proto.v1.TopicPartitions;
 import io.lograft.proto.v1.TransactionalProducer;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class TransitionsTest {
@@ -112,6 +113,87 @@ final class TransitionsTest {
         assertEquals(
                 ErrorCode.THROTTLED,
                 apply(node.withinBudget(state, add(add.setVerifyOnly(false).addGroups("g"), List.of()))));
+    }
+
+    @Test
+    void aRefusedAddChangesNothing() {
+        AddToTransactionRequest.Builder add = AddToTransactionRequest.newBuilder()
+                .setProducer(state.producer())
+                .addGroups("other");
+        assertRefused(ErrorCode.INVALID_TRANSACTION_STATE, add.clone().setVerifyOnly(true));
+        TransactionalProducer producer = begin();
+        assertRefused(ErrorCode.INVALID_TRANSACTION_STATE, add.clone().setVerifyOnly(true));
+        assertRefused(
+                ErrorCode.UNKNOWN_TRANSACTIONAL_ID,
+                add.clone().setProducer(producer.toBuilder().setProducerId(99)));
+        assertRefused(
+                ErrorCode.FENCED_PRODUCER,
+                add.clone().setProducer(producer.toBuilder().setProducerEpoch(5)));
+        assertRefused(ErrorCode.REQUEST_TOO_LARGE, add.clone().addGroups("g".repeat(1 << 20)));
+        List<Integer> many =
+                IntStream.range(0, TransactionLimits.PARTICIPANTS).boxed().toList();
+        assertRefused(
+                ErrorCode.REQUEST_TOO_LARGE,
+                add.clone()
+                        .addPartitions(TopicPartitions.newBuilder()
+                                .setTopicId(TOPIC_ID)
+                                .addAllPartitions(many)));
+
+        apply(end(producer, true, true));
+        assertRefused(ErrorCode.TRANSACTION_PENDING, add);
+    }
+
+    private void assertRefused(ErrorCode expected, AddToTransactionRequest.Builder request) {
+        Transition refused = add(request, List.of());
+        assertNull(refused.next());
+        assertEquals(expected, apply(refused));
+    }
+
+    @Test
+    void anOutcomeCanBeRepeatedButNeverReversed() {
+        for (boolean commit : List.of(true, false)) {
+            TransactionalProducer producer = begin();
+            apply(end(producer, commit, true));
+            for (int completed = 0; completed < 2; completed++) {
+                assertEquals(Transition.unchanged(state.identity()), end(producer, commit, true));
+                assertEquals(ErrorCode.INVALID_TRANSACTION_STATE, apply(end(producer, !commit, true)));
+                assertEquals(ErrorCode.INVALID_TRANSACTION_STATE, apply(EndTransaction.abort(state, SPARE_ID)));
+                assertEquals(commit, state.record().getOutcome().getCommit());
+                state = state.completed();
+            }
+        }
+    }
+
+    @Test
+    void aDecidedTransactionIsCompletedBeforeTheNextEpoch() {
+        apply(end(begin(), true, false));
+        Transaction prepared = state;
+
+        assertEquals(ErrorCode.TRANSACTION_PENDING, apply(InitTransactions.decide(state, INIT, SPARE_ID)));
+        assertEquals(ErrorCode.TRANSACTION_PENDING, apply(end(state.producer(), false, false)));
+        assertEquals(prepared, state);
+    }
+
+    @Test
+    void anAbortWithoutATransactionFencesABatchInFlight() {
+        TransactionalProducer before = state.producer();
+
+        assertEquals(ErrorCode.NONE, apply(end(before, false, false)));
+
+        assertEquals(before.getProducerEpoch() + 1, state.producer().getProducerEpoch());
+        assertRefused(
+                ErrorCode.TRANSACTION_ABORTED,
+                AddToTransactionRequest.newBuilder().setProducer(before).addGroups("g"));
+    }
+
+    @Test
+    void aRepeatedInitReturnsTheSameEpoch() {
+        InitTransactionsRequest again =
+                INIT.toBuilder().setCurrent(state.producer()).build();
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertEquals(ErrorCode.NONE, apply(InitTransactions.decide(state, again, SPARE_ID)));
+            assertEquals(1, state.producer().getProducerEpoch());
+        }
     }
 
     private Transition add(AddToTransactionRequest.Builder request, List<PartitionStart> starts) {

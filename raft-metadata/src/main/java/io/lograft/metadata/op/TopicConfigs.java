@@ -97,7 +97,7 @@ public final class TopicConfigs {
                                     TIMESTAMP_AFTER_MAX_MS,
                                     "9223372036854775807",
                                     new ConfigType.Whole(0, Long.MAX_VALUE, false),
-                                    "With CreateTime, refuses timestamps more than this many ms ahead of the leader's clock."),
+                                    "With CreateTime, refuses timestamps more than this many ms ahead of the leader's clock. While it is unset, the limit for Kafka producers is one hour."),
                             new ConfigKey(
                                     MIN_INSYNC_REPLICAS,
                                     Integer.toString(DEFAULT_MIN_ISR),

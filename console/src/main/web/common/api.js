@@ -26,7 +26,7 @@ export function asApiError(failure) {
 
 /** @returns {never} */
 function noAnswer() {
-  throw new ApiError('This node does not answer. Check that it runs, or open the console of another node.', 'NO_NODE');
+  throw new ApiError('This node is not responding. Check that it is running, or open the console of another node.', 'NO_NODE');
 }
 
 /** @param {Query} query */

@@ -9,8 +9,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Node {{ $labels.instance }} does not answer"
-          description: "Its process has ended, hangs, or cannot be reached. Others took over its partitions; one more may be too many."
+          summary: "Node {{ $labels.instance }} is not responding"
+          description: "Its process has exited, hangs, or is unreachable. Other brokers took over its partitions; a second failure may block writes."
           runbook: docs/runbooks/LograftNodeDown.md
 
       - alert: LograftNoController
@@ -28,7 +28,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The controller of {{ $labels.job }} changes again and again"
+          summary: "The controller of {{ $labels.job }} changes repeatedly"
           description: "{{ $value | humanize }} times in 15 minutes."
           runbook: docs/runbooks/LograftControllerUnstable.md
 
@@ -39,7 +39,7 @@ groups:
           severity: warning
         annotations:
           summary: "Node {{ $labels.instance }} runs and is out of service"
-          description: "The controller gives it no partitions to lead: it does not hear from the node, or the node is not done with its start."
+          description: "The controller gives it no partitions to lead: it receives no heartbeats from the node, or the node is still starting."
           runbook: docs/runbooks/LograftBrokerFenced.md
 
       - alert: LograftRaftFollowerBehind
@@ -49,7 +49,7 @@ groups:
           severity: warning
         annotations:
           summary: "Voter {{ $labels.follower }} lacks {{ $value | humanize }} entries of the metadata"
-          description: "Until it has them it cannot stand in for a voter that fails."
+          description: "Until it catches up, the quorum tolerates one voter failure fewer."
           runbook: docs/runbooks/LograftRaftFollowerBehind.md
 
   - name: lograft-partitions
@@ -61,7 +61,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $value | humanize }} partitions of {{ $labels.job }} have no leader"
-          description: "Nobody can write to them or read from them until a node comes back that has all acknowledged records."
+          description: "Clients cannot produce to or consume from them until a replica with all acknowledged records is back online."
           runbook: docs/runbooks/LograftPartitionsOffline.md
 
       - alert: LograftUnderMinIsr
@@ -102,8 +102,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Node {{ $labels.instance }} gave up {{ $value | humanize }} data directories"
-          description: "A write or a sync failed, or the directory could not be opened. Its partitions live on their other replicas only."
+          summary: "Node {{ $labels.instance }} has {{ $value | humanize }} failed data directories"
+          description: "A write or a sync failed, or the directory could not be opened. Its replicas are offline."
           runbook: docs/runbooks/LograftDiskFailed.md
 
       - alert: LograftDiskFull
@@ -111,7 +111,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "A disk of node {{ $labels.instance }} takes no more records"
+          summary: "A disk of node {{ $labels.instance }} is full"
           description: "Free space is below disk.reserve.bytes. Partitions that the node leads refuse producers."
           runbook: docs/runbooks/LograftDiskFull.md
 
@@ -121,7 +121,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.directory }} on {{ $labels.instance }} has room for {{ $value | humanize1024 }}B more"
+          summary: "{{ $labels.directory }} on {{ $labels.instance }} has {{ $value | humanize1024 }}B of free space above the reserve"
           description: "Less than a tenth of the disk is left above disk.reserve.bytes, below which records are refused."
           runbook: docs/runbooks/LograftDiskNearlyFull.md
 
@@ -147,7 +147,7 @@ groups:
           severity: warning
         annotations:
           summary: "Group {{ $labels.group }} falls behind in {{ $labels.topic }}"
-          description: "What it has yet to read grows, and the oldest of it is {{ $value | humanizeDuration }} old."
+          description: "Its lag is growing, and the oldest unconsumed record is {{ $value | humanizeDuration }} old."
           runbook: docs/runbooks/LograftGroupLagGrowing.md
       - alert: LograftTransactionOpenTooLong
         expr: lograft_transaction_oldest_open_seconds > 900
@@ -198,7 +198,7 @@ groups:
           severity: warning
         annotations:
           summary: "The {{ $labels.certificate }} certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
-          description: "After that, nobody can connect to the node."
+          description: "After that, TLS connections to the node fail."
           runbook: docs/runbooks/LograftCertificateExpiring.md
 
   - name: lograft-connect

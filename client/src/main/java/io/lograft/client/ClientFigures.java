@@ -79,7 +79,7 @@ final class ClientFigures {
                 new ClientFigure(
                         "lograft.client.broken.streams",
                         true,
-                        "Streams to brokers that ended by themselves; each was begun again.",
+                        "Streams to brokers that ended unexpectedly; each was reopened.",
                         counters::streamsBroken),
                 new ClientFigure(
                         "lograft.client.connections",

@@ -310,7 +310,7 @@ final class KafkaConnection implements KafkaSession {
             close(
                     ErrorCode.INVALID_REQUEST,
                     "a produce request with acks=0 failed with " + error
-                            + "; only the disconnect can tell its producer");
+                            + "; closing the connection to notify the producer");
         }
     }
 

@@ -123,7 +123,7 @@ final class Node {
         if (SecurityOptions.enforcesAcls(options)
                 && options.find(SecurityOptions.SUPER_USERS).orElse(Set.of()).isEmpty()) {
             LOG.warn(
-                    "ACLs are enforced and super.users is empty: unless an ACL allows Alter on the cluster, nobody can administer it.");
+                    "ACLs are enforced and super.users is empty: unless an ACL allows Alter on the cluster, no user can administer it.");
         }
         if (!options.isLoopback() && !SecurityOptions.requiresTls(options)) {
             LOG.warn(

@@ -39,7 +39,7 @@ final class OwnAddress {
                     + " set advertised.host to a name or address that they reach, and advertised.port if"
                     + " the port is mapped.";
         }
-        return told + " (" + String.join(", ", probe.resolved()) + "), which answers"
+        return told + " (" + String.join(", ", probe.resolved()) + "), which is reachable"
                 + (probe.isLoopback() ? "; only clients on this machine can use it." : ".");
     }
 }

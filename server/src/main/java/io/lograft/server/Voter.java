@@ -181,7 +181,7 @@ final class Voter implements QuorumBootstrap.Listener {
             if (counted.isEmpty()) {
                 lookWhetherCounted(identity, endedAtMs);
             } else if (counted.get()) {
-                fatal.fatal("Raft ended here, and the quorum still counts on this voter", null);
+                fatal.fatal("the Raft server stopped, but this node is still a voter of the quorum", null);
             }
         });
     }

@@ -15,7 +15,7 @@ final class OwnAddressTest {
         Address address;
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             address = new Address("127.0.0.1", port.getLocalPort());
-            assertSays(address, "which answers; only clients on this machine can use it");
+            assertSays(address, "which is reachable; only clients on this machine can use it");
         }
         assertSays(address, "connections are refused. If the same is true for clients");
         assertSays(new Address("no-such-host.invalid", 9092), "does not resolve");

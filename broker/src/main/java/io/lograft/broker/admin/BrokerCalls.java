@@ -69,7 +69,7 @@ public final class BrokerCalls {
             case UNKNOWN_BROKER -> cause.message();
             case UNSUPPORTED_VERSION -> "broker " + broker + " runs an older release, which cannot do this; upgrade it";
             default ->
-                "broker " + broker + " did not answer (" + cause.message() + "); start it, or check that this node"
+                "broker " + broker + " did not respond (" + cause.message() + "); start it, or check that this node"
                         + " reaches its node port";
         };
     }

@@ -81,7 +81,7 @@ public final class PlanCalls {
         if (waiting.incrementAndGet() > WAITING_MAX) {
             waiting.decrementAndGet();
             reply.reply(refusal.apply(Messages.error(
-                    ErrorCode.THROTTLED, "this node works out " + WAITING_MAX + " plans already; try again later")));
+                    ErrorCode.THROTTLED, "this node is already computing " + WAITING_MAX + " plans; try again later")));
             return;
         }
         barrier.pass(
@@ -159,7 +159,7 @@ public final class PlanCalls {
                 return Optional.of(Messages.error(
                         ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                         "topic '" + name + "' has " + copies
-                                + " copies of each partition, which do not fit on the brokers " + brokers
+                                + " replicas of each partition, which do not fit on the brokers " + brokers
                                 + "; name at least " + copies));
             }
         }

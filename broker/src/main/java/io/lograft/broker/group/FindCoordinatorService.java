@@ -59,7 +59,7 @@ final class FindCoordinatorService implements Handler<FindCoordinatorRequest, Fi
             if (home == null) {
                 refuse(
                         ErrorCode.NOT_READY,
-                        "this node has not heard yet that " + GroupCoordinator.TOPIC + " was created; retry");
+                        "this node's metadata does not include " + GroupCoordinator.TOPIC + " yet; retry");
                 return;
             }
             LeaderHint coordinator =
@@ -67,8 +67,9 @@ final class FindCoordinatorService implements Handler<FindCoordinatorRequest, Fi
             if (coordinator.clientAddress() == null) {
                 refuse(
                         ErrorCode.NO_LEADER,
-                        "partition " + home.partition() + " of " + GroupCoordinator.TOPIC + ", on which group '" + group
-                                + "' lives, has no leader at the moment; retry, and if that does not help start the"
+                        "partition " + home.partition() + " of " + GroupCoordinator.TOPIC + ", which stores group '"
+                                + group
+                                + "', has no leader at the moment; retry, and if that does not help start the"
                                 + " brokers that have its replicas");
                 return;
             }

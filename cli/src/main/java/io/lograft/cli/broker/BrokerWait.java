@@ -128,7 +128,7 @@ final class BrokerWait {
     private static String stuck(int id, BrokerHoldings holdings, Subject subject, long tookMs) {
         return "after " + Durations.seconds(tookMs) + " broker " + id + " still has " + subject.left(holdings) + " "
                 + subject.noun() + ": " + some(subject.reasons(holdings))
-                + ". The remaining moves continue; `lograft broker resume " + id + "` cancels them";
+                + ". The remaining reassignments continue; `lograft broker resume " + id + "` cancels them";
     }
 
     private static String some(List<String> reasons) {

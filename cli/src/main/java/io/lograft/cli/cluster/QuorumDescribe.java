@@ -74,7 +74,7 @@ public final class QuorumDescribe implements Callable<Integer> {
 
     private static void print(PrintStream out, QuorumDescription quorum) {
         out.println("controller node " + quorum.leader() + ", epoch " + quorum.term() + "; "
-                + quorum.voters().size() + " voters, of which " + majority(quorum) + " must answer and "
+                + quorum.voters().size() + " voters, of which " + majority(quorum) + " must respond and "
                 + answering(quorum) + " do; metadata committed up to " + quorum.commitIndex());
         Table table = new Table("VOTER", "NODE ADDRESS", "ROLE", "LAG", "SILENT");
         for (VoterDescription voter : quorum.voters()) {

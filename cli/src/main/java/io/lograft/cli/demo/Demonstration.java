@@ -151,7 +151,7 @@ public final class Demonstration {
         stage.tell("node " + victim.node().id() + " killed; next acknowledgement after " + Durations.millis(nextNs)
                 + " (longest pause of a partition: " + Durations.millis(pauseNs) + "); " + back.describe());
         if (tailed.records() != back.records() || !tailed.isClean()) {
-            stage.tell("the consumer that read along saw something else: " + tailed.describe());
+            stage.tell("the tailing consumer got a different result: " + tailed.describe());
         }
         LograftException failure = journal.firstFailure();
         if (failure != null) {

@@ -24,7 +24,7 @@ final class AddressCheck {
         if (probe.isLoopback() && fromAfar) {
             return Finding.fail(check, "clients are sent to " + address + ", which is their own machine", fix);
         }
-        return Finding.pass(check, "clients are sent to " + address + " " + probe.resolved() + ", which answers");
+        return Finding.pass(check, "clients are sent to " + address + " " + probe.resolved() + ", which is reachable");
     }
 
     /** A node that shall be asked first. */
@@ -32,7 +32,7 @@ final class AddressCheck {
         AddressProbe probe = AddressProbe.of(address, TIMEOUT_MS);
         String check = "address " + address;
         return probe.answers()
-                ? Finding.pass(check, "answers as " + probe.resolved())
+                ? Finding.pass(check, "reachable at " + probe.resolved())
                 : Finding.warn(check, probe.problem(), "is the node running? is the port open in the firewall?");
     }
 }

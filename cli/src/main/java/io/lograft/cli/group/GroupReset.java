@@ -122,7 +122,7 @@ public final class GroupReset implements Callable<Integer> {
             MoveReport.print(System.out, moves, output.json());
             terminal.say(dryRun.told(
                     "reset the offsets of group " + name + " on " + ReassignmentReport.partitions(moves.size()),
-                    "move group " + name + " in " + ReassignmentReport.partitions(moves.size())));
+                    "reset the offsets of group " + name + " on " + ReassignmentReport.partitions(moves.size())));
             MoveReport.sayClipped(terminal, moves);
         }
         return ExitCode.DONE;

@@ -46,7 +46,7 @@ final class KafkaConsoleConsumer implements KafkaDoors.Door {
                 .value("partition", "N", "Read this partition only, without a group.")
                 .value("offset", "OFFSET", "Start offset in the partition: a number, earliest or latest.")
                 .value("max-messages", "N", "Stop after this many records.")
-                .value("timeout-ms", "MS", "Stop when no record came for this long.")
+                .value("timeout-ms", "MS", "Stop if no record arrives for this long.")
                 .also("consumer.config", "command-config")
                 .value("command-property", "NAME=VALUE", "A consumer setting. May be repeated.")
                 .also("consumer-property", "command-property")

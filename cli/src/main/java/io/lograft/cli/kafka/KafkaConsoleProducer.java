@@ -45,7 +45,7 @@ final class KafkaConsoleProducer implements KafkaDoors.Door {
                         "Line reader property, such as parse.key=true or key.separator=:")
                 .also("property", "reader-property")
                 .value("reader-config", "FILE", "Read these properties from a file.")
-                .value("line-reader", "CLASS", "Only " + READER + " is there.")
+                .value("line-reader", "CLASS", "Only " + READER + " is supported.")
                 .optional("compression-codec", "CODEC", "gzip", "none, gzip, snappy, lz4 or zstd.")
                 .value("request-required-acks", "ACKS", "all, 1 or 0.")
                 .value("request-timeout-ms", "MS", "How long a leader may wait for its replicas.")

@@ -22,7 +22,7 @@ final class Readiness {
             String reason = page.text().isEmpty() ? "HTTP " + page.status() : page.text();
             return Optional.of(reason.strip().replace('\n', ' '));
         } catch (IOException notYet) {
-            return Optional.of(TlsErrors.explain(notYet).orElse("does not answer on " + node.httpAddress()));
+            return Optional.of(TlsErrors.explain(notYet).orElse("is not responding on " + node.httpAddress()));
         }
     }
 }

@@ -44,7 +44,7 @@ final class TopicTree {
                         String.valueOf(partition.partition()),
                         folder(
                                 "A partition.",
-                                named("state", leaf("Who leads it, and who has all of it.", () -> state(partition)))));
+                                named("state", leaf("Its leader and in-sync replicas.", () -> state(partition)))));
             }
         }
         return partitions;

@@ -172,7 +172,7 @@ public final class AdminCalls {
         private boolean doubted;
         private int failures;
         private int rejections;
-        private String lastFailure = "no answer yet";
+        private String lastFailure = "no response yet";
 
         private Attempts(
                 Route<P> route,

@@ -108,7 +108,7 @@ public final class OffsetLookup {
         private int callsOut;
         private int failures;
         private boolean reported;
-        private String lastFailure = "no answer yet";
+        private String lastFailure = "no response yet";
 
         private Search(Map<TopicIdPartition, OffsetSpec> wanted, long timeoutMs, boolean untilRefused) {
             this.open = new LinkedHashMap<>(wanted);

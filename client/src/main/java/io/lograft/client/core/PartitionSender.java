@@ -423,10 +423,10 @@ final class PartitionSender {
                 unknown ? ErrorCode.UNKNOWN_OUTCOME : ErrorCode.TIMED_OUT,
                 batch.recordCount() + " records for " + queue.partition() + " were not acknowledged within "
                         + "delivery.timeout.ms=" + settings.deliveryTimeoutMs() + " (last seen: "
-                        + (lastRefusal.isEmpty() ? "no answer" : lastRefusal) + "); "
+                        + (lastRefusal.isEmpty() ? "no response" : lastRefusal) + "); "
                         + (unknown
                                 ? "whether they are in the log is unknown; read the partition before sending them again"
-                                : "they are not in the log; send them again once the cluster is well"));
+                                : "they are not in the log; send them again once the cluster is healthy"));
     }
 
     private LograftException neverSent(ProducerBatch batch) {
@@ -435,7 +435,7 @@ final class PartitionSender {
                 batch.recordCount() + " records for " + queue.partition() + " could not be sent within "
                         + "delivery.timeout.ms=" + settings.deliveryTimeoutMs() + " (last seen: "
                         + (lastRefusal.isEmpty() ? "no leader could be reached" : lastRefusal)
-                        + "); they are not in the log; send them again once the cluster is well");
+                        + "); they are not in the log; send them again once the cluster is healthy");
     }
 
     private LograftException unknownAtEnd(ProducerBatch batch) {
@@ -452,6 +452,6 @@ final class PartitionSender {
                 ErrorCode.UNKNOWN_OUTCOME,
                 batch.recordCount() + " records for " + queue.partition() + " were sent after records that failed"
                         + " (last seen: " + lastRefusal + "); whether they are in the log is unknown, and to send them"
-                        + " again could double them; read the partition first");
+                        + " again could duplicate them; read the partition first");
     }
 }

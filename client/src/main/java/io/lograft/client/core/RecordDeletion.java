@@ -57,7 +57,7 @@ public final class RecordDeletion {
         private final CompletableFuture<Long> result = new CompletableFuture<>();
         private TopicIdPartition id;
         private int failures;
-        private String lastFailure = "no answer yet";
+        private String lastFailure = "no response yet";
 
         private Attempt(TopicPartition partition, long beforeOffset, long timeoutMs) {
             this.partition = partition;
@@ -124,7 +124,7 @@ public final class RecordDeletion {
                     if (reply.getResultsCount() == 1) {
                         take(reply.getResults(0));
                     } else {
-                        lastFailure = leader + " answered with " + reply.getResultsCount() + " results";
+                        lastFailure = leader + " returned " + reply.getResultsCount() + " results";
                         again();
                     }
                 }
@@ -171,7 +171,7 @@ public final class RecordDeletion {
                 result.completeExceptionally(new LograftException(
                         ErrorCode.TIMED_OUT,
                         "deleting records of " + partition + " was not confirmed within " + timeoutMs
-                                + " ms (last seen: " + lastFailure + "); try again, it does no harm"));
+                                + " ms (last seen: " + lastFailure + "); it is safe to retry"));
             }
         }
     }

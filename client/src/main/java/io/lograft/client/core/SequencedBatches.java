@@ -292,7 +292,7 @@ public final class SequencedBatches implements MetadataListener {
 
     private static LograftException late(Sending sending) {
         boolean unknown = sending.uncertain || sending.at != null;
-        String seen = sending.lastSeen.isEmpty() ? "no answer yet" : sending.lastSeen;
+        String seen = sending.lastSeen.isEmpty() ? "no response yet" : sending.lastSeen;
         return new LograftException(
                 unknown ? ErrorCode.UNKNOWN_OUTCOME : ErrorCode.TIMED_OUT,
                 "the records for " + sending.name + " were not acknowledged within " + sending.timeoutMs

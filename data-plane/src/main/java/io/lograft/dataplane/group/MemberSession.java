@@ -125,7 +125,7 @@ final class MemberSession {
             return "it did not release partitions within its rebalance timeout of " + rebalanceTimeoutMs
                     + " ms; release them sooner, or raise the timeout";
         }
-        return "nothing was heard of it for " + (nowMs - heardMs) + " ms, its limit is " + silenceMaxMs + " ms";
+        return "no heartbeat was received for " + (nowMs - heardMs) + " ms, its limit is " + silenceMaxMs + " ms";
     }
 
     /** When {@link Deadlines} looks at it next. */

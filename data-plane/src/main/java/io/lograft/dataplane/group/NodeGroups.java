@@ -151,8 +151,10 @@ public final class NodeGroups implements GroupCoordinator, ShardHost<GroupsImage
             } else {
                 elsewhere.accept(
                         ErrorCode.NOT_COORDINATOR,
-                        "this node does not coordinate group '" + group + "'; ask "
-                                + (leader.leader() < 0 ? "any node who does" : "node " + leader.leader()),
+                        "this node does not coordinate group '" + group + "'; "
+                                + (leader.leader() < 0
+                                        ? "look up the coordinator again"
+                                        : "ask node " + leader.leader()),
                         leader);
             }
         });

@@ -31,7 +31,7 @@ final class NodeCheck {
         findings.add(new Finding(
                 Severity.CRITICAL,
                 "no-controller",
-                "no controller answers: nothing can be created or changed, and no failed leader is replaced. A majority of the"
+                "no controller is responding: nothing can be created or changed, and no failed leader is replaced. A majority of the"
                         + " voters (nodes " + list(cluster.voters()) + ") must run and reach each other",
                 restart(cluster.voters())));
     }

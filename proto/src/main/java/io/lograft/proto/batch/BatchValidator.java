@@ -34,7 +34,9 @@ public final class BatchValidator {
             return producer;
         }
         BatchCheck crc = checkCrc(batch);
-        return crc.good() ? crc : BatchCheck.corrupt(crc.message() + "; they changed on the way, send them again");
+        return crc.good()
+                ? crc
+                : BatchCheck.corrupt(crc.message() + "; the batch was corrupted in transit, send it again");
     }
 
     /**

@@ -56,7 +56,7 @@ public final class RecordBatch {
             throw new LograftException(
                     ErrorCode.INVALID_BATCH,
                     "no whole record batch at byte " + position + ": its length field says " + sizeAt(buffer, position)
-                            + " bytes, " + (buffer.limit() - position) + " are there; send whole batches");
+                            + " bytes, " + (buffer.limit() - position) + " are available; send whole batches");
         }
         if (buffer.order() != ByteOrder.BIG_ENDIAN) {
             throw new IllegalArgumentException("record batches are big-endian, the buffer is not");

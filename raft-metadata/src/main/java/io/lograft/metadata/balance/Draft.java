@@ -122,8 +122,9 @@ final class Draft {
         if (!disks.knows(broker)) {
             return "broker " + broker + " gets no replica until it reports the free space of its disks";
         }
-        return "broker " + broker + " has no room for " + partition + " with " + ByteCount.text(partition.bytes())
-                + ": the disk where it would go takes "
+        return "broker " + broker + " has too little free space for " + partition + " with "
+                + ByteCount.text(partition.bytes())
+                + ": the target disk can take "
                 + ByteCount.text(disks.roomOf(broker)) + " more before it comes near disk.reserve.bytes";
     }
 

@@ -76,7 +76,7 @@ public final class Evacuation {
                 } else if (now.hasLeader() && leavesOne(now.reassignment())) {
                     underWay += isCopied(now.reassignment()) ? 1 : 0;
                 } else if (now.replicas().stream().anyMatch(leaving::contains)) {
-                    blocked.add(partition + " has no leader that it could be copied from");
+                    blocked.add(partition + " has no leader to replicate from");
                 }
             }
         }
@@ -116,7 +116,7 @@ public final class Evacuation {
         for (int replica : homeless) {
             int place = draft.place(partition, target, replica);
             if (place < 0) {
-                blocked.add(partition + " stays on broker " + replica + ": it has " + target.size() + " copies, and "
+                blocked.add(partition + " stays on broker " + replica + ": it has " + target.size() + " replicas, and "
                         + why(partition, target));
                 return false;
             }
@@ -131,6 +131,6 @@ public final class Evacuation {
                 .filter(broker -> !target.contains(broker))
                 .findFirst()
                 .map(broker -> draft.lackingRoom(partition, broker))
-                .orElse("of the brokers that take partitions, " + draft.receivers() + ", each has one already");
+                .orElse("each of the eligible brokers " + draft.receivers() + " already has one");
     }
 }

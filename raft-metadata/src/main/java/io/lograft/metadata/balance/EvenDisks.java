@@ -109,7 +109,7 @@ final class EvenDisks {
             DraftPartition back = partner(partition, small, from, to, difference);
             if (back != null) {
                 draft.move(partition, from, to, reason);
-                draft.move(back, to, from, "comes for " + partition + ", which is larger");
+                draft.move(back, to, from, "swapped with " + partition + ", which is larger");
                 copiesLeft -= 2;
                 return true;
             }

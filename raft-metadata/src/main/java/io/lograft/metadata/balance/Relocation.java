@@ -46,15 +46,15 @@ public final class Relocation {
             if (!draft.receivers().contains(replica)) {
                 int place = draft.place(partition, target, replica);
                 if (place < 0) {
-                    blocked.add(partition + " keeps its copy on broker " + replica + ": none of the brokers "
-                            + draft.receivers() + " has room for it");
+                    blocked.add(partition + " keeps its replica on broker " + replica + ": none of the brokers "
+                            + draft.receivers() + " has enough free space for it");
                 } else {
                     target.set(target.indexOf(replica), place);
                 }
             }
         }
         if (!target.equals(partition.target())) {
-            draft.change(partition, target, "goes to the brokers that were asked for");
+            draft.change(partition, target, "reassigned to the requested brokers");
         }
     }
 }

@@ -59,7 +59,8 @@ public final class HeapLimits {
                 return Outcome.of(
                         ErrorCode.INVALID_CONFIG,
                         String.join(" and ", POOLS) + " would take " + wanted
-                                + " bytes together, and the heap of broker " + broker.id() + " has room for " + allowed
+                                + " bytes together, and the heap of broker " + broker.id() + " allows at most "
+                                + allowed
                                 + "; use less, or restart it with a larger heap or with the value in its option file");
             }
         }

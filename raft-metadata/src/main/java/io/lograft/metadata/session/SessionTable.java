@@ -172,7 +172,7 @@ final class SessionTable {
             }
             long silentMs = nowMs - session.contact.atMs();
             if (silentMs > timeoutMs) {
-                actions.add(fence(brokerId, session, "nothing was heard of it for " + silentMs + " ms"));
+                actions.add(fence(brokerId, session, "no heartbeat was received for " + silentMs + " ms"));
             } else if (!session.linked && nowMs >= session.nextProbeMs) {
                 session.nextProbeMs = Long.MAX_VALUE;
                 actions.add(new Probe(brokerId, session.incarnation));

@@ -104,7 +104,7 @@ class DiskPlanTest {
         assertTrue(
                 plan.changes().get(0).reason().contains("broker 1 stores 20.0 GiB, broker 2 2.0 GiB"),
                 plan.changes()::toString);
-        assertTrue(plan.changes().get(1).reason().contains("comes for t-0"), plan.changes()::toString);
+        assertTrue(plan.changes().get(1).reason().contains("swapped with t-0"), plan.changes()::toString);
         assertEquals(10 * GIB, plan.changes().get(0).bytes());
         assertEquals(
                 new BrokerLoad.DiskLoad(20 * GIB, 11 * GIB, 100 * GIB),
@@ -146,12 +146,13 @@ class DiskPlanTest {
         assertEquals(List.of(), plan.changes());
         assertEquals(1, plan.blocked().size());
         assertTrue(
-                plan.blocked().get(0).startsWith("broker 3 has no room for t-")
-                        && plan.blocked().get(0).contains("takes 512.0 MiB more"),
+                plan.blocked().get(0).startsWith("broker 3 has too little free space for t-")
+                        && plan.blocked().get(0).contains("can take 512.0 MiB more"),
                 plan.blocked()::toString);
         Plan emptied = Evacuation.of(cluster.image(), told, Set.of(1, 2), Set.of(), 10);
         assertEquals(List.of(), emptied.changes());
-        assertTrue(emptied.blocked().get(0).contains("broker 3 has no room"), emptied.blocked()::toString);
+        assertTrue(
+                emptied.blocked().get(0).contains("broker 3 has too little free space"), emptied.blocked()::toString);
     }
 
     @Test
@@ -210,7 +211,7 @@ class DiskPlanTest {
         told.put(2, new DiskUse(disks(100 * GIB, GIB), others));
         Plan refused = Balancing.of(cluster.image(), told, 100);
         assertEquals(List.of(), refused.changes());
-        assertTrue(refused.blocked().get(0).contains("takes 1.0 GiB more"), refused.blocked()::toString);
+        assertTrue(refused.blocked().get(0).contains("can take 1.0 GiB more"), refused.blocked()::toString);
         // The first copy makes the two equal, the second goes to the first of them.
         told.put(2, new DiskUse(disks(100 * GIB, 5 * GIB), others));
         assertEquals(2, Balancing.of(cluster.image(), told, 100).changes().size());
@@ -231,7 +232,8 @@ class DiskPlanTest {
         told.put(2, DiskUse.SILENT);
         Plan plan = Balancing.of(cluster.image(), told, 100);
         assertEquals(List.of(), plan.changes());
-        assertTrue(plan.blocked().get(0).contains("broker 2 gets no replica until it reports"), plan.blocked()::toString);
+        assertTrue(
+                plan.blocked().get(0).contains("broker 2 gets no replica until it reports"), plan.blocked()::toString);
         told.remove(2);
         assertEquals(2, Balancing.of(cluster.image(), told, 100).changes().size());
     }

@@ -183,9 +183,8 @@ class PlanTest {
         Plan plan = Evacuation.of(cluster.image(), Map.of(), Set.of(3), Set.of(), 5);
         assertEquals(List.of(), plan.changes());
         assertEquals(
-                List.of(
-                        "t-0 stays on broker 3: it has 3 copies, and of the brokers that take partitions, [1, 2], each has"
-                                + " one already"),
+                List.of("t-0 stays on broker 3: it has 3 replicas, and each of the eligible brokers [1, 2]"
+                        + " already has one"),
                 plan.blocked());
     }
 

@@ -209,7 +209,7 @@ class TopicDefaultsTest {
                 .contains("broker 2 allows; use less, or start it with LOGRAFT_HEAP_OPTS=-Xmx513m or more"));
         assertTrue(setForCluster("message.max.bytes", "17MiB").contains("broker 2"));
         assertEquals("", setForCluster("in.flight.bytes.max", "80MiB"));
-        assertTrue(setForCluster("in.flight.bytes.max", "81MiB").contains("broker 2 has room for"));
+        assertTrue(setForCluster("in.flight.bytes.max", "81MiB").contains("broker 2 allows at most"));
     }
 
     @Test

@@ -78,7 +78,7 @@ record ConnectProxy(ServiceProxy services, Service worker, String authorization)
             if (!Set.of(200, 403, 404).contains(answer.status())) {
                 throw new LograftException(
                         ErrorCode.UNREACHABLE,
-                        "the worker answered " + path + " with status " + answer.status()
+                        "the worker responded to " + path + " with status " + answer.status()
                                 + ", so secrets cannot be masked; retry");
             }
             return parse(answer.body());

@@ -55,7 +55,8 @@ class FullBrokerTest {
                 assertTrue(stored.directories().get(0).totalBytes() > 0, stored::toString);
                 BalancePlan plan = admin.planBalance(List.of()).join();
                 assertEquals(List.of(), plan.partitions());
-                assertTrue(plan.blocked().get(0).startsWith("broker 2 has no room for t-"), plan::toString);
+                assertTrue(
+                        plan.blocked().get(0).startsWith("broker 2 has too little free space for t-"), plan::toString);
                 assertEquals(0, plan.brokers().get(1).roomBytes().orElseThrow());
                 refused(ErrorCode.INVALID_REPLICA_ASSIGNMENT, admin.planReassignment(List.of("t"), List.of(2)));
 

@@ -323,7 +323,7 @@ public final class ConnectClient {
         } catch (IOException failure) {
             throw new CommandFailure(
                     ExitCode.CANNOT_CONNECT,
-                    "no Connect worker answers at " + this + ": "
+                    "no Connect worker is responding at " + this + ": "
                             + SecretMask.maskEmbedded(ServiceConnections.tlsProblem(url, failure)
                                     .orElse(failure.getMessage()
                                             + "; start one with `lograft up --with connect`, or give --url")));

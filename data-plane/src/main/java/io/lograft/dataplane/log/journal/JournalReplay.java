@@ -31,7 +31,7 @@ public final class JournalReplay {
                 try {
                     files.add(disk.openForRead(directory.resolve(name)));
                 } catch (NoSuchFileException gone) {
-                    damage = directory.resolve(name) + " is gone";
+                    damage = directory.resolve(name) + " is missing";
                 }
             }
             JournalContents contents = new JournalContents(files, start);

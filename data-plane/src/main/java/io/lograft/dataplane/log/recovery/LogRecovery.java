@@ -94,7 +94,7 @@ public final class LogRecovery {
 
     public RecoveredLog run() throws IOException {
         if (!files.hasDirectory()) {
-            return startOver("its directory " + files.directory() + " is gone");
+            return startOver("its directory " + files.directory() + " is missing");
         }
         // One look at the directory, where nothing is unusual: a node may have tens of thousands of them.
         List<String> names = files.names();
@@ -118,7 +118,7 @@ public final class LogRecovery {
             return startOver("its directory " + files.directory() + " holds no segment");
         }
         if (bases.get(0) > startOffset) {
-            health = lossy("the segment with offset " + startOffset + " is gone from " + files.directory());
+            health = lossy("the segment with offset " + startOffset + " is missing from " + files.directory());
             startOffset = bases.get(0);
         }
         recoverSegments(bases);

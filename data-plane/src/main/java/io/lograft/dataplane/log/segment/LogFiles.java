@@ -234,7 +234,7 @@ public final class LogFiles {
         } catch (NoSpaceException full) {
             return;
         } catch (NoSuchFileException gone) {
-            throw new CorruptFileException(log(baseOffset), 0, "the file is gone");
+            throw new CorruptFileException(log(baseOffset), 0, "the file is missing");
         }
     }
 

@@ -100,7 +100,7 @@ final class DiskRecovery {
     /** The state that is written next has no journal, so the segments must be complete before. Returns damage, or null. */
     private String replayJournal(StoreState last, Map<TopicIdPartition, String> present) throws IOException {
         String stateLost = last == null && disk.exists(directory.resolve(JournalFormat.FILES.get(0)))
-                ? directory.resolve(StoreState.FILE) + " is gone; it might have said that the disk failed"
+                ? directory.resolve(StoreState.FILE) + " is missing; it may have recorded a disk failure"
                 : null;
         JournalStart start = last == null ? StoreState.readJournalCopy(disk, directory) : last.journal();
         if (start == null) {
@@ -125,7 +125,7 @@ final class DiskRecovery {
         try {
             return StoreState.read(disk, directory);
         } catch (CorruptFileException damaged) {
-            stateDamage = damaged.getMessage() + "; it might have said that the disk failed";
+            stateDamage = damaged.getMessage() + "; it may have recorded a disk failure";
             return null;
         }
     }

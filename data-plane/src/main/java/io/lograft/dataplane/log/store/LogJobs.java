@@ -147,7 +147,7 @@ final class LogJobs {
             try {
                 newest = files.openSegment(base, index);
             } catch (NoSuchFileException gone) {
-                throw new CorruptFileException(files.log(base), 0, "the file is gone");
+                throw new CorruptFileException(files.log(base), 0, "the file is missing");
             }
             if (bytes == SegmentHeader.BYTES) {
                 // A process that was killed may have made the file and not synced its name.

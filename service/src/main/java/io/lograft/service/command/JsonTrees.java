@@ -22,8 +22,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import org.jspecify.annotations.NullMarked;
 
 /** Reads the services' JSON, and prints it for users' programs with each number as the service wrote it. Thread-safe. */
+@NullMarked
 public final class JsonTrees {
     private static final JsonFactory FACTORY = new JsonFactoryBuilder()
             // A row's strings and map keys may be as long as a record.

@@ -94,7 +94,7 @@ public final class EvictedFiles {
                 file.force();
                 disk.syncDirectory(directory);
             } catch (NoSuchFileException expired) {
-                continue;
+                // Nothing of it needs to be durable.
             } catch (IOException failed) {
                 unsynced.add(hourEndMs);
                 throw failed;

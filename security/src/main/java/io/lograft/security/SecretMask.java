@@ -14,10 +14,13 @@ public final class SecretMask {
 
     private static final String REMOVED = "(removed)";
     private static final String WORDS =
-            "password|passwd|passphrase|pwd|secret|token|credential|jaas|authorization|private|user[._]info"
+            "password|passwd|passphrase|pwd|secret|token|credential|jaas|authorization|user[._]info"
                     + "|(?:api|access|account|private|keystore|license|server|ssl|stored|tls)[._-]?key";
-    private static final String KEY_WORDS = WORDS + "|keyfile|[._]pass(?![\\w.-])";
+    private static final String KEY_WORDS = WORDS + "|keyfile|(?:[._]pass|private)(?![\\w.-])";
     private static final Pattern SECRET_KEY = Pattern.compile("(?i)" + KEY_WORDS);
+
+    /** Files for other people lose more. A connector's settings must stay usable, and a query may well name a column so. */
+    private static final String FILE_WORDS = WORDS + "|private";
 
     // The second group of each pattern is the secret. Repeated groups are possessive, so that a long value needs no
     // stack.
@@ -25,7 +28,7 @@ public final class SecretMask {
 
     /** An unquoted value takes in a secret that follows without a space, whose name the search would otherwise skip. */
     private static final String NEXT_SECRET =
-            "(?:" + WORDS + ")s?[\"']?\\s*+[=:]\\s*+(?:" + QUOTED + "|'[^'\\n]*+'|\\{[^{}\\n]*+})?+";
+            "(?:" + FILE_WORDS + ")s?[\"']?\\s*+[=:]\\s*+(?:" + QUOTED + "|'[^'\\n]*+'|\\{[^{}\\n]*+})?+";
 
     private static final String CONTINUED_LINE = "((?:.*\\\\\\r?\\n)*+.*)";
     private static final Pattern PRIVATE_KEY =
@@ -39,7 +42,7 @@ public final class SecretMask {
             ORACLE_URL,
             HEADER,
             Pattern.compile("(?i)((?:" + WORDS + ")s?(?:\\s*=|\"\\s*:)\\s*)(" + QUOTED
-                    + "|\"[^\"]*\"|'[^']*'|\\{[^}]*}|(?:" + NEXT_SECRET + "|[^\\s&;])++)"));
+                    + "(?!\\w)|\"[^\"]*\"|'[^']*'|\\{[^}]*}|(?:" + NEXT_SECRET + "|[^\\s&;])++)"));
 
     /** Also takes "token: word", which would garble a connector's errors. */
     private static final List<Pattern> IN_LOGS = List.of(
@@ -48,12 +51,12 @@ public final class SecretMask {
             ORACLE_URL,
             HEADER,
             Pattern.compile("(?id)(jaas[._]config\\s*+[=:][ \\t]*+)" + CONTINUED_LINE),
-            Pattern.compile("(?i)((?:" + WORDS + ")s?[\"']?\\s*+[=:]\\s*+)(" + QUOTED + "|'[^'\\n]*+'|\\{[^{}\\n]*+}(?:"
-                    + NEXT_SECRET + "|\\S)*+|(?:" + NEXT_SECRET + "|\\S)++)"));
+            Pattern.compile("(?i)((?:" + FILE_WORDS + ")s?[\"']?\\s*+[=:]\\s*+)(" + QUOTED
+                    + "|'[^'\\n]*+'|\\{[^{}\\n]*+}(?:" + NEXT_SECRET + "|\\S)*+|(?:" + NEXT_SECRET + "|\\S)++)"));
 
     /** Also takes any ".key", which in a connector's setting is mostly a record's key. */
     private static final Pattern PROPERTY = Pattern.compile("(?im)^([ \\t\\f#!]*+(?=[\\w.-]*?(?:" + KEY_WORDS
-            + "|[._]key))[\\w.-]++[ \\t]*[=: \\t])(?d)" + CONTINUED_LINE);
+            + "|private|[._]key))[\\w.-]++[ \\t]*[=: \\t])(?d)" + CONTINUED_LINE);
 
     private final Map<String, String> masked = new TreeMap<>();
     private final List<String> secrets = new ArrayList<>();

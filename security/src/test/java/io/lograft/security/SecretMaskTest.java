@@ -57,6 +57,10 @@ final class SecretMaskTest {
                 "Json",
                 "primary.key.mode",
                 "record_key",
+                "query",
+                "SELECT * FROM posts WHERE is_private = false",
+                "use.private.ip",
+                "true",
                 "url",
                 "jdbc:postgresql://db:5432/shop?user=a@b");
         assertEquals(config, new SecretMask(config, Set.of()).config());
@@ -68,6 +72,12 @@ final class SecretMaskTest {
         assertEquals(
                 Map.of("identity", "-----BEGIN PRIVATE KEY-----********"),
                 new SecretMask(Map.of("identity", pem), Set.of()).config());
+    }
+
+    @Test
+    void aValueThatEndsWithABackslashDoesNotShowTheNextSecret() {
+        assertEquals(
+                "password=******** token=********", SecretMask.maskEmbedded("password=\"abc\\\" token=\"hunter2\""));
     }
 
     @Test

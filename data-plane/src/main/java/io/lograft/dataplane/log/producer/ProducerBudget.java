@@ -110,8 +110,16 @@ public final class ProducerBudget {
      * partition, so it may exceed the bound by a quarter.
      */
     public boolean hasRoom(ProducerTable table, boolean follower) {
-        long used = entries.get();
-        return used < entriesMax + (follower ? entriesMax / 4 : 0) && !(failing && table.isOverfull());
+        return entries.get() < bound(follower) && !(failing && table.isOverfull());
+    }
+
+    private long bound(boolean follower) {
+        return entriesMax + (follower ? entriesMax / 4 : 0);
+    }
+
+    /** Whether leaders refuse new producers. */
+    public boolean isFull() {
+        return entries.get() >= entriesMax;
     }
 
     /** Called when this table may have grown. Evicts on a worker, ahead of the bound. */
@@ -156,7 +164,8 @@ public final class ProducerBudget {
                         .sorted()
                         .toArray();
                 long used = entries.get();
-                boolean makesRoom = used >= entriesMax && used - ranks.length < entriesMax;
+                long bound = bound(used >= bound(true));
+                boolean makesRoom = used >= bound && used - ranks.length < bound;
                 if (ranks.length == 0 || (ranks.length <= threshold() / 2 && !makesRoom)) {
                     break;
                 }

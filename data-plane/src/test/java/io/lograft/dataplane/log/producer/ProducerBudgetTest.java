@@ -1,6 +1,7 @@
 package io.lograft.dataplane.log.producer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.TopicId;
@@ -45,15 +46,27 @@ class ProducerBudgetTest {
         assertEquals(ENTRIES - 20, full.size());
         assertTrue(healthy.size() > 0);
         assertTrue(budget.hasRoom(healthy, false));
+        assertFalse(budget.isFull());
     }
 
     @Test
     void theHealthyDiskKeepsItsProducersIfEvictingThemAllWouldMakeNoRoom() {
         table("full", ENTRIES);
-        ProducerTable healthy = table("healthy", 30);
+        ProducerTable healthy = table("healthy", 15);
 
         budget.enforceNow();
 
-        assertEquals(30, healthy.size());
+        assertEquals(15, healthy.size());
+        assertTrue(budget.isFull());
+    }
+
+    @Test
+    void followersOnTheHealthyDiskKeepReplicating() {
+        table("full", ENTRIES);
+        ProducerTable healthy = table("healthy", ENTRIES / 4);
+
+        budget.enforceNow();
+
+        assertTrue(budget.hasRoom(healthy, true));
     }
 }

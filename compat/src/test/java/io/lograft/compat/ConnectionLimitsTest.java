@@ -75,6 +75,21 @@ class ConnectionLimitsTest {
     }
 
     @Test
+    void thePartitionLimitIsReportedOnceNoPartitionFits() {
+        try (LograftCluster cluster = LograftCluster.start()) {
+            cluster.admin()
+                    .alterConfig(ConfigTarget.cluster(), Map.of("partitions.per.broker.max", "3"), List.of())
+                    .join();
+            cluster.createTopic("two", 2);
+            assertEquals(List.of(), findings(cluster));
+
+            cluster.createTopic("one", 1);
+
+            assertEquals(List.of("broker 1 refuses new partitions at partitions.per.broker.max=3"), findings(cluster));
+        }
+    }
+
+    @Test
     void anAddressCanHaveItsOwnLimit() throws IOException {
         Map<String, String> options =
                 Map.of("max.connections.per.ip", "20", "max.connections.per.ip.overrides", "::1:5, 127.0.0.1:60");

@@ -247,7 +247,7 @@ final class Node {
         ReachedLimits limits = ClientLimits.watch(
                 clientPort,
                 parts.nodePort(),
-                dataPlane,
+                new ClientLimits.State(dataPlane, store, broker.view()::image),
                 () -> parts.security()
                         .map(security -> security.logins().throttled())
                         .orElse(0L),

@@ -4,6 +4,8 @@ import static io.lograft.server.limit.ReachedLimits.grows;
 
 import io.lograft.base.EventLoop;
 import io.lograft.dataplane.DataPlane;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.op.PartitionLimit;
 import io.lograft.server.grpc.ConnectionLimit;
 import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.limit.ReachedLimits.Limit;
@@ -14,9 +16,11 @@ import io.lograft.server.options.LimitOptions;
 import io.lograft.server.options.LiveOptions;
 import io.lograft.server.options.Option;
 import io.lograft.server.options.TransactionOptions;
+import io.lograft.server.store.NodeStore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The limits at which a node refuses clients, and how each is observed. */
@@ -29,13 +33,16 @@ public final class ClientLimits {
     private static final double TRANSACTION_STATE_FULL = 0.73;
     private static final String MORE_HEAP = "restart the node with a larger heap (LOGRAFT_HEAP_OPTS=-Xmx...)";
 
+    /** What the node stores. */
+    public record State(DataPlane data, NodeStore store, Supplier<ClusterImage> images) {}
+
     private ClientLimits() {}
 
     /** Starts to sample on the loop, and binds the metric. */
     public static ReachedLimits watch(
             GrpcServer port,
             GrpcServer nodePort,
-            DataPlane data,
+            State state,
             LongSupplier throttledLogins,
             NodeMetrics metrics,
             LiveOptions options,
@@ -44,7 +51,8 @@ public final class ClientLimits {
                 Stream.of(
                                 ofPort(port, options),
                                 Stream.of(ofNodePort(nodePort), ofLogins(throttledLogins)),
-                                ofCoordinators(data, metrics, options))
+                                ofCoordinators(state.data(), metrics, options),
+                                ofPartitions(state, options))
                         .flatMap(Function.identity())
                         .toList(),
                 loop.clock());
@@ -123,6 +131,22 @@ public final class ClientLimits {
                         () -> data.transactions().stateBytes()
                                 > TRANSACTION_STATE_FULL * options.get(TransactionOptions.STATE_BYTES_MAX),
                         "new transactional IDs"));
+    }
+
+    private static Stream<Limit> ofPartitions(State state, LiveOptions options) {
+        return Stream.of(
+                option(
+                        LimitOptions.PRODUCER_STATE_BYTES_MAX,
+                        options,
+                        state.store()::isProducerStateFull,
+                        "new producers"),
+                new Limit(
+                        PartitionLimit.SETTING,
+                        () -> PartitionLimit.isReached(state.images().get()),
+                        () -> "refuses new partitions at " + PartitionLimit.SETTING + "="
+                                + PartitionLimit.of(state.images().get()),
+                        "add brokers, delete topics, or run lograft config set --cluster " + PartitionLimit.SETTING
+                                + "=VALUE"));
     }
 
     private static Limit option(Option<?> option, LiveOptions options, BooleanSupplier reached, String refused) {

@@ -154,6 +154,11 @@ public final class NodeStore {
         return producers.usedBytes();
     }
 
+    /** Whether leaders refuse new producers until others have been evicted. */
+    public boolean isProducerStateFull() {
+        return producers.isFull();
+    }
+
     /** Producer entries evicted to stay within the bound, since the start. */
     public long producerEvictions() {
         return producers.evictions();

@@ -1,0 +1,28 @@
+package io.lograft.metadata.op;
+
+import io.lograft.metadata.image.BrokerImage;
+import io.lograft.metadata.image.ClusterImage;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** The cluster's limit on the average number of replicas per broker, for monitoring. Pure. */
+@NullMarked
+public final class PartitionLimit {
+    public static final String SETTING = ClusterConfigs.PARTITIONS_PER_BROKER;
+
+    private PartitionLimit() {}
+
+    /** -1 for unlimited. */
+    public static int of(ClusterImage image) {
+        return ClusterConfigs.partitionsPerBroker(image);
+    }
+
+    /** Whether one more partition with the default replication factor would be refused. */
+    public static boolean isReached(ClusterImage image) {
+        List<BrokerImage> brokers = Placement.candidates(image);
+        return !brokers.isEmpty()
+                && !NewPartitions.checkBrokers(
+                                image, "", ClusterConfigs.defaultReplicationFactor(image, brokers.size()))
+                        .equals(Outcome.DONE);
+    }
+}

@@ -82,7 +82,7 @@ public final class Logins {
 
     /** Whether the connection may do without SASL or a header. */
     public boolean admitsWithoutCredentials(Transport from) {
-        return from.certificate() != null || anonymousAllowed || !from.encrypted();
+        return from.certificate() != null || anonymousAllowed || from.anonymous() || !from.encrypted();
     }
 
     /** For a caller that sends no credentials: its certificate's user, or anonymous. Throws instead of failing a future. */

@@ -42,7 +42,7 @@ final class DescribeQuorumHandler implements KafkaHandler<DescribeQuorumRequestD
                             ? AdminError.ofCluster(cluster.getError())
                             : new AdminError(
                                     Errors.REQUEST_TIMED_OUT,
-                                    "no controller answered; check that a majority of the voters runs");
+                                    "no controller responded; check that a majority of the voters runs");
                     if (error.failed()) {
                         return new DescribeQuorumResponseData()
                                 .setErrorCode(error.code(request))

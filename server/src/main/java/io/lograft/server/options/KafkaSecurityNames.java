@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -373,8 +374,28 @@ final class KafkaSecurityNames {
         }
     }
 
-    /** Warns, as Kafka does, where {@code ssl.client.auth} does less than it seems to. */
     Stream<String> remarks() {
+        List<ListenerSettings> open = listeners.stream()
+                .filter(listener -> listener.logins().anonymous())
+                .toList();
+        boolean unexpectedAcls = !written.containsKey("tls.certificate")
+                && hasTls()
+                && Stream.of("authorizer.class.name", "acl.enable", "tls.mode")
+                        .allMatch(key -> text(key).isEmpty());
+        return Stream.of(
+                        clientAuthRemarks(),
+                        open.stream()
+                                .map(
+                                        listener -> "As in Kafka, the SSL listener " + listener
+                                                + " admits clients without a login, as User:ANONYMOUS; allow.anonymous=false refuses them."),
+                        Stream.of(
+                                        "ACLs are enforced, although no authorizer.class.name is set; acl.enable=false allows everything, as Kafka then does.")
+                                .filter(remark -> unexpectedAcls))
+                .flatMap(Function.identity());
+    }
+
+    /** Warns, as Kafka does, where {@code ssl.client.auth} does less than it seems to. */
+    private Stream<String> clientAuthRemarks() {
         return listeners.stream()
                 .filter(listener -> listener.isSasl()
                         && listener.origin(CLIENT_AUTH).equals(Optional.of(CLIENT_AUTH))

@@ -74,9 +74,7 @@ record ListenerSettings(String name, String protocol, String port, Map<String, O
 
     PortLogins logins() {
         // Kafka's settings bring Kafka's default, because their CA may issue certificates to anyone.
-        boolean asInKafka = isSet(CLIENT_AUTH)
-                || (written.keySet().stream().anyMatch(key -> key.endsWith(KEY_STORE) && isSet(key))
-                        && !isSet("tls.certificate"));
+        boolean asInKafka = isSet(CLIENT_AUTH) || hasKafkasKeyStore();
         ClientAuth clientAuth = switch (clientAuth()) {
             case "required" -> ClientAuth.REQUIRED;
             case "requested" -> ClientAuth.REQUESTED;
@@ -84,8 +82,20 @@ record ListenerSettings(String name, String protocol, String port, Map<String, O
             default -> ClientAuth.NONE;
         };
         Set<String> mechanisms = mechanisms(text(MECHANISMS));
-        return PortLogins.ofListener(
+        PortLogins logins = PortLogins.ofListener(
                 clientAuth, !isSasl() || clientAuth().isEmpty(), mechanisms.isEmpty() ? Logins.MECHANISMS : mechanisms);
+        // Kafka's SSL listeners only encrypt, unless they require a certificate.
+        return protocol.equals("SSL")
+                        && hasKafkasKeyStore()
+                        && clientAuth != ClientAuth.REQUIRED
+                        && !isSet("allow.anonymous")
+                ? logins.withAnonymous()
+                : logins;
+    }
+
+    private boolean hasKafkasKeyStore() {
+        return written.keySet().stream().anyMatch(key -> key.endsWith(KEY_STORE) && isSet(key))
+                && !isSet("tls.certificate");
     }
 
     static Set<String> mechanisms(String list) {

@@ -13,13 +13,15 @@ import org.jspecify.annotations.NullMarked;
  * @param certificateLogsIn false if a certificate only opens the connection, as on Kafka's SASL_SSL listeners
  * @param mechanisms the enabled SASL mechanisms, which also govern the {@code authorization} header
  * @param mechanismsWithoutCertificate those for a client that has presented no certificate
+ * @param anonymous whether a TLS client needs no login, also without {@code allow.anonymous}
  */
 @NullMarked
 public record PortLogins(
         ClientAuth clientAuth,
         boolean certificateLogsIn,
         Set<String> mechanisms,
-        Set<String> mechanismsWithoutCertificate) {
+        Set<String> mechanismsWithoutCertificate,
+        boolean anonymous) {
     /** The node port. */
     public static final PortLogins NODES = ofListener(ClientAuth.REQUIRED, true, Logins.MECHANISMS);
 
@@ -35,7 +37,12 @@ public record PortLogins(
                 clientAuth,
                 certificateLogsIn && clientAuth != ClientAuth.NONE,
                 mechanisms,
-                clientAuth == ClientAuth.REQUIRED ? Set.of() : mechanisms);
+                clientAuth == ClientAuth.REQUIRED ? Set.of() : mechanisms,
+                false);
+    }
+
+    PortLogins withAnonymous() {
+        return new PortLogins(clientAuth, certificateLogsIn, mechanisms, mechanismsWithoutCertificate, true);
     }
 
     /** The HTTP port takes the logins that any listener takes. Its handshake needs no certificate, because health pages are public. */
@@ -46,7 +53,8 @@ public record PortLogins(
                         : ClientAuth.REQUESTED,
                 listeners.stream().anyMatch(PortLogins::certificateLogsIn),
                 union(listeners, PortLogins::mechanisms),
-                union(listeners, PortLogins::mechanismsWithoutCertificate));
+                union(listeners, PortLogins::mechanismsWithoutCertificate),
+                false);
     }
 
     private static Set<String> union(List<PortLogins> listeners, Function<PortLogins, Set<String>> part) {

@@ -197,7 +197,8 @@ public final class PortTls {
                 peer == null || !logins.certificateLogsIn()
                         ? null
                         : callers.names().of(peer),
-                peer == null ? logins.mechanismsWithoutCertificate() : logins.mechanisms());
+                peer == null ? logins.mechanismsWithoutCertificate() : logins.mechanisms(),
+                logins.anonymous());
     }
 
     /** Why the port does not serve this connection; null if it does. */

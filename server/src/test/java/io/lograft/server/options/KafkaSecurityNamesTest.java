@@ -204,11 +204,42 @@ final class KafkaSecurityNamesTest {
         String required = LISTENERS + "ssl.client.auth=required\nlistener.name.out.sasl.enabled.mechanisms=PLAIN\n";
 
         assertEquals(
-                new PortLogins(ClientAuth.REQUESTED, true, Logins.MECHANISMS, Set.of("PLAIN")),
+                new PortLogins(ClientAuth.REQUESTED, true, Logins.MECHANISMS, Set.of("PLAIN"), false),
                 SecurityOptions.logins(read(required), "http"));
         assertEquals(
-                new PortLogins(ClientAuth.REQUESTED, true, Logins.MECHANISMS, Set.of()),
+                new PortLogins(ClientAuth.REQUESTED, true, Logins.MECHANISMS, Set.of(), false),
                 SecurityOptions.logins(read(required + "listener.name.out.ssl.client.auth=required"), "http"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', true",
+        "ssl.client.auth=requested, true",
+        "ssl.client.auth=required, false",
+        "allow.anonymous=false, false"
+    })
+    void onlyAnSslListenerThatNeedsNoCertificateAdmitsAnonymousClients(String line, boolean admitted) throws Exception {
+        NodeOptions options = read(LISTENERS + line);
+
+        assertEquals(
+                List.of(admitted, false, false),
+                Stream.of("default", "OUT", "http")
+                        .map(port -> SecurityOptions.logins(options, port).anonymous())
+                        .toList());
+        assertEquals(admitted, options.notice().orElseThrow().contains("listener IN admits clients without a login"));
+    }
+
+    @Test
+    void lograftsOwnOptionsAdmitNoAnonymousClientOnAnSslListener() throws Exception {
+        NodeOptions options = read("tls.certificate=n.pem\ntls.ca=ca.pem\nlisteners=SSL://:9092\nssl.client.auth=none");
+
+        assertFalse(SecurityOptions.logins(options, "default").anonymous());
+    }
+
+    @Test
+    void aFileWithoutAnAuthorizerIsToldThatAclsApply() throws Exception {
+        assertTrue(read(LISTENERS).notice().orElseThrow().contains("acl.enable=false"));
+        assertFalse(read(LISTENERS + "acl.enable=true").notice().orElseThrow().contains("acl.enable=false"));
     }
 
     @Test
@@ -217,7 +248,7 @@ final class KafkaSecurityNamesTest {
 
         for (String port : List.of("default", "http")) {
             assertEquals(
-                    new PortLogins(ClientAuth.REQUESTED, true, Logins.MECHANISMS, Logins.MECHANISMS),
+                    new PortLogins(ClientAuth.REQUESTED, true, Logins.MECHANISMS, Logins.MECHANISMS, false),
                     SecurityOptions.logins(options, port));
         }
     }

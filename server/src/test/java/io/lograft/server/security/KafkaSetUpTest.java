@@ -69,7 +69,7 @@ class KafkaSetUpTest {
     private static final String HOST = "127.0.0.1";
 
     private final CertificateAuthority ca = CertificateAuthority.create(DAY);
-    private final List<Integer> ports = FreePorts.of(7);
+    private final List<Integer> ports = FreePorts.of(8);
     private final CertificateAuthority publicCa = CertificateAuthority.create(DAY);
     private EmbeddedNode node;
     private Admin admin;
@@ -89,9 +89,12 @@ class KafkaSetUpTest {
         options.put("disk.reserve.bytes", "0");
         options.put(
                 "listeners",
-                "SSL://%1$s:%2$d,PROXIED://%1$s:%3$d,EXTERNAL://%1$s:%4$d,BOTH://%1$s:%5$d"
-                        .formatted(HOST, ports.get(0), ports.get(4), ports.get(5), ports.get(6)));
-        options.put("listener.security.protocol.map", "SSL:SSL,PROXIED:SASL_PLAINTEXT,EXTERNAL:SASL_SSL,BOTH:SASL_SSL");
+                "SSL://%1$s:%2$d,PROXIED://%1$s:%3$d,EXTERNAL://%1$s:%4$d,BOTH://%1$s:%5$d,OPEN://%1$s:%6$d"
+                        .formatted(HOST, ports.get(0), ports.get(4), ports.get(5), ports.get(6), ports.get(7)));
+        options.put(
+                "listener.security.protocol.map",
+                "SSL:SSL,PROXIED:SASL_PLAINTEXT,EXTERNAL:SASL_SSL,BOTH:SASL_SSL,OPEN:SSL");
+        options.put("listener.name.open.ssl.client.auth", "none");
         options.put("listener.name.both.ssl.client.auth", "required");
         options.put("listener.name.external.sasl.enabled.mechanisms", "SCRAM-SHA-256");
         Path external = publicCa.issueService("kafka", List.of(HOST), DAY).write(directory.resolve("external.pem"));
@@ -249,7 +252,9 @@ class KafkaSetUpTest {
         // SASL_SSL with its own ssl.client.auth=required.
         "6, true, SCRAM-SHA-256, true",
         "6, false, SCRAM-SHA-256, false",
-        "6, true, '', false"
+        "6, true, '', false",
+        // SSL with ssl.client.auth=none only encrypts.
+        "7, false, '', true"
     })
     void eachListenerTakesTheLoginsThatKafkaWould(int port, boolean certificate, String mechanism, boolean admitted) {
         Map<String, String> settings = new HashMap<>(Map.of(

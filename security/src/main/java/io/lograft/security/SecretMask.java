@@ -22,9 +22,13 @@ public final class SecretMask {
     /** Files for other people lose more. A connector's settings must stay usable, and a query may well name a column so. */
     private static final String FILE_WORDS = WORDS + "|private";
 
+    /** In some formats a backslash escapes nothing, and the quote behind it ends the value. Another quoted secret shows that. */
+    private static final String LAST_BACKSLASH =
+            "\\\\(?=\"[\\s,;&]++[\\w.-]{0,64}?(?:" + FILE_WORDS + ")s?\\s*+[=:]\\s*+\")";
+
     // The second group of each pattern is the secret. Repeated groups are possessive, so that a long value needs no
     // stack.
-    private static final String QUOTED = "\"(?:\\\\.|[^\"\\\\\\n])*+\"";
+    private static final String QUOTED = "\"(?:" + LAST_BACKSLASH + "|\\\\.|[^\"\\\\\\n])*+\"";
 
     /** An unquoted value takes in a secret that follows without a space, whose name the search would otherwise skip. */
     private static final String NEXT_SECRET =
@@ -42,7 +46,7 @@ public final class SecretMask {
             ORACLE_URL,
             HEADER,
             Pattern.compile("(?i)((?:" + WORDS + ")s?(?:\\s*=|\"\\s*:)\\s*)(" + QUOTED
-                    + "(?!\\w)|\"[^\"]*\"|'[^']*'|\\{[^}]*}|(?:" + NEXT_SECRET + "|[^\\s&;])++)"));
+                    + "|\"[^\"]*\"|'[^']*'|\\{[^}]*}|(?:" + NEXT_SECRET + "|[^\\s&;])++)"));
 
     /** Also takes "token: word", which would garble a connector's errors. */
     private static final List<Pattern> IN_LOGS = List.of(

@@ -19,9 +19,12 @@ final class SecretMaskTest {
                 "{\"credentials\":{\"a\":1},\"password\": \"hunter2\"}",
                 "token={a},password=\"two hunter2\"",
                 "token=a,pwd={two hunter2}",
-                "token=a,pwd={two;hunter2}"
+                "token=a,pwd={two;hunter2}",
+                "password=\"abc\\\" token=\"hunter2\"",
+                "password=\"abc\\\";db.token=\"!hunter2\"",
+                "password=\"a\\\"hunter2\"."
             })
-    void anUnquotedValueDoesNotHideTheNameOfTheNextSecret(String text) {
+    void aValueDoesNotHideTheNameOfTheNextSecret(String text) {
         assertFalse(SecretMask.redactLog(text).contains("hunter2"), SecretMask.redactLog(text));
         assertFalse(SecretMask.maskEmbedded(text).contains("hunter2"), SecretMask.maskEmbedded(text));
     }
@@ -72,12 +75,6 @@ final class SecretMaskTest {
         assertEquals(
                 Map.of("identity", "-----BEGIN PRIVATE KEY-----********"),
                 new SecretMask(Map.of("identity", pem), Set.of()).config());
-    }
-
-    @Test
-    void aValueThatEndsWithABackslashDoesNotShowTheNextSecret() {
-        assertEquals(
-                "password=******** token=********", SecretMask.maskEmbedded("password=\"abc\\\" token=\"hunter2\""));
     }
 
     @Test

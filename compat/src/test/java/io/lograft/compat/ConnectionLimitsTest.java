@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -75,15 +76,15 @@ class ConnectionLimitsTest {
     }
 
     @Test
-    void thePartitionLimitIsReportedOnceNoPartitionFits() {
+    void thePartitionLimitIsReportedOnceItRefusesATopic() {
         try (LograftCluster cluster = LograftCluster.start()) {
             cluster.admin()
                     .alterConfig(ConfigTarget.cluster(), Map.of("partitions.per.broker.max", "3"), List.of())
                     .join();
-            cluster.createTopic("two", 2);
+            cluster.createTopic("three", 3);
             assertEquals(List.of(), findings(cluster));
 
-            cluster.createTopic("one", 1);
+            assertThrows(CompletionException.class, () -> cluster.createTopic("one", 1));
 
             assertEquals(List.of("broker 1 refuses new partitions at partitions.per.broker.max=3"), findings(cluster));
         }

@@ -52,7 +52,7 @@ public final class ClientLimits {
                                 ofPort(port, options),
                                 Stream.of(ofNodePort(nodePort), ofLogins(throttledLogins)),
                                 ofCoordinators(state.data(), metrics, options),
-                                ofPartitions(state, options))
+                                ofPartitions(state, metrics, options))
                         .flatMap(Function.identity())
                         .toList(),
                 loop.clock());
@@ -133,16 +133,18 @@ public final class ClientLimits {
                         "new transactional IDs"));
     }
 
-    private static Stream<Limit> ofPartitions(State state, LiveOptions options) {
+    private static Stream<Limit> ofPartitions(State state, NodeMetrics metrics, LiveOptions options) {
+        BooleanSupplier refused = grows(metrics.requests()::refusedPartitions);
         return Stream.of(
                 option(
                         LimitOptions.PRODUCER_STATE_BYTES_MAX,
                         options,
-                        state.store()::isProducerStateFull,
+                        grows(state.store()::producerRefusals),
                         "new producers"),
                 new Limit(
                         PartitionLimit.SETTING,
-                        () -> PartitionLimit.isReached(state.images().get()),
+                        () -> refused.getAsBoolean()
+                                && PartitionLimit.isReached(state.images().get()),
                         () -> "refuses new partitions at " + PartitionLimit.SETTING + "="
                                 + PartitionLimit.of(state.images().get()),
                         "add brokers, delete topics, or run lograft config set --cluster " + PartitionLimit.SETTING

@@ -28,6 +28,12 @@ public final class RequestMetrics implements RequestListener {
         return stats.count(RequestKind.JOIN_GROUP, ErrorCode.THROTTLED);
     }
 
+    /** The requests for topics or partitions that were refused for their number. */
+    public long refusedPartitions() {
+        return stats.count(RequestKind.CREATE_TOPIC, ErrorCode.INVALID_PARTITIONS)
+                + stats.count(RequestKind.ADD_PARTITIONS, ErrorCode.INVALID_PARTITIONS);
+    }
+
     @Override
     public void onAnswered(RequestKind kind, long latencyNs, ErrorCode error) {
         stats.record(kind, latencyNs, error);

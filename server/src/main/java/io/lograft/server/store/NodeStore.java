@@ -154,9 +154,9 @@ public final class NodeStore {
         return producers.usedBytes();
     }
 
-    /** Whether leaders refuse new producers until others have been evicted. */
-    public boolean isProducerStateFull() {
-        return producers.isFull();
+    /** Batches of new producers that had to wait for an eviction, since the start. */
+    public long producerRefusals() {
+        return producers.refusals();
     }
 
     /** Producer entries evicted to stay within the bound, since the start. */

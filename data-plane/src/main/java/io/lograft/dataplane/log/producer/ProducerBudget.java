@@ -38,6 +38,7 @@ public final class ProducerBudget {
     private final long expirationMs;
     private final AtomicLong entries = new AtomicLong();
     private final AtomicLong evictions = new AtomicLong();
+    private final AtomicLong refusals = new AtomicLong();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Map<Replica, Tracked> tables = new LinkedHashMap<>();
 
@@ -117,9 +118,13 @@ public final class ProducerBudget {
         return entriesMax + (follower ? entriesMax / 4 : 0);
     }
 
-    /** Whether leaders refuse new producers. */
-    public boolean isFull() {
-        return entries.get() >= entriesMax;
+    public void onRefused() {
+        refusals.incrementAndGet();
+    }
+
+    /** Batches of new producers that were refused for lack of room, since the start. */
+    public long refusals() {
+        return refusals.get();
     }
 
     /** Called when this table may have grown. Evicts on a worker, ahead of the bound. */

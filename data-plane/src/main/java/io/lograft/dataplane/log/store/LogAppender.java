@@ -95,6 +95,7 @@ final class LogAppender {
     }
 
     private AppendResult noRoom(ErrorCode code) {
+        loops.context().producers().onRefused();
         loops.context().limitProducers(state.producers, loops.nowMs());
         return AppendResult.refused(
                 code,

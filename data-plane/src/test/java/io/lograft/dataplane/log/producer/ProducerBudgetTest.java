@@ -46,7 +46,6 @@ class ProducerBudgetTest {
         assertEquals(ENTRIES - 20, full.size());
         assertTrue(healthy.size() > 0);
         assertTrue(budget.hasRoom(healthy, false));
-        assertFalse(budget.isFull());
     }
 
     @Test
@@ -57,7 +56,7 @@ class ProducerBudgetTest {
         budget.enforceNow();
 
         assertEquals(15, healthy.size());
-        assertTrue(budget.isFull());
+        assertFalse(budget.hasRoom(healthy, false));
     }
 
     @Test

@@ -128,6 +128,7 @@ class EvictedStateTest {
             assertAppended(send(producerId, 0));
         }
         assertEquals(ErrorCode.THROTTLED, sendOnce(9, 0).error());
+        assertEquals(1, fixture.producers.refusals());
         assertDuplicate(0, send(0, 0));
         assertAppended(send(0, 1));
 

@@ -42,7 +42,7 @@ record KafkaListener(String name, String host, int port) {
         return protocol(protocolMap).matches(".*(SSL|SASL|TLS).*");
     }
 
-    /** Its entry in {@code listener.security.protocol.map}, or else its name. */
+    /** Its last entry in {@code listener.security.protocol.map}, or else its name. */
     String protocol(String protocolMap) {
         return Arrays.stream(protocolMap
                         .replaceAll("[\\h\\\\]", "")
@@ -50,7 +50,7 @@ record KafkaListener(String name, String host, int port) {
                         .split(","))
                 .filter(entry -> entry.startsWith(name + ":"))
                 .map(entry -> entry.substring(name.length() + 1))
-                .findFirst()
+                .reduce((earlier, later) -> later)
                 .orElse(name);
     }
 

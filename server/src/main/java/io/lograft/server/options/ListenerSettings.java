@@ -61,8 +61,11 @@ record ListenerSettings(String name, String protocol, String port, Map<String, O
 
     /** Whether a proxy or an option lets plaintext in, which has no certificate. */
     boolean takesPlaintext() {
-        return Stream.of("plaintext.listeners", "tls.proxied.listeners")
-                .flatMap(option -> Stream.of(Values.clean(literal(option)).split(",", -1)))
+        return isListedIn("plaintext.listeners") || isListedIn("tls.proxied.listeners");
+    }
+
+    private boolean isListedIn(String option) {
+        return Stream.of(Values.clean(literal(option)).split(",", -1))
                 .anyMatch(listed -> Values.keyword(listed).equalsIgnoreCase(port));
     }
 
@@ -84,13 +87,17 @@ record ListenerSettings(String name, String protocol, String port, Map<String, O
         Set<String> mechanisms = mechanisms(text(MECHANISMS));
         PortLogins logins = PortLogins.ofListener(
                 clientAuth, !isSasl() || clientAuth().isEmpty(), mechanisms.isEmpty() ? Logins.MECHANISMS : mechanisms);
-        // Kafka's SSL listeners only encrypt, unless they require a certificate.
+        return clientAuth != ClientAuth.REQUIRED && onlyEncrypts() ? logins.withAnonymous() : logins;
+    }
+
+    /** Whether this is one of Kafka's SSL listeners, which ask for no login. A name alone does not make it one beside a protocol map. */
+    private boolean onlyEncrypts() {
+        String map = literal("listener.security.protocol.map").replaceAll("[\\h\\\\]", "");
         return protocol.equals("SSL")
-                        && hasKafkasKeyStore()
-                        && clientAuth != ClientAuth.REQUIRED
-                        && !isSet("allow.anonymous")
-                ? logins.withAnonymous()
-                : logins;
+                && (map.isEmpty() || Stream.of(map.split(",", -1)).anyMatch((name + ":SSL")::equalsIgnoreCase))
+                && hasKafkasKeyStore()
+                && !isSet("allow.anonymous")
+                && !isListedIn("tls.proxied.listeners");
     }
 
     private boolean hasKafkasKeyStore() {

@@ -96,10 +96,10 @@ public final class SecurityOptions {
             "Ports behind a proxy that terminates TLS. They accept plaintext and treat it as TLS:"
                     + " callers must log in, and may send passwords and tokens.");
 
-    public static final Option<Boolean> ALLOW_ANONYMOUS = Option.fixed(
+    public static final Option<Boolean> ALLOW_ANONYMOUS = Option.derived(
             "allow.anonymous",
             OptionTypes.bool(),
-            "false",
+            "false, except on Kafka's SSL listeners that require no certificate",
             "Let TLS clients connect without a login, as User:ANONYMOUS.");
     public static final Option<Boolean> ACL_ENABLE = Option.derived(
             "acl.enable",

@@ -80,7 +80,7 @@ public final class NodeSecurity {
         this.tokens = new BoundedWorkers("token", threads + 1, WAITING_MAX / 16);
         this.logins = new Logins(
                 images,
-                options.get(SecurityOptions.ALLOW_ANONYMOUS),
+                options.find(SecurityOptions.ALLOW_ANONYMOUS).orElse(false),
                 options.find(SecurityOptions.JWKS_URL)
                         .map(url -> new JwtVerifier(options, url, tokens, clock))
                         .orElse(null),

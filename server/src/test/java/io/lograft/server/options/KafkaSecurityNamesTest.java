@@ -216,7 +216,8 @@ final class KafkaSecurityNamesTest {
         "'', true",
         "ssl.client.auth=requested, true",
         "ssl.client.auth=required, false",
-        "allow.anonymous=false, false"
+        "allow.anonymous=false, false",
+        "'tls.proxied.listeners=default\nallow.plaintext=true', false"
     })
     void onlyAnSslListenerThatNeedsNoCertificateAdmitsAnonymousClients(String line, boolean admitted) throws Exception {
         NodeOptions options = read(LISTENERS + line);
@@ -227,6 +228,15 @@ final class KafkaSecurityNamesTest {
                         .map(port -> SecurityOptions.logins(options, port).anonymous())
                         .toList());
         assertEquals(admitted, options.notice().orElseThrow().contains("listener IN admits clients without a login"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', true", "'A:SSL, ssl:ssl', true", "'SSL:SSL,SSL:SASL_SSL', false", "SSL=SASL_SSL, false"})
+    void aListenerNamedSslIsOpenOnlyIfKafkaWouldReadItSo(String map, boolean admitted) throws Exception {
+        NodeOptions options = read("listeners=SSL://:9092\nssl.keystore.location=k.jks\nssl.truststore.location=t.jks\n"
+                + (map.isEmpty() ? "" : "listener.security.protocol.map=" + map));
+
+        assertEquals(admitted, SecurityOptions.logins(options, "default").anonymous());
     }
 
     @Test

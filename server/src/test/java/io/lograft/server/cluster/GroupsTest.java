@@ -109,18 +109,28 @@ class GroupsTest {
         start();
         write();
         await().atMost(ThreeNodes.PATIENCE).until(() -> everythingIsRead());
-        NodeProcess coordinator = nodes.node(coordinator());
-        String lag = "lograft_group_lag_records{group=\"readers\",topic=\"flights\"} ";
+        // A partition without a committed offset has no lag.
         await().atMost(ThreeNodes.PATIENCE)
-                .until(() -> coordinator.get("/metrics").contains(lag + "0.0\n"));
+                .ignoreExceptions()
+                .until(() -> describe().offsets().size() == PARTITIONS);
+        awaitLag(0);
         members.forEach(MemberProcess::kill);
         write();
-        await().atMost(ThreeNodes.PATIENCE)
-                .until(() -> coordinator.get("/metrics").contains(lag + PARTITIONS * 10 + ".0\n"));
-        assertTrue(coordinator
-                .get("/metrics")
-                .contains("lograft_group_lag_seconds{group=\"readers\",topic=\"flights\"} "));
+        awaitLag(PARTITIONS * 10);
         nodesShowWhatTheTableOfMetricsSays();
+    }
+
+    private void awaitLag(int records) {
+        String labels = "{group=\"readers\",topic=\"flights\"} ";
+        await().atMost(ThreeNodes.PATIENCE).untilAsserted(() -> {
+            List<String> lines = nodes.node(coordinator())
+                    .get("/metrics")
+                    .lines()
+                    .filter(line -> line.contains(labels))
+                    .toList();
+            assertTrue(lines.contains("lograft_group_lag_records" + labels + records + ".0"), lines::toString);
+            assertTrue(lines.stream().anyMatch(line -> line.startsWith("lograft_group_lag_seconds")), lines::toString);
+        });
     }
 
     /** Each by itself, and together all of it. */

@@ -117,7 +117,7 @@ final class ReliabilityPage {
                 .toList();
         List<Column<String>> columns = new ArrayList<>();
         columns.add(new Column<>("Measurement", ReliabilityPage::plain));
-        results.forEach(result -> columns.add(new Column<>(code(result.step().name()), name -> value(result, name))));
+        results.forEach(result -> columns.add(new Column<>(command(result.step()), name -> value(result, name))));
         return names.isEmpty() ? "" : "\n" + table(columns, names);
     }
 

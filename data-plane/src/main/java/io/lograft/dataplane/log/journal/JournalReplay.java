@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class JournalReplay {
     private static final int WRITE_BYTES_MAX = 8 * JournalRequest.BYTES_MAX;
 
+    /** Replay's buffers: a chunk of a file, a group that crosses its end, a part's extents and one write. */
+    public static final int BUFFER_BYTES = 4_000_000;
+
     private JournalReplay() {}
 
     /** Replays what is readable into the logs that exist. Returns what is damaged, or null. */

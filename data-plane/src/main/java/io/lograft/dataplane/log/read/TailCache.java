@@ -35,6 +35,12 @@ public final class TailCache {
         }
     }
 
+    /** Charges other memory to this pool until the result is run. Cached batches give way to it. */
+    public Runnable borrow(long bytes) {
+        onPagesCharged(bytes);
+        return () -> add(-bytes);
+    }
+
     /** Bytes that cached batches and pages of aborted transactions take now, overhead included. */
     public long usedBytes() {
         return usedBytes.get();

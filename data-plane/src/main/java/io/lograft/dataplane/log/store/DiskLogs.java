@@ -105,7 +105,7 @@ public final class DiskLogs implements LogStore {
         Clock clock = threads.io().clock();
         SpaceReserve reserve = new SpaceReserve(disk, options.directory(), options.reserveFileBytes());
         CheckpointLog checkpoints = new CheckpointLog(disk, options.directory(), options.directoryId(), reserve);
-        DiskRecovery recovery = new DiskRecovery(disk, options, clock, rng, checkpoints, reserve);
+        DiskRecovery recovery = new DiskRecovery(disk, options, clock, rng, checkpoints, reserve, tailCache);
         long beginMs = clock.monotonicMs();
         try {
             Map<TopicIdPartition, RecoveredLog> recovered = recovery.run();

@@ -21,6 +21,7 @@ import io.lograft.dataplane.log.disk.SpaceReserve;
 import io.lograft.dataplane.log.journal.JournalFormat;
 import io.lograft.dataplane.log.journal.JournalReplay;
 import io.lograft.dataplane.log.producer.ProducerBudget;
+import io.lograft.dataplane.log.read.TailCache;
 import io.lograft.dataplane.log.recovery.LogRecovery;
 import io.lograft.dataplane.log.recovery.RecoveredLog;
 import io.lograft.dataplane.log.segment.LogFiles;
@@ -47,11 +48,19 @@ final class DiskRecovery {
     private final Rng rng;
     private final CheckpointLog checkpoints;
     private final SpaceReserve reserve;
+    private final TailCache memory;
     private final List<String> leftovers = new ArrayList<>();
     private String stateDamage;
 
     DiskRecovery(
-            Disk disk, DiskLogsOptions options, Clock clock, Rng rng, CheckpointLog checkpoints, SpaceReserve reserve) {
+            Disk disk,
+            DiskLogsOptions options,
+            Clock clock,
+            Rng rng,
+            CheckpointLog checkpoints,
+            SpaceReserve reserve,
+            TailCache memory) {
+        this.memory = memory;
         this.reserve = reserve;
         this.disk = disk;
         this.options = options;
@@ -109,6 +118,7 @@ final class DiskRecovery {
         Map<TopicIdPartition, LogFiles> logs = new HashMap<>();
         present.forEach((id, name) -> logs.put(id, new LogFiles(disk, clock, rng, directory.resolve(name), id)));
         AtomicReference<String> damage = new AtomicReference<>();
+        Runnable release = memory.borrow(JournalReplay.BUFFER_BYTES);
         try {
             reserve.using(() -> damage.set(JournalReplay.run(disk, directory, start, logs)));
         } catch (NoSpaceException full) {
@@ -116,6 +126,8 @@ final class DiskRecovery {
                     "the journal in " + directory + " cannot be replayed: " + full.getMessage()
                             + "; free as much space as the journal files take, and start again",
                     full);
+        } finally {
+            release.run();
         }
         return stateLost != null ? stateLost : damage.get();
     }

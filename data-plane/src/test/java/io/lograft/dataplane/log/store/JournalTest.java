@@ -18,6 +18,7 @@ import io.lograft.dataplane.log.disk.FileFormat;
 import io.lograft.dataplane.log.disk.WholeFile;
 import io.lograft.dataplane.log.journal.Journal;
 import io.lograft.dataplane.log.journal.JournalFormat;
+import io.lograft.dataplane.log.journal.JournalReplay;
 import io.lograft.dataplane.log.journal.JournalRequest;
 import io.lograft.dataplane.log.store.LogFixture.OpenLog;
 import java.io.IOException;
@@ -88,6 +89,21 @@ final class JournalTest {
         appendToAll(start(1, 1 << 20), "a");
         assertEquals(1, syncs());
         assertAllHold(loseUnsyncedData(), "a");
+    }
+
+    @Test
+    void replayTakesItsMemoryFromTheTailCache() {
+        appendToAll(start(1, 1 << 20), "a");
+        List<Long> charged = new ArrayList<>();
+        fixture.disk.faults().failWrites(path -> {
+            if (path.toString().endsWith(".log")) {
+                charged.add(fixture.tailCache.usedBytes());
+            }
+            return false;
+        });
+        assertAllHold(loseUnsyncedData(), "a");
+        assertEquals(JournalReplay.BUFFER_BYTES, charged.get(0));
+        assertEquals(0, fixture.tailCache.usedBytes());
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.lograft.kafka.request.AdminRequests;
 import io.lograft.kafka.request.KafkaHandler;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.BrokerSession;
 import io.lograft.proto.v1.DescribeClusterRequest;
 import io.lograft.proto.v1.DescribeClusterResponse;
 import io.lograft.proto.v1.Quorum;
@@ -49,7 +50,10 @@ final class DescribeQuorumHandler implements KafkaHandler<DescribeQuorumRequestD
                                 .setErrorMessage(error.message());
                     }
                     return namesMetadataPartition(message)
-                            ? describe(cluster.getQuorum(), request)
+                            ? describe(
+                                    cluster,
+                                    request.version(),
+                                    request.loop().clock().wallMs())
                             : unknown(message, request);
                 });
     }
@@ -76,14 +80,14 @@ final class DescribeQuorumHandler implements KafkaHandler<DescribeQuorumRequestD
         return response;
     }
 
-    private static DescribeQuorumResponseData describe(Quorum quorum, KafkaRequest request) {
+    static DescribeQuorumResponseData describe(DescribeClusterResponse cluster, int version, long nowMs) {
+        Quorum quorum = cluster.getQuorum();
         PartitionData partition = new PartitionData()
                 .setLeaderId(quorum.getLeader())
                 .setLeaderEpoch((int) quorum.getTerm())
                 .setHighWatermark(quorum.getCommitIndex() + 1);
         DescribeQuorumResponseData response = new DescribeQuorumResponseData()
                 .setTopics(List.of(new TopicData().setTopicName(TOPIC).setPartitions(List.of(partition))));
-        long nowMs = request.loop().clock().wallMs();
         for (var voter : quorum.getVotersList()) {
             long heardMs = nowMs - voter.getSilentMs();
             partition
@@ -94,7 +98,7 @@ final class DescribeQuorumHandler implements KafkaHandler<DescribeQuorumRequestD
                             .setLastFetchTimestamp(heardMs)
                             .setLastCaughtUpTimestamp(
                                     voter.getCommitIndex() >= quorum.getCommitIndex() ? heardMs : -1));
-            if (request.version() >= 2) {
+            if (version >= 2) {
                 Node node = new Node().setNodeId(voter.getId());
                 node.listeners()
                         .add(new Listener()
@@ -104,6 +108,24 @@ final class DescribeQuorumHandler implements KafkaHandler<DescribeQuorumRequestD
                 response.nodes().add(node);
             }
         }
+        for (BrokerSession session : cluster.getSessionsList()) {
+            if (quorum.getVotersList().stream().noneMatch(voter -> voter.getId() == session.getBroker())) {
+                partition.observers().add(observer(session, cluster, nowMs));
+            }
+        }
         return response;
+    }
+
+    /** Raft's own entries change no metadata, so a broker with the newest metadata has no lag. */
+    private static ReplicaState observer(BrokerSession session, DescribeClusterResponse cluster, long nowMs) {
+        long version = session.getMetadataVersion();
+        boolean caughtUp = version >= cluster.getMetadataVersion();
+        long heardMs = nowMs - session.getSilentMs();
+        long position = caughtUp ? cluster.getQuorum().getCommitIndex() : version;
+        return new ReplicaState()
+                .setReplicaId(session.getBroker())
+                .setLogEndOffset(version == 0 ? -1 : position + 1)
+                .setLastFetchTimestamp(heardMs)
+                .setLastCaughtUpTimestamp(caughtUp ? heardMs : -1);
     }
 }

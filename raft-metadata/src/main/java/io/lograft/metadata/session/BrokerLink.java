@@ -103,6 +103,7 @@ final class BrokerLink implements LinkHandler<LivenessRequest> {
             return;
         }
         contact.setDisksFull(heartbeat.getDisksFull());
+        contact.setMetadataVersion(heartbeat.getMetadataVersion());
         View now = view;
         HeartbeatAck.Builder ack = HeartbeatAck.newBuilder()
                 .setSequence(heartbeat.getSequence())

@@ -8,6 +8,7 @@ final class Contact {
     private final long sinceMs;
     private volatile long atMs;
     private volatile boolean disksFull;
+    private volatile long metadataVersion;
 
     Contact(long nowMs) {
         sinceMs = nowMs;
@@ -30,6 +31,15 @@ final class Contact {
     /** As of the newest heartbeat. */
     boolean disksFull() {
         return disksFull;
+    }
+
+    void setMetadataVersion(long version) {
+        metadataVersion = version;
+    }
+
+    /** As of the newest heartbeat; 0 before the first. */
+    long metadataVersion() {
+        return metadataVersion;
     }
 
     long atMs() {

@@ -24,6 +24,7 @@ final class Description {
             if (contact != null && !broker.fenced()) {
                 description.addSessions(BrokerSession.newBuilder()
                         .setBroker(broker.id())
+                        .setMetadataVersion(contact.metadataVersion())
                         .setAgeMs(nowMs - contact.sinceMs())
                         .setSilentMs(Math.max(0, nowMs - contact.atMs())));
             }

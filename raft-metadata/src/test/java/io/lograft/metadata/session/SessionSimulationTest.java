@@ -82,6 +82,7 @@ class SessionSimulationTest {
         description.getSessionsList().forEach(session -> {
             assertTrue(session.getAgeMs() >= 1_000, session::toString);
             assertTrue(session.getSilentMs() < 300, session::toString);
+            assertEquals(cluster.members.get(session.getBroker()).version(), session.getMetadataVersion());
         });
     }
 

@@ -124,6 +124,10 @@ final class SimMember implements SessionListener, MetadataListener {
         session.ready();
     }
 
+    long version() {
+        return told.version();
+    }
+
     /** How the broker stands in an image. */
     static boolean inService(ClusterImage image, int id) {
         BrokerImage broker = image.broker(id);

@@ -135,6 +135,28 @@ final class KafkaNamesTest {
                 read("offsets.retention.minutes=2147483647").get(GroupOptions.OFFSETS_RETENTION));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "connections.max.idle.ms=30000, connection.idle.max.ms, 30000, ''",
+        "connections.max.idle.ms=-1, connection.idle.max.ms, 600000, connections.max.idle.ms (not within 1000..86400000)",
+        "connections.max.idle.ms=30000 connection.idle.max.ms=2000, connection.idle.max.ms, 2000, connections.max.idle.ms",
+        "group.consumer.max.size=50, group.members.max, 10000, group.consumer.max.size (group.max.size allows more)",
+        "group.max.size=50 group.consumer.max.size=50, group.members.max, 50, ''",
+        "group.max.size=50 group.consumer.max.size=70, group.members.max, 70, group.max.size (group.consumer.max.size allows more)",
+        "group.max.size=2147483647 group.consumer.max.size=2147483647, group.members.max, 10000, group.max.size (not within 1..10000)"
+    })
+    void theIdleTimeoutAndGroupSizesApplyOrAreReported(String settings, String option, String value, String reported)
+            throws Exception {
+        assertEquals(
+                value,
+                read(settings).get(NodeOptions.TABLE.find(option).orElseThrow()).toString());
+        String notice = OptionValues.read(
+                        NodeOptions.TABLE, directory.resolve("server.properties"), Map.of(), List.of())
+                .notice()
+                .orElse("");
+        assertEquals(reported, notice.replaceAll("^.*no effect: |\\. `lograft.*", ""));
+    }
+
     private NodeOptions read(String settings, String... overrides) throws IOException, OptionsException {
         return NodeOptions.read(
                 Files.writeString(directory.resolve("server.properties"), settings.replace(' ', '\n')),

@@ -20,6 +20,7 @@ public final class ReassignRaces implements Drill {
     private static final int MIN_ISR = 2;
     private static final long GAP_LIMIT_MS = 3_000;
     private static final long REST_LIMIT_MS = 120_000;
+    private static final long THROTTLE_STEP_BYTES = 500_000;
     private static final String[] VICTIMS = {"a broker that they leave", "a broker that they go to", "the controller"};
 
     @Override
@@ -56,7 +57,9 @@ public final class ReassignRaces implements Drill {
         List<Integer> there = before.partitions(Bench.TOPIC).get(0).replicas();
         int[] victims = {onlyIn(there, plan.get(0)), onlyIn(plan.get(0), there), before.controller()};
         long from = bench.nowNs();
-        operator.command("topic", "reassign", "--plan", file, "--throttle", "1000000");
+        // The topic grows with each round, and one leader may have to send all of it.
+        long throttle = (round + 2) * THROTTLE_STEP_BYTES;
+        operator.command("topic", "reassign", "--plan", file, "--throttle", Long.toString(throttle));
         NodeProcess victim = bench.cluster().node(victims[round % victims.length]);
         operator.require(
                 bench.describe().missingFromRest(Bench.TOPIC) != null,

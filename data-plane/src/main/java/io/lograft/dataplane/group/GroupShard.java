@@ -17,6 +17,7 @@ import io.lograft.dataplane.group.image.GroupsImage;
 import io.lograft.dataplane.group.kafka.GroupDraft;
 import io.lograft.dataplane.group.op.ExpireFences;
 import io.lograft.dataplane.group.op.ExpireGroups;
+import io.lograft.dataplane.group.op.ExpireOffsets;
 import io.lograft.dataplane.group.op.ForgetTopic;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -267,7 +268,9 @@ final class GroupShard implements ShardHost.Tenant {
         if (!ended) {
             // A clock that jumped ahead makes groups look idle for longer than they are.
             long aheadMs = Math.max(0, loop.clock().wallMs() - ages.wallMs());
-            repeat(new ExpireGroups(limits().offsetsRetentionMs() + aheadMs));
+            long retentionMs = limits().offsetsRetentionMs() + aheadMs;
+            repeat(new ExpireGroups(retentionMs));
+            repeat((image, nowMs) -> new ExpireOffsets(retentionMs, subscribedTopics.catalog()).decide(image, nowMs));
             repeat(new ExpireFences(ages.wallMs() - FENCE_MS));
             loop.schedule(EXPIRE_EVERY_MS, this::expireGroups);
         }

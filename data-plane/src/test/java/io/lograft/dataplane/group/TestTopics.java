@@ -14,6 +14,8 @@ public final class TestTopics implements TopicCatalog {
     private final Map<String, Entry> byName;
     private final Map<TopicId, Entry> byId = new TreeMap<>();
 
+    private boolean expiresUnusedOffsets = true;
+
     private TestTopics(long version, Map<String, Entry> byName) {
         this.version = version;
         this.byName = byName;
@@ -47,6 +49,17 @@ public final class TestTopics implements TopicCatalog {
         Map<String, Entry> changed = new TreeMap<>(byName);
         changed.remove(name);
         return new TestTopics(version + 1, changed);
+    }
+
+    TestTopics belowOffsetExpiry() {
+        TestTopics older = new TestTopics(version + 1, byName);
+        older.expiresUnusedOffsets = false;
+        return older;
+    }
+
+    @Override
+    public boolean expiresUnusedOffsets() {
+        return expiresUnusedOffsets;
     }
 
     public TopicIdPartition partition(String name, int index) {

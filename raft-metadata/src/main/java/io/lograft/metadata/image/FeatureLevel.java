@@ -53,6 +53,9 @@ public record FeatureLevel(int number, String release) {
     /** From here on every broker enforces the quota {@code controller_mutation_rate}. */
     public static final int MUTATION_QUOTAS = 9;
 
+    /** From here on a Kafka group's offsets in unused topics expire. Below it, a rollback finds them all. */
+    public static final int OFFSET_EXPIRY = 9;
+
     /** Whether every node of a cluster at this level can read the message; its definition says since when it exists. */
     public boolean allows(Message message) {
         return SinceLevel.of(message) <= number && (number >= TIMESTAMP_SETTINGS || !setsTimestampSetting(message));

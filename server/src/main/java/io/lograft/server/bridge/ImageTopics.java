@@ -3,6 +3,7 @@ package io.lograft.server.bridge;
 import io.lograft.base.TopicId;
 import io.lograft.dataplane.api.group.TopicCatalog;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.TopicImage;
 import java.util.Collection;
 
@@ -26,6 +27,11 @@ record ImageTopics(ClusterImage image) implements TopicCatalog {
     @Override
     public Collection<String> names() {
         return image.topicNames();
+    }
+
+    @Override
+    public boolean expiresUnusedOffsets() {
+        return image.level().number() >= FeatureLevel.OFFSET_EXPIRY;
     }
 
     private static Entry entry(TopicImage topic) {

@@ -27,7 +27,9 @@ public final class TopicCatalogFeed implements MetadataWatcher {
 
     @Override
     public void onImage(ImageDelta delta) {
-        if (!delta.removedTopics().isEmpty() || delta.changedTopics().stream().anyMatch(id -> hasGrown(id, delta))) {
+        if (!delta.removedTopics().isEmpty()
+                || !delta.from().level().equals(delta.to().level())
+                || delta.changedTopics().stream().anyMatch(id -> hasGrown(id, delta))) {
             groups.accept(new ImageTopics(delta.to()));
         }
     }

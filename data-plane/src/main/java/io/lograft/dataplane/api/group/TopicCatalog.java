@@ -17,6 +17,11 @@ public interface TopicCatalog {
     /** Names of all topics, internal ones included. */
     Collection<String> names();
 
+    /** Whether the cluster's feature level lets a live group's offsets expire. */
+    default boolean expiresUnusedOffsets() {
+        return true;
+    }
+
     /** One topic. */
     record Entry(TopicId id, String name, int partitions) {}
 }

@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
@@ -185,6 +187,45 @@ class AdminIT {
                 .get()
                 .get(defaults)
                 .get("leader.replication.throttled.rate"));
+    }
+
+    @Test
+    void aFollowersThrottleHoldsBackOnlyTheListedReplicas() throws Exception {
+        String list = "follower.replication.throttled.replicas";
+        List<TopicPartition> all = Stream.of(0, 1, 2)
+                .map(index -> new TopicPartition("throttled", index))
+                .toList();
+        admin.createTopics(List.of(new NewTopic("throttled", Map.of(0, List.of(1), 1, List.of(1), 2, List.of(1)))
+                        .configs(Map.of(list, "0:3,1:3"))))
+                .all()
+                .get();
+        try (var producer = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", cluster.bootstrapServers()),
+                new StringSerializer(),
+                new StringSerializer())) {
+            for (int i = 0; i < 18; i++) {
+                producer.send(new ProducerRecord<>("throttled", i % 3, "", "x".repeat(500_000)))
+                        .get();
+            }
+        }
+        ConfigResource follower = new ConfigResource(ConfigResource.Type.BROKER, "3");
+        alter(follower, OpType.SET, "follower.replication.throttled.rate", "1");
+
+        var move = Optional.of(new NewPartitionReassignment(List.of(1, 3)));
+        admin.alterPartitionReassignments(Map.of(all.get(0), move, all.get(1), move, all.get(2), move))
+                .all()
+                .get();
+        Callable<Set<TopicPartition>> moving = () -> admin.listPartitionReassignments(Set.copyOf(all))
+                .reassignments()
+                .get()
+                .keySet();
+        await().atMost(LIMIT).during(Duration.ofSeconds(1)).until(moving, Set.of(all.get(0), all.get(1))::equals);
+
+        alter(new ConfigResource(ConfigResource.Type.TOPIC, "throttled"), OpType.SET, list, "0:3");
+        await().atMost(LIMIT).during(Duration.ofSeconds(1)).until(moving, Set.of(all.get(0))::equals);
+
+        alter(follower, OpType.DELETE, "follower.replication.throttled.rate", null);
+        await().atMost(LIMIT).until(moving, Set::isEmpty);
     }
 
     @Test

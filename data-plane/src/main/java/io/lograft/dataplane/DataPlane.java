@@ -3,6 +3,7 @@ package io.lograft.dataplane;
 import io.lograft.base.NetServer;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.Acks;
+import io.lograft.dataplane.api.CatchUpLimits;
 import io.lograft.dataplane.api.DataPlaneMetrics;
 import io.lograft.dataplane.api.DeleteReply;
 import io.lograft.dataplane.api.FetchSubscription;
@@ -30,12 +31,8 @@ public interface DataPlane {
     /** Takes a step of metadata. From one thread (or in an order of its own), with growing versions. */
     void apply(MetadataUpdate update);
 
-    /**
-     * Limits how fast this node, as a leader, feeds replicas that are not in sync, all of them together. From any thread.
-     *
-     * @param bytesPerSecond 1 or more; -1 for no limit, which is the case at first
-     */
-    void throttleCatchUp(long bytesPerSecond);
+    /** Limits how fast this node, as a leader, sends to replicas that are not in sync. At first there is no limit. From any thread. */
+    void throttleCatchUp(CatchUpLimits limits);
 
     /**
      * Appends one batch to a partition that this node leads.

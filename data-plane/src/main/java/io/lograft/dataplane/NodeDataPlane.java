@@ -6,6 +6,7 @@ import io.lograft.base.NetServer;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.Acks;
 import io.lograft.dataplane.api.BrokerPeer;
+import io.lograft.dataplane.api.CatchUpLimits;
 import io.lograft.dataplane.api.ControllerCalls;
 import io.lograft.dataplane.api.DataPlaneMetrics;
 import io.lograft.dataplane.api.DataPlaneOptions;
@@ -23,8 +24,8 @@ import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.transaction.TransactionCoordinator;
 import io.lograft.dataplane.coordinator.ShardHost;
 import io.lograft.dataplane.group.NodeGroups;
+import io.lograft.dataplane.link.CatchUpThrottle;
 import io.lograft.dataplane.link.LeaderLink;
-import io.lograft.dataplane.link.Pace;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.replica.Counters;
 import io.lograft.dataplane.replica.LargePushes;
@@ -54,7 +55,7 @@ import java.util.function.Supplier;
 public final class NodeDataPlane implements DataPlane {
     private record Leadership(int leader, int leaderEpoch) {}
 
-    private final Pace catchUp = new Pace(Pace.UNLIMITED);
+    private final CatchUpThrottle catchUp = new CatchUpThrottle();
     private final DataPlaneOptions options;
     private final List<EventLoop> loops;
     private final List<LoopReplicas> replicas;
@@ -158,8 +159,8 @@ public final class NodeDataPlane implements DataPlane {
     }
 
     @Override
-    public void throttleCatchUp(long bytesPerSecond) {
-        catchUp.limit(bytesPerSecond);
+    public void throttleCatchUp(CatchUpLimits limits) {
+        catchUp.limit(limits);
     }
 
     @Override

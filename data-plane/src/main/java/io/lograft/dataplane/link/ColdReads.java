@@ -3,6 +3,7 @@ package io.lograft.dataplane.link;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Timer;
 import java.util.ArrayDeque;
+import java.util.List;
 
 /**
  * Followers of one outbox that are far behind, or shall not catch up too fast: served a few at a time, at a bounded rate,
@@ -10,20 +11,21 @@ import java.util.ArrayDeque;
  */
 final class ColdReads {
     private static final int AT_ONCE = 2;
-    /** The rate may change meanwhile. */
-    private static final long PAUSE_MAX_MS = 1_000;
+    /** Meanwhile the limits may change, or a waiting replica may join the ISR and hold up producers. */
+    private static final long PAUSE_MAX_MS = 100;
 
     private final Outbox outbox;
     private final EventLoop loop;
-    private final Pace pace;
+    private final List<Pace> paces;
     private final ArrayDeque<PushChannel> waiting = new ArrayDeque<>();
     private int running;
     private Timer pause;
+    private long nextReviewMs = Long.MIN_VALUE;
 
-    ColdReads(Outbox outbox, EventLoop loop, Pace pace) {
+    ColdReads(Outbox outbox, EventLoop loop, List<Pace> paces) {
         this.outbox = outbox;
         this.loop = loop;
-        this.pace = pace;
+        this.paces = paces;
     }
 
     void add(PushChannel channel) {
@@ -34,14 +36,17 @@ final class ColdReads {
     /** A read has ended with so many bytes. */
     void done(long bytes) {
         running--;
-        pace.charge(bytes, loop.clock().monotonicMs());
+        paces.forEach(pace -> pace.charge(bytes, loop.clock().monotonicMs()));
         pump();
     }
 
     /** Begins what may begin. */
     void pump() {
         while (running < AT_ONCE && !waiting.isEmpty() && outbox.hasRoomForColdReads()) {
-            long wait = pace.waitMs(loop.clock().monotonicMs());
+            long wait = 0;
+            for (Pace pace : paces) {
+                wait = Math.max(wait, pace.waitMs(loop.clock().monotonicMs()));
+            }
             if (wait > 0) {
                 pumpLater(Math.min(wait, PAUSE_MAX_MS));
                 return;
@@ -62,10 +67,19 @@ final class ColdReads {
         }
     }
 
+    private void review() {
+        long nowMs = loop.clock().monotonicMs();
+        if (nowMs >= nextReviewMs) {
+            nextReviewMs = nowMs + PAUSE_MAX_MS;
+            waiting.removeIf(channel -> !channel.staysIn(this));
+        }
+    }
+
     private void pumpLater(long waitMs) {
         if (pause == null) {
             pause = loop.schedule(waitMs, () -> {
                 pause = null;
+                review();
                 pump();
             });
         }

@@ -38,7 +38,7 @@ public final class LeaderLink implements LinkHandler<ReplicateRequest> {
     private final List<? extends OfferIntake> intakes;
     private final ToIntFunction<TopicIdPartition> intakeOf;
     private final long silentMs;
-    private final Pace throttle;
+    private final CatchUpThrottle throttle;
     private final Consumer<LeaderLink> onGone;
     private final LinkLiveness liveness;
     private final Outbox[] outboxes;
@@ -63,7 +63,7 @@ public final class LeaderLink implements LinkHandler<ReplicateRequest> {
             List<? extends OfferIntake> intakes,
             ToIntFunction<TopicIdPartition> intakeOf,
             long silentMs,
-            Pace throttle,
+            CatchUpThrottle throttle,
             Consumer<LeaderLink> onGone) {
         this.link = link;
         this.loop = loop;

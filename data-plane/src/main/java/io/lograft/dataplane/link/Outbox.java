@@ -3,6 +3,7 @@ package io.lograft.dataplane.link;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Timer;
+import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.replica.LargePushes;
 import io.lograft.dataplane.replica.LinkLiveness;
@@ -16,7 +17,9 @@ import io.lograft.proto.internal.v1.Stalled;
 import io.lograft.proto.internal.v1.Withdraw;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What one loop's partitions have to say on one link: answers, batches, bounds. Partitions only mark their channel; once
@@ -35,8 +38,8 @@ final class Outbox {
     private final DataPlaneOptions options;
     private final long windowBytes;
     private final ColdReads coldReads;
-    private final Pace throttle;
-    private final ColdReads throttled;
+    private final CatchUpThrottle throttle;
+    private final Map<List<Pace>, ColdReads> throttled = new LinkedHashMap<>();
     private final List<PushChannel> channels = new ArrayList<>();
     private final ArrayDeque<PushChannel> marked = new ArrayDeque<>();
     private final ArrayDeque<PushChannel> boundsMarked = new ArrayDeque<>();
@@ -51,16 +54,15 @@ final class Outbox {
     private boolean closed;
 
     /** @param throttle the node's, for followers that are not in sync */
-    Outbox(LeaderLink link, OfferIntake intake, LinkLiveness liveness, int loops, Pace throttle) {
+    Outbox(LeaderLink link, OfferIntake intake, LinkLiveness liveness, int loops, CatchUpThrottle throttle) {
         this.link = link;
         this.intake = intake;
         this.liveness = liveness;
         this.loop = intake.context().loop();
         this.options = intake.context().options();
         this.windowBytes = Math.max(2L * options.pushMessageBytes(), options.pushWindowBytes() / loops);
-        this.coldReads = new ColdReads(this, loop, new Pace(options.catchUpBytesPerSecond()));
+        this.coldReads = new ColdReads(this, loop, List.of(new Pace(options.catchUpBytesPerSecond())));
         this.throttle = throttle;
-        this.throttled = new ColdReads(this, loop, throttle);
     }
 
     EventLoop loop() {
@@ -95,16 +97,21 @@ final class Outbox {
     }
 
     /** Who reads for a follower that cannot be served from memory at once; null if it can. */
-    ColdReads readsFor(PushSource source, long offset) {
+    ColdReads readsFor(TopicIdPartition id, int follower, PushSource source, long offset) {
         if (throttle.isLimited() && !source.isInSync()) {
-            return throttled;
+            List<Pace> paces = throttle.paces(id, follower);
+            if (!paces.isEmpty()) {
+                return throttled.computeIfAbsent(paces, first -> new ColdReads(this, loop, paces));
+            }
         }
         return source.log().inTailCache(offset) ? null : coldReads;
     }
 
     private void pumpReads() {
         coldReads.pump();
-        throttled.pump();
+        if (!throttled.isEmpty()) {
+            List.copyOf(throttled.values()).forEach(ColdReads::pump);
+        }
     }
 
     /** One message of the follower, as far as this loop's partitions are concerned. */
@@ -161,7 +168,7 @@ final class Outbox {
             boundsTimer.cancel();
         }
         coldReads.close();
-        throttled.close();
+        throttled.values().forEach(ColdReads::close);
         for (PushChannel channel : channels) {
             if (channel != null) {
                 channel.onLinkGone();

@@ -23,12 +23,10 @@ public final class Pace {
 
     /** Another rate from now on; pauses that were due at the former one are forgotten. */
     public synchronized void limit(long newBytesPerSecond) {
-        bytesPerSecond = newBytesPerSecond;
-        freeAtUs.set(Long.MIN_VALUE);
-    }
-
-    boolean isLimited() {
-        return bytesPerSecond != UNLIMITED;
+        if (newBytesPerSecond != bytesPerSecond) {
+            bytesPerSecond = newBytesPerSecond;
+            freeAtUs.set(Long.MIN_VALUE);
+        }
     }
 
     /** How long to wait before the next read; 0 or less for not at all. */

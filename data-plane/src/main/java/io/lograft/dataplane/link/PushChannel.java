@@ -1,6 +1,7 @@
 package io.lograft.dataplane.link;
 
 import io.lograft.base.ErrorCode;
+import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.replica.LargePushes;
@@ -42,6 +43,8 @@ final class PushChannel implements OfferAnswers, PushTarget {
     private final Outbox outbox;
     private final LargePushes.Permit permit;
     private final int number;
+    private final TopicIdPartition id;
+    private final int follower;
     private final long generation;
     private final ArrayDeque<Sent> sent = new ArrayDeque<>();
     private Step step = Step.OFFERED;
@@ -60,6 +63,8 @@ final class PushChannel implements OfferAnswers, PushTarget {
         this.outbox = outbox;
         this.permit = outbox.newPermit();
         this.number = number;
+        this.id = offer.id();
+        this.follower = offer.brokerId();
         this.generation = offer.generation();
         this.nextOffset = offer.endOffset();
         this.lastEpoch = offer.lastEpoch();
@@ -239,12 +244,25 @@ final class PushChannel implements OfferAnswers, PushTarget {
             return;
         }
         reading = true;
-        ColdReads reads = outbox.readsFor(source, nextOffset);
+        ColdReads reads = outbox.readsFor(id, follower, source, nextOffset);
         if (reads == null) {
             read(null);
         } else {
             reads.add(this);
         }
+    }
+
+    /** Whether the read that waits here still belongs here. If not, the caller drops it, and it is queued anew. */
+    boolean staysIn(ColdReads reads) {
+        if (isOver()) {
+            return false;
+        }
+        if (outbox.readsFor(id, follower, source, nextOffset) == reads) {
+            return true;
+        }
+        reading = false;
+        dataAppended();
+        return false;
     }
 
     /** Pushes the bounds alone, unless they went out with data meanwhile. */

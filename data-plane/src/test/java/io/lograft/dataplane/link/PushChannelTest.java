@@ -31,7 +31,7 @@ final class PushChannelTest {
     private static final int EPOCH = 7;
 
     private final Leader leader = new Leader();
-    private final Outbox outbox = new Outbox(null, leader, new LinkLiveness(0), 1, new Pace(0));
+    private final Outbox outbox = new Outbox(null, leader, new LinkLiveness(0), 1, new CatchUpThrottle());
 
     /** The leader detaches a channel when its follower makes an offer on a newer link, and may have truncated. */
     @Test

@@ -64,8 +64,8 @@ final class ClusterConfigs {
                                     THROTTLED_RATE,
                                     "-1",
                                     new ConfigType.Whole(1, Long.MAX_VALUE, true),
-                                    "Maximum bytes per second that each broker sends to all out-of-sync replicas combined; -1 is "
-                                            + "unlimited. Set by `lograft topic reassign --throttle`."),
+                                    "Maximum bytes per second that each broker sends to out-of-sync replicas; -1 is unlimited. "
+                                            + "If only brokers have a rate and a topic lists throttled replicas, it applies only to those."),
                             new ConfigKey(
                                     LEADER_REBALANCE,
                                     "true",

@@ -27,7 +27,6 @@ final class KafkaConfigs {
     private static final String LEVEL =
             "Level at which the leader converts batches to this compression.type. Batches above 1 MiB uncompressed use the default.";
     private static final String TIERS = "there is no tiered storage";
-    private static final String THROTTLE = "leader.replication.throttled.rate applies to all out-of-sync replicas";
     private static final ConfigType REPLICAS =
             new ConfigType.Matching("list", "\\*|(?:\\s*+\\d++:\\d++\\s*+,?+)*+", "* or a list of partition:broker");
 
@@ -46,8 +45,16 @@ final class KafkaConfigs {
                     UNLIMITED,
                     longFrom(0),
                     "With flush=async, a replica starts a sync within this many ms, and always within a second. 0 acts as flush=ack."),
-            ignored("follower.replication.throttled.replicas", "", REPLICAS, THROTTLE),
-            ignored("leader.replication.throttled.replicas", "", REPLICAS, THROTTLE),
+            new ConfigKey(
+                    ThrottleSettings.FOLLOWER.replicasKey,
+                    "",
+                    REPLICAS,
+                    "Replicas to which follower.replication.throttled.rate applies while they are out of sync."),
+            new ConfigKey(
+                    ThrottleSettings.LEADER.replicasKey,
+                    "",
+                    REPLICAS,
+                    "Replicas to which their broker's leader.replication.throttled.rate applies while they lead."),
             ignored("index.interval.bytes", "4096", intFrom(0), INDEX),
             ignored("segment.index.bytes", "10485760", intFrom(4), INDEX),
             ignored("segment.jitter.ms", "0", longFrom(0), "segments roll at segment.ms"),
@@ -64,7 +71,11 @@ final class KafkaConfigs {
 
     /** For single brokers and for the cluster. */
     static final List<ConfigKey> BROKER = List.of(
-            ignored("follower.replication.throttled.rate", UNLIMITED, longFrom(0), THROTTLE),
+            new ConfigKey(
+                    ThrottleSettings.FOLLOWER.rateKey,
+                    UNLIMITED,
+                    longFrom(0),
+                    "Maximum bytes per second that a broker receives for its out-of-sync replicas in follower.replication.throttled.replicas."),
             ignored(
                     "replica.alter.log.dirs.io.max.bytes.per.second",
                     UNLIMITED,

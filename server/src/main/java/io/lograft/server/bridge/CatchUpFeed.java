@@ -1,36 +1,35 @@
 package io.lograft.server.bridge;
 
 import io.lograft.broker.metadata.MetadataWatcher;
+import io.lograft.dataplane.api.CatchUpLimits;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.ImageDelta;
-import io.lograft.metadata.op.ClusterSettings;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 
 /** Tells the data plane how fast it may feed replicas that are not in sync, whenever that changes. Owned by the intake loop. */
 public final class CatchUpFeed implements MetadataWatcher {
-    private static final long UNLIMITED = -1;
-
     private final int brokerId;
-    private final LongConsumer dataPlane;
-    private long told = UNLIMITED;
+    private final Consumer<CatchUpLimits> dataPlane;
+    private CatchUpLimits told = CatchUpLimits.NONE;
 
-    /** @param dataPlane takes bytes a second, -1 for no limit; which is what it begins with */
-    public CatchUpFeed(int brokerId, LongConsumer dataPlane) {
+    public CatchUpFeed(int brokerId, Consumer<CatchUpLimits> dataPlane) {
         this.brokerId = brokerId;
         this.dataPlane = dataPlane;
     }
 
     /** Takes the image that there is when the feed begins. */
     public void begin(ClusterImage image) {
-        long rate = ClusterSettings.throttledRateOf(image, brokerId);
-        if (rate != told) {
-            told = rate;
-            dataPlane.accept(rate);
+        CatchUpLimits limits = new CatchUpRules(image, brokerId).limits();
+        if (!limits.equals(told)) {
+            told = limits;
+            dataPlane.accept(limits);
         }
     }
 
     @Override
     public void onImage(ImageDelta delta) {
-        begin(delta.to());
+        if (CatchUpRules.mayChangeWith(delta)) {
+            begin(delta.to());
+        }
     }
 }

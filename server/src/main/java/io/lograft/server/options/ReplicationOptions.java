@@ -12,7 +12,7 @@ public final class ReplicationOptions {
             "session.timeout.ms",
             OptionTypes.millis(200, 60_000),
             "1000",
-            "The controller fences a broker that sends no heartbeat for this long.");
+            "The controller fences a broker that sends no heartbeat for this long. Use the same value on all nodes.");
     public static final Option<Long> HEARTBEAT_INTERVAL = fixed(
             "heartbeat.interval.ms",
             OptionTypes.millis(10, 10_000),

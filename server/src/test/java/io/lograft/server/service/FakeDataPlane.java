@@ -4,6 +4,7 @@ import io.lograft.base.NetServer;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.Acks;
+import io.lograft.dataplane.api.CatchUpLimits;
 import io.lograft.dataplane.api.DataPlaneMetrics;
 import io.lograft.dataplane.api.DeleteReply;
 import io.lograft.dataplane.api.FetchSubscription;
@@ -67,7 +68,7 @@ public final class FakeDataPlane implements DataPlane {
     }
 
     @Override
-    public void throttleCatchUp(long bytesPerSecond) {
+    public void throttleCatchUp(CatchUpLimits limits) {
         throw new AssertionError("no service throttles replication");
     }
 

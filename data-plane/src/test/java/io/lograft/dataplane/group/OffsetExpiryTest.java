@@ -51,13 +51,7 @@ final class OffsetExpiryTest {
     @ParameterizedTest
     @CsvSource({"consumer, orders", "connect, orders former"})
     void aClassicGroupKeepsWhatItMayStillRead(String protocolType, String kept) {
-        Identity member = new Identity(
-                call(KafkaRequests.join(NOBODY, protocolType, List.of())).get().memberId(), "");
-        var joined = KafkaRequests.send(world, KafkaRequests.join(member, protocolType, List.of()));
-        world.scheduler.runFor(3_100);
-        int generation = joined.getNow(null).get().generation();
-        call(new Sync(GroupWorld.GROUP, member, generation, null, null, Map.of()));
-        Runnable heartbeat = () -> call(new Heartbeat(GroupWorld.GROUP, member, generation));
+        Runnable heartbeat = joinClassic(protocolType);
 
         repeatFor(22, heartbeat);
         assertEquals("orders former", topicsWithOffsets());
@@ -118,11 +112,13 @@ final class OffsetExpiryTest {
     }
 
     @Test
-    void aGroupWithAGrpcMemberKeepsAllOffsets() {
+    void aGroupKeepsAllOffsetsWhileItsGrpcMemberIsAway() {
         SimMember grpc = new SimMember(world, "grpc", "", new GroupSubscription(List.of(ORDERS), ""), new TreeMap<>());
         grpc.start();
         world.scheduler.runUntil("assigned", () -> !grpc.reading().isEmpty(), 1_000);
-        world.settle();
+        grpc.leave();
+        world.scheduler.runUntil("empty", () -> world.committed().members().isEmpty(), 60_000);
+        joinClassic("consumer");
 
         assertEquals(GroupPhase.STABLE, world.committed().phase());
         assertEquals(
@@ -130,6 +126,17 @@ final class OffsetExpiryTest {
                 new ExpireOffsets(0, world.topics)
                         .decide(world.image(), Long.MAX_VALUE)
                         .records());
+    }
+
+    /** Returns the member's heartbeat. */
+    private Runnable joinClassic(String protocolType) {
+        Identity member = new Identity(
+                call(KafkaRequests.join(NOBODY, protocolType, List.of())).get().memberId(), "");
+        var joined = KafkaRequests.send(world, KafkaRequests.join(member, protocolType, List.of()));
+        world.scheduler.runFor(3_100);
+        int generation = joined.getNow(null).get().generation();
+        call(new Sync(GroupWorld.GROUP, member, generation, null, null, Map.of()));
+        return () -> call(new Heartbeat(GroupWorld.GROUP, member, generation));
     }
 
     private void repeatFor(int minutes, Runnable request) {

@@ -79,6 +79,7 @@ public final class ClassicJoin {
                     .setType(GROUP_TYPE_CLASSIC)
                     .setEpoch(group.generation() + 1)
                     .setTargetEpoch(group.generation())
+                    .setGrpcUsed(group.record().getGrpcUsed())
                     .setClassic(ClassicGroup.newBuilder().setProtocolType(request.protocolType()))
                     .build());
         }

@@ -77,9 +77,11 @@ public record ExpireOffsets(long retentionMs, @Nullable TopicCatalog topics)
 
     /** A group that has had members and is empty expires as a whole. gRPC clients commit only what has changed, so they keep all offsets. */
     private static boolean hasKnownSubscriptions(GroupImage group) {
+        if (group.record().getGrpcUsed()) {
+            return false;
+        }
         if (group.members().isEmpty()) {
-            return group.protocolType().isEmpty()
-                    && !group.record().getClassic().getGrpcCommits();
+            return group.protocolType().isEmpty();
         }
         return group.phase() == GroupPhase.STABLE
                 && group.protocolType().equals(GroupImage.CONSUMER_TYPE)

@@ -36,7 +36,7 @@ public record SetOffsets(String group, List<GroupOffset> offsets, TopicCatalog t
         }
         CheckedOffsets checked = CheckedOffsets.of(group, offsets, topics, before.offsets());
         List<StateRecord> records = new ArrayList<>(checked.records());
-        boolean unmarked = before.isClassic() && !before.record().getClassic().getGrpcCommits();
+        boolean unmarked = !before.record().getGrpcUsed();
         if (!records.isEmpty() && (unmarked || nowMs - before.record().getEmptySinceMs() > EMPTY_SINCE_PRECISION_MS)) {
             records.add(GroupRecords.group(group, used(before, nowMs)));
         }
@@ -44,10 +44,8 @@ public record SetOffsets(String group, List<GroupOffset> offsets, TopicCatalog t
     }
 
     private static GroupRecord used(GroupImage group, long nowMs) {
-        GroupRecord.Builder used = group.record().toBuilder().setEmptySinceMs(nowMs);
-        if (group.isClassic()) {
-            used.getClassicBuilder().setGrpcCommits(true);
-        }
+        GroupRecord.Builder used =
+                group.record().toBuilder().setEmptySinceMs(nowMs).setGrpcUsed(true);
         return group.exists()
                 ? used.build()
                 : used.setType(GroupType.GROUP_TYPE_CONSUMER).build();

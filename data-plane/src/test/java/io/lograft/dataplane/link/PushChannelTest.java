@@ -3,10 +3,12 @@ package io.lograft.dataplane.link;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lograft.base.ErrorCode;
+import io.lograft.base.Link;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
+import io.lograft.dataplane.api.CatchUpLimits;
 import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.log.ReplicaLog;
@@ -19,25 +21,49 @@ import io.lograft.dataplane.replica.PushSource;
 import io.lograft.dataplane.replica.PushTarget;
 import io.lograft.dataplane.replica.ReplicaContext;
 import io.lograft.proto.internal.v1.Ack;
+import io.lograft.proto.internal.v1.ReplicateResponse;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The loop never runs, so nothing is sent, stored or asked of the controller. */
+/** Nothing is sent, stored or asked of the controller. */
 final class PushChannelTest {
     private static final TopicIdPartition ID = new TopicIdPartition(new TopicId(1, 2), 0);
     private static final int EPOCH = 7;
 
     private final Leader leader = new Leader();
-    private final Outbox outbox = new Outbox(null, leader, new LinkLiveness(0), 1, new CatchUpThrottle());
+    private final CatchUpThrottle throttle = new CatchUpThrottle();
+    private final LeaderLink link = new LeaderLink(
+            new Unconnected(), leader.context.loop(), List.of(leader), id -> 0, 60_000, throttle, gone -> {});
+    private final Outbox outbox = new Outbox(link, leader, new LinkLiveness(0), 1, throttle);
+
+    @BeforeEach
+    void attach() {
+        Offer offer = new Offer(ID, 2, 1, EPOCH, 1, new UUID(1, 2), 0, 0, List.of());
+        outbox.take(List.of(), List.of(), List.of(), List.of(new Outbox.NumberedOffer(0, offer)));
+    }
+
+    /** Producers with acks=all wait for it from then on. */
+    @Test
+    void aThrottledReplicaStopsWaitingWhenItJoinsTheIsr() {
+        throttle.limit(new CatchUpLimits(CatchUpLimits.Limit.ofAll(1), Map.of()));
+        throttle.paces(ID, 2).get(0).charge(1_000, leader.context.nowMs());
+        leader.target.dataAppended();
+        leader.scheduler.runFor(1_000);
+        assertEquals(0, leader.reads);
+
+        leader.inSync = true;
+        leader.scheduler.runFor(200);
+        assertEquals(1, leader.reads);
+    }
 
     /** The leader detaches a channel when its follower makes an offer on a newer link, and may have truncated. */
     @Test
     void anAcknowledgementOnADetachedChannelIsNotCounted() {
-        Offer offer = new Offer(ID, 2, 1, EPOCH, 1, new UUID(1, 2), 0, 0, List.of());
-        outbox.take(List.of(), List.of(), List.of(), List.of(new Outbox.NumberedOffer(0, offer)));
         acknowledge(5);
 
         leader.target.detach();
@@ -55,12 +81,32 @@ final class PushChannelTest {
         outbox.take(List.of(), List.of(), List.of(ack), List.of());
     }
 
+    private static final class Unconnected implements Link<ReplicateResponse> {
+        @Override
+        public void send(ReplicateResponse message) {}
+
+        @Override
+        public boolean isReady() {
+            return true;
+        }
+
+        @Override
+        public void setReading(boolean reading) {}
+
+        @Override
+        public void close() {}
+
+        @Override
+        public void closeWithError(ErrorCode code, String message) {}
+    }
+
     /** Attaches every offer, and notes the acknowledgements that reach it. */
     private static final class Leader implements OfferIntake, PushSource {
         private final List<Long> acknowledged = new ArrayList<>();
+        private final SimScheduler scheduler = new SimScheduler(1);
         private final ReplicaContext context = new ReplicaContext(
                 DataPlaneOptions.of(1),
-                new SimNode(new SimScheduler(1), "broker").newDataLoop("data"),
+                new SimNode(scheduler, "broker").newDataLoop("data"),
                 null,
                 null,
                 () -> 0,
@@ -68,6 +114,8 @@ final class PushChannelTest {
                 new Counters(),
                 new LargePushes());
         private PushTarget target;
+        private boolean inSync;
+        private int reads;
 
         @Override
         public ReplicaContext context() {
@@ -88,8 +136,13 @@ final class PushChannelTest {
         public ReplicaLog log() {
             return (ReplicaLog) Proxy.newProxyInstance(
                     ReplicaLog.class.getClassLoader(), new Class<?>[] {ReplicaLog.class}, (log, method, arguments) -> {
-                        assertEquals("startOffset", method.getName());
-                        return 0L;
+                        return switch (method.getName()) {
+                            case "startOffset" -> 0L;
+                            case "endOffset" -> 10L;
+                            case "inTailCache" -> true;
+                            case "read" -> reads++;
+                            default -> throw new AssertionError(method);
+                        };
                     });
         }
 
@@ -100,7 +153,7 @@ final class PushChannelTest {
 
         @Override
         public boolean isInSync() {
-            return true;
+            return inSync;
         }
 
         @Override

@@ -32,7 +32,17 @@ class BrokerSettingsTest {
 
     @BeforeAll
     static void start() {
-        cluster = LograftCluster.start(1, Map.of("log.roll.hours", "2", "offsets.retention.minutes", "120"));
+        cluster = LograftCluster.start(
+                1,
+                Map.of(
+                        "log.roll.hours",
+                        "2",
+                        "offsets.retention.minutes",
+                        "120",
+                        "group.consumer.session.timeout.ms",
+                        "60s",
+                        "connections.max.idle.ms",
+                        "-1"));
         admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()));
     }
 
@@ -40,6 +50,14 @@ class BrokerSettingsTest {
     static void stop() {
         admin.close();
         cluster.close();
+    }
+
+    @Test
+    void aGroupsDefaultsAreTheBrokersOptions() throws Exception {
+        ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, "orders");
+        assertEquals("60000", describe(group).get("consumer.session.timeout.ms").value());
+        set(group, "consumer.session.timeout.ms", "50000");
+        assertEquals("50000", describe(group).get("consumer.session.timeout.ms").value());
     }
 
     @Test

@@ -211,7 +211,9 @@ final class Broker {
                         options.get(GroupOptions.SESSION_MIN),
                         options.get(GroupOptions.SESSION_MAX),
                         options.get(GroupOptions.CONSUMER_SESSION),
-                        options.get(GroupOptions.CONSUMER_HEARTBEAT)));
+                        options.get(GroupOptions.CONSUMER_HEARTBEAT)),
+                options.get(GroupOptions.CLASSIC_SIZE),
+                options.get(GroupOptions.CONSUMER_SIZE));
     }
 
     /** Registers, and keeps the session from then on. */

@@ -8,6 +8,7 @@ import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Handler;
 import io.lograft.broker.request.Request;
+import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.op.DescribeConfig;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.ConfigEntry;
@@ -40,6 +41,8 @@ public final class DescribeConfigService implements Handler<DescribeConfigReques
             DescribeConfigResponse response = DescribeConfig.describe(view.image(), request);
             if (request.getResource().hasBroker() && !response.hasError()) {
                 complete(request, response, loop, reply::reply);
+            } else if (request.getResource().hasGroup() && !response.hasError()) {
+                addGroupDefaults(response, loop, reply::reply);
             } else {
                 reply.reply(response);
             }
@@ -61,6 +64,28 @@ public final class DescribeConfigService implements Handler<DescribeConfigReques
             public void onFailure(Closed down) {
                 then.accept(live);
             }
+        });
+    }
+
+    /** A group's settings default to the brokers' options of the same name after "group.". */
+    private void addGroupDefaults(DescribeConfigResponse group, EventLoop loop, Consumer<DescribeConfigResponse> then) {
+        int broker = view.image().brokers().stream()
+                .filter(BrokerImage::active)
+                .mapToInt(BrokerImage::id)
+                .findFirst()
+                .orElse(-1);
+        DescribeConfigRequest.Builder options =
+                DescribeConfigRequest.newBuilder().setPlainValues(true);
+        options.getResourceBuilder().setBroker(broker);
+        complete(options.build(), DescribeConfigResponse.getDefaultInstance(), loop, started -> {
+            DescribeConfigResponse.Builder completed = group.toBuilder();
+            for (ConfigEntry.Builder setting : completed.getEntriesBuilderList()) {
+                started.getEntriesList().stream()
+                        .filter(option -> option.getName().equals("group." + setting.getName()))
+                        .forEach(option -> setting.setDefaultValue(option.getValue())
+                                .setValue(setting.getIsSet() ? setting.getValue() : option.getValue()));
+            }
+            then.accept(completed.build());
         });
     }
 

@@ -14,6 +14,7 @@ import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.GroupPhase;
 import io.lograft.dataplane.api.group.GroupReply;
 import io.lograft.dataplane.api.group.GroupSubscription;
+import io.lograft.dataplane.api.group.KafkaTimeouts;
 import io.lograft.dataplane.api.group.MemberError;
 import io.lograft.dataplane.api.group.MemberRequest;
 import io.lograft.dataplane.api.group.MemberRequest.Commit;
@@ -42,6 +43,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Timeouts, fencing and limits of Kafka members, in simulated time. Sessions last 10 s and rebalances 60 s. */
@@ -66,6 +68,21 @@ class KafkaMembersTest {
 
         call(KafkaRequests.heartbeat(holder, ConsumerHeartbeat.LEAVE_TEMPORARILY, null));
         assertEquals(MemberError.NONE, call(successor).error());
+    }
+
+    @Test
+    void eachProtocolHasItsOwnSizeLimit() {
+        world.limits = new GroupLimits(100, 100, 1 << 20, 1_000_000, KafkaTimeouts.DEFAULTS, 1, 2);
+        Identity classic = leader();
+        assertEquals(MemberError.GROUP_MAX_SIZE_REACHED, call(join(NEW)).error());
+        call(new MemberRequest.Leave(GROUP, List.of(classic)));
+
+        assertEquals(
+                List.of(MemberError.NONE, MemberError.NONE, MemberError.GROUP_MAX_SIZE_REACHED),
+                Stream.of(A, B, new Identity("c", ""))
+                        .map(who ->
+                                call(KafkaRequests.heartbeat(who, 0, List.of())).error())
+                        .toList());
     }
 
     @Test

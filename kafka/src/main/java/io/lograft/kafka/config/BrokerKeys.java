@@ -27,8 +27,6 @@ final class BrokerKeys {
             Map.entry("connections.max.idle.ms", "connection.idle.max.ms"),
             Map.entry("broker.session.timeout.ms", "session.timeout.ms"),
             Map.entry("broker.heartbeat.interval.ms", "heartbeat.interval.ms"),
-            Map.entry("group.max.size", "group.members.max"),
-            Map.entry("group.consumer.max.size", "group.members.max"),
             Map.entry("replica.fetch.max.bytes", "message.max.bytes"),
             Map.entry("transaction.state.log.min.isr", "min.insync.replicas"),
             Map.entry("transaction.state.log.num.partitions", "offsets.topic.num.partitions"),

@@ -24,6 +24,16 @@ public final class GroupOptions {
             OptionTypes.millis(0, 3_600_000),
             Long.toString(KafkaTimeouts.DEFAULTS.initialDelayMs()),
             "How long the first rebalance of a classic Kafka group waits for more members.");
+    public static final Option<Integer> CLASSIC_SIZE = fixed(
+            "group.max.size",
+            OptionTypes.integer(1, Integer.MAX_VALUE),
+            "2147483647",
+            "Maximum members of a classic Kafka group; group.members.max applies too.");
+    public static final Option<Integer> CONSUMER_SIZE = fixed(
+            "group.consumer.max.size",
+            OptionTypes.integer(1, Integer.MAX_VALUE),
+            "2147483647",
+            "Kafka consumers cannot join any other group of this size; group.members.max applies too.");
     public static final Option<Long> SESSION_MIN = fixed(
             "group.min.session.timeout.ms",
             OptionTypes.millis(1, Integer.MAX_VALUE),
@@ -54,6 +64,8 @@ public final class GroupOptions {
                     LAGS_MAX,
                     LAG_OF_PARTITIONS,
                     INITIAL_DELAY,
+                    CLASSIC_SIZE,
+                    CONSUMER_SIZE,
                     SESSION_MIN,
                     SESSION_MAX,
                     CONSUMER_SESSION,

@@ -104,8 +104,7 @@ final class KafkaNames {
         switch (key) {
             case "log.dir", "log.dirs" -> directories(key, source);
             case "offsets.retention.minutes" -> offsetsRetention(key, source);
-            case "connections.max.idle.ms" -> ifValid(key, LimitOptions.CONNECTION_IDLE_MAX, source);
-            case "group.max.size", "group.consumer.max.size" -> groupSize(key, source);
+            case "connections.max.idle.ms" -> idleTimeout(key, source);
             case "controller.quorum.voters", "controller.quorum.bootstrap.servers" -> quorum(key, source);
             default -> {
                 return simple(key, source);
@@ -208,7 +207,7 @@ final class KafkaNames {
     }
 
     private void offsetsRetention(String key, OptionSource source) {
-        long minutes = count(key);
+        long minutes = Quantity.COUNT.tryParse(source.text()).orElse(0);
         if (minutes < 1 || minutes > Integer.MAX_VALUE || written.containsKey("offsets.retention.ms")) {
             withoutEffect.add(key);
         } else {
@@ -216,33 +215,17 @@ final class KafkaNames {
         }
     }
 
-    /** Earlier releases ignored these keys, so a value that the option cannot take must not keep a node from starting. */
-    private void ifValid(String key, Option<?> option, OptionSource source) {
-        try {
-            option.type().parse(source.text());
-        } catch (IllegalArgumentException outOfRange) {
-            withoutEffect.add(key + " (not within " + option.type().range() + ")");
-            return;
-        }
-        if (written.containsKey(option.name())) {
+    /** Earlier releases ignored the key, so a value that the option cannot take must not keep a node from starting. */
+    private void idleTimeout(String key, OptionSource source) {
+        String option = LimitOptions.CONNECTION_IDLE_MAX.name();
+        long ms = source.text().equals("-1")
+                ? Long.MAX_VALUE
+                : Quantity.COUNT.tryParse(source.text()).orElse(0);
+        if (ms < LimitOptions.IDLE_MS_MIN || written.containsKey(option)) {
             withoutEffect.add(key);
         } else {
-            set(option.name(), source.text(), source);
+            set(option, Long.toString(ms), source);
         }
-    }
-
-    /** One limit applies to groups of all protocols, so it must not be below either of Kafka's, which default to none. */
-    private void groupSize(String key, OptionSource source) {
-        String other = key.equals("group.max.size") ? "group.consumer.max.size" : "group.max.size";
-        if (!written.containsKey(other) || count(key) < count(other)) {
-            withoutEffect.add(key + " (" + other + " allows more)");
-        } else if (count(key) > count(other) || key.equals("group.max.size")) {
-            ifValid(key, GroupOptions.MEMBERS_MAX, source);
-        }
-    }
-
-    private long count(String key) {
-        return Quantity.COUNT.tryParse(text(key, "0")).orElse(0);
     }
 
     private void directories(String key, OptionSource source) {

@@ -17,9 +17,10 @@ public final class LimitOptions {
             OptionTypes.numbersByHost(),
             "none",
             "Hosts whose own limit of client connections replaces connections.per.ip.max. Names are resolved at start.");
+    static final long IDLE_MS_MIN = 1_000;
     public static final Option<Long> CONNECTION_IDLE_MAX = fixed(
             "connection.idle.max.ms",
-            OptionTypes.millis(1_000, 86_400_000),
+            OptionTypes.millis(IDLE_MS_MIN, Long.MAX_VALUE),
             "600000",
             "Close a connection that has had no calls for this long.");
     public static final Option<Integer> CALLS_PER_CONNECTION_MAX = fixed(

@@ -137,19 +137,14 @@ final class KafkaNamesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "connections.max.idle.ms=30000, connection.idle.max.ms, 30000, ''",
-        "connections.max.idle.ms=-1, connection.idle.max.ms, 600000, connections.max.idle.ms (not within 1000..86400000)",
-        "connections.max.idle.ms=30000 connection.idle.max.ms=2000, connection.idle.max.ms, 2000, connections.max.idle.ms",
-        "group.consumer.max.size=50, group.members.max, 10000, group.consumer.max.size (group.max.size allows more)",
-        "group.max.size=50 group.consumer.max.size=50, group.members.max, 50, ''",
-        "group.max.size=50 group.consumer.max.size=70, group.members.max, 70, group.max.size (group.consumer.max.size allows more)",
-        "group.max.size=2147483647 group.consumer.max.size=2147483647, group.members.max, 10000, group.max.size (not within 1..10000)"
+        "connections.max.idle.ms=30000, 30000, ''",
+        "connections.max.idle.ms=-1, 9223372036854775807, ''",
+        "connections.max.idle.ms=9223372036854775807, 9223372036854775807, ''",
+        "connections.max.idle.ms=5, 600000, connections.max.idle.ms",
+        "connections.max.idle.ms=30000 connection.idle.max.ms=2000, 2000, connections.max.idle.ms"
     })
-    void theIdleTimeoutAndGroupSizesApplyOrAreReported(String settings, String option, String value, String reported)
-            throws Exception {
-        assertEquals(
-                value,
-                read(settings).get(NodeOptions.TABLE.find(option).orElseThrow()).toString());
+    void theIdleTimeoutAppliesOrIsReported(String settings, long ms, String reported) throws Exception {
+        assertEquals(ms, read(settings).get(LimitOptions.CONNECTION_IDLE_MAX));
         String notice = OptionValues.read(
                         NodeOptions.TABLE, directory.resolve("server.properties"), Map.of(), List.of())
                 .notice()

@@ -7,8 +7,17 @@ package io.lograft.dataplane.api.group;
  * @param groups groups of one partition of the internal topic
  * @param stateBytes estimated heap use of the groups that this node coordinates or replicates
  * @param offsetsRetentionMs for how long a group without members keeps its offsets
+ * @param classicMembers up to which size Kafka consumers may join a classic group
+ * @param consumerMembers up to which size they may join any other group
  */
-public record GroupLimits(int members, int groups, long stateBytes, long offsetsRetentionMs, KafkaTimeouts kafka) {
+public record GroupLimits(
+        int members,
+        int groups,
+        long stateBytes,
+        long offsetsRetentionMs,
+        KafkaTimeouts kafka,
+        int classicMembers,
+        int consumerMembers) {
     /** Topics that a member may name. */
     public static final int TOPICS = 10_000;
 
@@ -35,7 +44,14 @@ public record GroupLimits(int members, int groups, long stateBytes, long offsets
 
     /** With Kafka's default timeouts. */
     public GroupLimits(int members, int groups, long stateBytes, long offsetsRetentionMs) {
-        this(members, groups, stateBytes, offsetsRetentionMs, KafkaTimeouts.DEFAULTS);
+        this(
+                members,
+                groups,
+                stateBytes,
+                offsetsRetentionMs,
+                KafkaTimeouts.DEFAULTS,
+                Integer.MAX_VALUE,
+                Integer.MAX_VALUE);
     }
 
     /** Every record's key repeats the group's name, so a limit on records per batch is lower for the long names that Kafka allows. */

@@ -83,6 +83,12 @@ public final class GroupDraft {
     /** Why no member can be added; null if one can. */
     @Nullable
     String full() {
+        boolean classic = group().isClassic();
+        int membersMax = classic ? limits.classicMembers() : limits.consumerMembers();
+        if (group().members().size() >= membersMax) {
+            return "group '" + name + "' has reached " + (classic ? "group.max.size=" : "group.consumer.max.size=")
+                    + membersMax + "; use fewer members, or raise the option";
+        }
         return GroupErrors.full(image, group(), name, limits);
     }
 

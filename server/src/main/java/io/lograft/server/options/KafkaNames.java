@@ -83,6 +83,9 @@ final class KafkaNames {
             try {
                 if (key.equals("listeners") || key.equals("advertised.listeners")) {
                     names.translateListeners(key, source);
+                } else if (isUnusableGroupSize(key, source)) {
+                    names.withoutEffect.add(key);
+                    sources.remove(key);
                 } else if (table.find(key).isEmpty() && names.translate(key, source)) {
                     sources.remove(key);
                 }
@@ -92,6 +95,11 @@ final class KafkaNames {
             }
         });
         return names;
+    }
+
+    /** Earlier releases ignored these options, whatever their values. */
+    private static boolean isUnusableGroupSize(String key, OptionSource source) {
+        return key.matches("group\\.(consumer\\.)?max\\.size") && source.text().matches("|0|-\\d+");
     }
 
     /** Whether the key is one of Kafka's for security or listeners, whose values are often written on several lines. */

@@ -140,10 +140,11 @@ final class KafkaNamesTest {
         "connections.max.idle.ms=30000, 30000, ''",
         "connections.max.idle.ms=-1, 9223372036854775807, ''",
         "connections.max.idle.ms=9223372036854775807, 9223372036854775807, ''",
+        "group.max.size=-1, 600000, group.max.size",
         "connections.max.idle.ms=5, 600000, connections.max.idle.ms",
         "connections.max.idle.ms=30000 connection.idle.max.ms=2000, 2000, connections.max.idle.ms"
     })
-    void theIdleTimeoutAppliesOrIsReported(String settings, long ms, String reported) throws Exception {
+    void keysThatEarlierReleasesIgnoredApplyOrAreReported(String settings, long ms, String reported) throws Exception {
         assertEquals(ms, read(settings).get(LimitOptions.CONNECTION_IDLE_MAX));
         String notice = OptionValues.read(
                         NodeOptions.TABLE, directory.resolve("server.properties"), Map.of(), List.of())

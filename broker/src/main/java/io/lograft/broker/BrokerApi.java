@@ -82,7 +82,8 @@ public final class BrokerApi {
                 barrier,
                 new BrokerCalls(cluster.net(), view),
                 new PlanCalls(barrier, view, cluster.disks(), planner),
-                cluster.voters());
+                cluster.voters(),
+                () -> dataPlane.groups().kafkaTimeouts());
         Stream.of(
                         admin.calls(),
                         new SecurityCalls(cluster.controller(), view, barrier, chain.authorizer(), planner).calls(),

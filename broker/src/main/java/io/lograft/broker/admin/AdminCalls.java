@@ -9,6 +9,7 @@ import io.lograft.broker.request.Handler;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
+import io.lograft.dataplane.api.group.KafkaTimeouts;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.op.ListPartitionReassignments;
 import io.lograft.proto.Rpc;
@@ -56,6 +57,7 @@ public final class AdminCalls {
     private final BrokerCalls brokers;
     private final PlanCalls plans;
     private final Supplier<List<Integer>> voters;
+    private final Supplier<KafkaTimeouts> groupDefaults;
 
     public AdminCalls(
             ControllerAccess controller,
@@ -63,13 +65,15 @@ public final class AdminCalls {
             Barrier barrier,
             BrokerCalls brokers,
             PlanCalls plans,
-            Supplier<List<Integer>> voters) {
+            Supplier<List<Integer>> voters,
+            Supplier<KafkaTimeouts> groupDefaults) {
         this.controller = controller;
         this.view = view;
         this.barrier = barrier;
         this.brokers = brokers;
         this.plans = plans;
         this.voters = voters;
+        this.groupDefaults = groupDefaults;
     }
 
     public List<Call<?, ?>> calls() {
@@ -139,7 +143,7 @@ public final class AdminCalls {
                         RequestKind.DESCRIBE_CONFIG,
                         request -> resource(request.getResource()),
                         DescribeConfigResponse::getError,
-                        new DescribeConfigService(barrier, view, brokers)),
+                        new DescribeConfigService(barrier, view, brokers, groupDefaults)),
                 new Call<>(
                         Rpc.DESCRIBE_LOG_LEVELS,
                         RequestKind.DESCRIBE_LOG_LEVELS,

@@ -8,7 +8,8 @@ import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Handler;
 import io.lograft.broker.request.Request;
-import io.lograft.metadata.image.BrokerImage;
+import io.lograft.dataplane.api.group.KafkaTimeouts;
+import io.lograft.metadata.image.GroupSettings;
 import io.lograft.metadata.op.DescribeConfig;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.ConfigEntry;
@@ -18,6 +19,7 @@ import io.lograft.proto.v1.DescribeConfigResponse;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Lists settings as of everything committed, if a controller can be asked; of a broker also what it was started with, if it
@@ -27,8 +29,11 @@ public final class DescribeConfigService implements Handler<DescribeConfigReques
     private final Barrier barrier;
     private final MetadataView view;
     private final BrokerCalls brokers;
+    private final Supplier<KafkaTimeouts> groupDefaults;
 
-    public DescribeConfigService(Barrier barrier, MetadataView view, BrokerCalls brokers) {
+    public DescribeConfigService(
+            Barrier barrier, MetadataView view, BrokerCalls brokers, Supplier<KafkaTimeouts> groupDefaults) {
+        this.groupDefaults = groupDefaults;
         this.barrier = barrier;
         this.view = view;
         this.brokers = brokers;
@@ -41,8 +46,8 @@ public final class DescribeConfigService implements Handler<DescribeConfigReques
             DescribeConfigResponse response = DescribeConfig.describe(view.image(), request);
             if (request.getResource().hasBroker() && !response.hasError()) {
                 complete(request, response, loop, reply::reply);
-            } else if (request.getResource().hasGroup() && !response.hasError()) {
-                addGroupDefaults(response, loop, reply::reply);
+            } else if (request.getResource().hasGroup()) {
+                reply.reply(withGroupDefaults(response));
             } else {
                 reply.reply(response);
             }
@@ -67,26 +72,21 @@ public final class DescribeConfigService implements Handler<DescribeConfigReques
         });
     }
 
-    /** A group's settings default to the brokers' options of the same name after "group.". */
-    private void addGroupDefaults(DescribeConfigResponse group, EventLoop loop, Consumer<DescribeConfigResponse> then) {
-        int broker = view.image().brokers().stream()
-                .filter(BrokerImage::active)
-                .mapToInt(BrokerImage::id)
-                .findFirst()
-                .orElse(-1);
-        DescribeConfigRequest.Builder options =
-                DescribeConfigRequest.newBuilder().setPlainValues(true);
-        options.getResourceBuilder().setBroker(broker);
-        complete(options.build(), DescribeConfigResponse.getDefaultInstance(), loop, started -> {
-            DescribeConfigResponse.Builder completed = group.toBuilder();
-            for (ConfigEntry.Builder setting : completed.getEntriesBuilderList()) {
-                started.getEntriesList().stream()
-                        .filter(option -> option.getName().equals("group." + setting.getName()))
-                        .forEach(option -> setting.setDefaultValue(option.getValue())
-                                .setValue(setting.getIsSet() ? setting.getValue() : option.getValue()));
+    /** A group's settings default to this node's options. */
+    private DescribeConfigResponse withGroupDefaults(DescribeConfigResponse group) {
+        KafkaTimeouts timeouts = groupDefaults.get();
+        Map<String, Long> defaults = Map.of(
+                GroupSettings.SESSION_TIMEOUT, timeouts.consumerSessionMs(),
+                GroupSettings.HEARTBEAT_INTERVAL, timeouts.consumerHeartbeatMs());
+        DescribeConfigResponse.Builder completed = group.toBuilder();
+        for (ConfigEntry.Builder setting : completed.getEntriesBuilderList()) {
+            Long option = defaults.get(setting.getName());
+            if (option != null) {
+                setting.setDefaultValue(option.toString())
+                        .setValue(setting.getIsSet() ? setting.getValue() : option.toString());
             }
-            then.accept(completed.build());
-        });
+        }
+        return completed.build();
     }
 
     /** What is set in the metadata goes before what the broker was started with. */

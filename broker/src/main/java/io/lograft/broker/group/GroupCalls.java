@@ -168,7 +168,15 @@ final class GroupCalls {
 
     private void commitOffsets(CommitOffsetsRequest request, Request context, GroupReply<List<RefusedOffset>> reply) {
         AuthorizedOffsets.of(GroupMessages.offsets(request.getOffsetsList()), context)
-                .commit((allowed, answer) -> coordinator.commitOffsets(request.getGroup(), allowed, answer), reply);
+                .commit(
+                        (allowed, answer) -> {
+                            if (request.getAdministrative()) {
+                                coordinator.resetOffsets(request.getGroup(), allowed, answer);
+                            } else {
+                                coordinator.commitOffsets(request.getGroup(), allowed, answer);
+                            }
+                        },
+                        reply);
     }
 
     private void deleteOffsets(DeleteOffsetsRequest request, Request context, GroupReply<Void> reply) {

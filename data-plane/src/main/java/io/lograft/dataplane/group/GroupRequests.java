@@ -207,12 +207,12 @@ final class GroupRequests {
         shard.submit(new DeleteOffsets(group, PartitionSet.of(existing), topics), new OutcomeReply(reply));
     }
 
-    void setOffsets(String group, List<GroupOffset> offsets, GroupReply<List<RefusedOffset>> reply) {
+    void setOffsets(String group, List<GroupOffset> offsets, boolean reset, GroupReply<List<RefusedOffset>> reply) {
         commit(
                 group,
                 offsets,
                 reply,
-                topics -> owner.budget().externalCommit(new SetOffsets(group, offsets, topics, owner.limits())));
+                topics -> owner.budget().externalCommit(new SetOffsets(group, offsets, topics, owner.limits(), reset)));
     }
 
     /** Commits as the operation says that is made for the topics of now. */

@@ -14,6 +14,7 @@ import io.lograft.dataplane.api.group.GroupNames;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.GroupReply;
 import io.lograft.dataplane.api.group.GroupSummary;
+import io.lograft.dataplane.api.group.KafkaTimeouts;
 import io.lograft.dataplane.api.group.MemberRequest;
 import io.lograft.dataplane.api.group.MemberResult;
 import io.lograft.dataplane.api.group.MemberStart;
@@ -284,7 +285,17 @@ public final class NodeGroups implements GroupCoordinator, ShardHost<GroupsImage
 
     @Override
     public void commitOffsets(String group, List<GroupOffset> offsets, GroupReply<List<RefusedOffset>> reply) {
-        ask(group, reply, shard -> shard.requests().setOffsets(group, offsets, reply));
+        ask(group, reply, shard -> shard.requests().setOffsets(group, offsets, false, reply));
+    }
+
+    @Override
+    public void resetOffsets(String group, List<GroupOffset> offsets, GroupReply<List<RefusedOffset>> reply) {
+        ask(group, reply, shard -> shard.requests().setOffsets(group, offsets, true, reply));
+    }
+
+    @Override
+    public KafkaTimeouts kafkaTimeouts() {
+        return limits.get().kafka();
     }
 
     @Override

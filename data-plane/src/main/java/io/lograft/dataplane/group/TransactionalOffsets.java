@@ -33,7 +33,7 @@ record TransactionalOffsets(LiveGroup group, GroupShard owner) {
     void add(String member, List<GroupOffset> offsets, TransactionRef transaction, GroupReply<Boolean> reply) {
         TopicCatalog topics = owner.subscribedTopics().catalog();
         Operation<GroupsImage, CommitReply> commit = member.isEmpty()
-                ? new SetOffsets(group.name(), offsets, topics, owner.limits())
+                ? new SetOffsets(group.name(), offsets, topics, owner.limits(), false)
                 : new CommitOffsets(group.name(), member, offsets, topics, group.firstPartitionCounts());
         submit(
                 (image, nowMs) -> {

@@ -85,23 +85,28 @@ final class OffsetExpiryTest {
         assertEquals(2, world.committed().offsets().size());
     }
 
-    @Test
-    void aGrpcCommitInAGroupThatKafkaCreatedKeepsAllOffsets() {
-        GroupOffset offset = new GroupOffset(world.topics.partition(FORMER, 1), 2, -1, "", 0);
-        repeatFor(
-                32,
-                () -> world.groups.commitOffsets(GroupWorld.GROUP, List.of(offset), new GroupReply<>() {
-                    @Override
-                    public void onReply(List<RefusedOffset> refused) {
-                        assertEquals(List.of(), refused);
-                    }
+    @ParameterizedTest
+    @CsvSource({"false, orders former", "true, former"})
+    void aGrpcConsumersCommitKeepsAllOffsetsButAResetDoesNot(boolean reset, String kept) {
+        List<GroupOffset> offsets = List.of(new GroupOffset(world.topics.partition(FORMER, 1), 2, -1, "", 0));
+        GroupReply<List<RefusedOffset>> accepted = new GroupReply<>() {
+            @Override
+            public void onReply(List<RefusedOffset> refused) {
+                assertEquals(List.of(), refused);
+            }
 
-                    @Override
-                    public void onError(ErrorCode error, String message, LeaderHint coordinator) {
-                        throw new AssertionError(message);
-                    }
-                }));
-        assertEquals("orders former", topicsWithOffsets());
+            @Override
+            public void onError(ErrorCode error, String message, LeaderHint coordinator) {
+                throw new AssertionError(message);
+            }
+        };
+        if (reset) {
+            world.groups.resetOffsets(GroupWorld.GROUP, offsets, accepted);
+        } else {
+            world.groups.commitOffsets(GroupWorld.GROUP, offsets, accepted);
+        }
+        repeatFor(32, () -> commit(FORMER, 1));
+        assertEquals(kept, topicsWithOffsets());
     }
 
     @Test

@@ -65,6 +65,16 @@ public interface GroupCoordinator {
     /** Sets offsets of a group without members, and makes the group if need be; {@code GROUP_NOT_EMPTY}. */
     void commitOffsets(String group, List<GroupOffset> offsets, GroupReply<List<RefusedOffset>> reply);
 
+    /** As {@link #commitOffsets}, for an operator rather than a consumer. */
+    default void resetOffsets(String group, List<GroupOffset> offsets, GroupReply<List<RefusedOffset>> reply) {
+        commitOffsets(group, offsets, reply);
+    }
+
+    /** This node's timeouts for Kafka members. */
+    default KafkaTimeouts kafkaTimeouts() {
+        return KafkaTimeouts.DEFAULTS;
+    }
+
     /** Forgets offsets of partitions that no member reads; {@code UNKNOWN_GROUP}, {@code GROUP_NOT_EMPTY}. */
     void deleteOffsets(String group, List<TopicIdPartition> partitions, GroupReply<Void> reply);
 

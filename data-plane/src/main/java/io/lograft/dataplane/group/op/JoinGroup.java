@@ -12,7 +12,6 @@ import io.lograft.dataplane.group.image.GroupRecords;
 import io.lograft.dataplane.group.image.GroupsImage;
 import io.lograft.dataplane.group.image.Member;
 import io.lograft.proto.group.v1.ClassicMember;
-import io.lograft.proto.group.v1.GroupRecord;
 import java.util.List;
 
 /**
@@ -45,9 +44,8 @@ public record JoinGroup(MemberStart start, GroupLimits limits) implements Operat
             return Outcome.refused(ErrorCode.THROTTLED, full);
         }
         Member member = new Member(start, ClassicMember.getDefaultInstance());
-        GroupRecord joined =
-                GroupEdits.joined(group).toBuilder().setGrpcUsed(true).build();
         return new Decision<>(
-                List.of(GroupRecords.group(start.group(), joined), GroupRecords.member(member)), Outcome.DONE);
+                List.of(GroupRecords.group(start.group(), GroupEdits.joined(group)), GroupRecords.member(member)),
+                Outcome.DONE);
     }
 }

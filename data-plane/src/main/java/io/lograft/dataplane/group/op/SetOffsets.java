@@ -15,8 +15,13 @@ import io.lograft.proto.group.v1.GroupType;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Sets offsets of a group without members, from outside; makes the group if need be. */
-public record SetOffsets(String group, List<GroupOffset> offsets, TopicCatalog topics, GroupLimits limits)
+/**
+ * Sets offsets of a group without members, from outside; makes the group if need be.
+ *
+ * @param reset by an operator, which says nothing about the group's consumers
+ */
+public record SetOffsets(
+        String group, List<GroupOffset> offsets, TopicCatalog topics, GroupLimits limits, boolean reset)
         implements Operation<GroupsImage, CommitReply> {
     /** How old the group's record of its last use may be: so that not every commit writes two records. */
     public static final long EMPTY_SINCE_PRECISION_MS = 60_000;
@@ -36,16 +41,17 @@ public record SetOffsets(String group, List<GroupOffset> offsets, TopicCatalog t
         }
         CheckedOffsets checked = CheckedOffsets.of(group, offsets, topics, before.offsets());
         List<StateRecord> records = new ArrayList<>(checked.records());
-        boolean unmarked = !before.record().getGrpcUsed();
+        boolean unmarked = !reset && !before.record().getGrpcUsed();
         if (!records.isEmpty() && (unmarked || nowMs - before.record().getEmptySinceMs() > EMPTY_SINCE_PRECISION_MS)) {
             records.add(GroupRecords.group(group, used(before, nowMs)));
         }
         return new Decision<>(records, CommitReply.of(checked.refused()));
     }
 
-    private static GroupRecord used(GroupImage group, long nowMs) {
-        GroupRecord.Builder used =
-                group.record().toBuilder().setEmptySinceMs(nowMs).setGrpcUsed(true);
+    private GroupRecord used(GroupImage group, long nowMs) {
+        GroupRecord.Builder used = group.record().toBuilder()
+                .setEmptySinceMs(nowMs)
+                .setGrpcUsed(group.record().getGrpcUsed() || !reset);
         return group.exists()
                 ? used.build()
                 : used.setType(GroupType.GROUP_TYPE_CONSUMER).build();

@@ -121,24 +121,7 @@ class FollowerLinkTest {
         public <Q, P> Link<Q> open(Address peer, StreamType<Q, P> type, LinkHandler<P> opened, EventLoop loop) {
             open++;
             handler = opened;
-            return new Link<>() {
-                @Override
-                public void send(Q message) {}
-
-                @Override
-                public boolean isReady() {
-                    return true;
-                }
-
-                @Override
-                public void setReading(boolean reading) {}
-
-                @Override
-                public void close() {}
-
-                @Override
-                public void closeWithError(ErrorCode code, String message) {}
-            };
+            return new UnconnectedLink<>();
         }
 
         @Override

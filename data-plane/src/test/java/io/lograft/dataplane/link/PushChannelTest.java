@@ -3,11 +3,11 @@ package io.lograft.dataplane.link;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lograft.base.ErrorCode;
-import io.lograft.base.Link;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
+import io.lograft.dataplane.UnconnectedLink;
 import io.lograft.dataplane.api.CatchUpLimits;
 import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.LeaderHint;
@@ -21,7 +21,6 @@ import io.lograft.dataplane.replica.PushSource;
 import io.lograft.dataplane.replica.PushTarget;
 import io.lograft.dataplane.replica.ReplicaContext;
 import io.lograft.proto.internal.v1.Ack;
-import io.lograft.proto.internal.v1.ReplicateResponse;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +37,7 @@ final class PushChannelTest {
     private final Leader leader = new Leader();
     private final CatchUpThrottle throttle = new CatchUpThrottle();
     private final LeaderLink link = new LeaderLink(
-            new Unconnected(), leader.context.loop(), List.of(leader), id -> 0, 60_000, throttle, gone -> {});
+            new UnconnectedLink<>(), leader.context.loop(), List.of(leader), id -> 0, 60_000, throttle, gone -> {});
     private final Outbox outbox = new Outbox(link, leader, new LinkLiveness(0), 1, throttle);
 
     @BeforeEach
@@ -79,25 +78,6 @@ final class PushChannelTest {
                 .setPositionOffset(offset)
                 .build();
         outbox.take(List.of(), List.of(), List.of(ack), List.of());
-    }
-
-    private static final class Unconnected implements Link<ReplicateResponse> {
-        @Override
-        public void send(ReplicateResponse message) {}
-
-        @Override
-        public boolean isReady() {
-            return true;
-        }
-
-        @Override
-        public void setReading(boolean reading) {}
-
-        @Override
-        public void close() {}
-
-        @Override
-        public void closeWithError(ErrorCode code, String message) {}
     }
 
     /** Attaches every offer, and notes the acknowledgements that reach it. */

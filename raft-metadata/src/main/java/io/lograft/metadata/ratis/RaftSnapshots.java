@@ -38,7 +38,16 @@ final class RaftSnapshots {
     private static final String TEMPORARY = ".tmp";
     private static final int BUFFER_BYTES = 64 * 1024;
 
-    private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
+    private volatile boolean hasSnapshot;
+
+    /** Ratis asks on every heartbeat, and would list the directory each time until there is a snapshot. */
+    private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage() {
+        @Override
+        public SingleFileSnapshotInfo getLatestSnapshot() {
+            return hasSnapshot ? super.getLatestSnapshot() : null;
+        }
+    };
+
     private final Disk disk;
     private Path receivingDirectory;
     private Path stateMachineDirectory;
@@ -70,6 +79,7 @@ final class RaftSnapshots {
             refuseIfOneIsMissing();
             return Optional.empty();
         }
+        hasSnapshot = true;
         Path file = newest.getFile().getPath();
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES)) {
             if (newest.getFile().getFileDigest() != null) {
@@ -106,6 +116,7 @@ final class RaftSnapshots {
         MD5Hash md5 = MD5FileUtil.computeAndSaveMd5ForFile(target);
         disk.syncDirectory(stateMachineDirectory);
         storage.updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(target.toPath(), md5), appliedUpTo));
+        hasSnapshot = true;
     }
 
     /** Ratis answers null both for "none" and for "cannot look"; and a log that begins late needs a snapshot. */

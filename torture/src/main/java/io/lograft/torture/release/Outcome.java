@@ -41,6 +41,8 @@ record Outcome(Status status, List<String> notes, Map<String, Long> figures, Lis
     /** The exit status of {@code torture/run} on a machine that lacks what the scenario needs. */
     private static final int UNSUPPORTED = 3;
 
+    private static final int NOTE_CHARS_MAX = 200;
+
     private static final Pattern TEST_CLASS =
             Pattern.compile("Tests run: (\\d+), Failures: \\d+, Errors: \\d+, Skipped: (\\d+), Time elapsed");
 
@@ -90,7 +92,7 @@ record Outcome(Status status, List<String> notes, Map<String, Long> figures, Lis
         }
         addNumbers(report.getAsJsonObject("figures"), figures);
         List<String> violations = new ArrayList<>();
-        report.getAsJsonArray("violations").forEach(violation -> violations.add(violation.getAsString()));
+        report.getAsJsonArray("violations").forEach(violation -> violations.add(shortened(violation.getAsString())));
         List<Limit> limits = List.of(new Gson().fromJson(report.get("limits"), Limit[].class));
         // A limit of 0 is not about speed: it forbids an event under any load.
         limits.stream()
@@ -98,6 +100,11 @@ record Outcome(Status status, List<String> notes, Map<String, Long> figures, Lis
                 .forEach(limit -> violations.add(limit.toString()));
         Status timely = limits.stream().anyMatch(Limit::missed) ? Status.MISSED : Status.PASSED;
         return new Outcome(violations.isEmpty() ? timely : Status.FAILED, violations, figures, limits);
+    }
+
+    /** A violation may quote a node's log; the step's output keeps all of it. */
+    private static String shortened(String note) {
+        return note.length() <= NOTE_CHARS_MAX ? note : note.substring(0, NOTE_CHARS_MAX) + "…";
     }
 
     private static Outcome ofSimulation(JsonObject report) {

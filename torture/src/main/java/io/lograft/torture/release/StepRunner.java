@@ -121,8 +121,8 @@ final class StepRunner implements ReleaseCheck.Runner {
         started.clear();
     }
 
-    /** Unlike {@link Files#readString}, this tolerates malformed bytes. */
-    private static String text(Path file) throws IOException {
-        return new String(Files.readAllBytes(file), UTF_8);
+    /** Tolerates malformed bytes. Paths become relative, because the results are published. */
+    private String text(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), UTF_8).replace(root + "/", "");
     }
 }

@@ -1,6 +1,7 @@
 package io.lograft.torture.release;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -13,6 +14,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class StepRunnerTest {
+    @Test
+    void notesAreShortAndHaveNoAbsolutePaths(@TempDir Path root) throws Exception {
+        String report = """
+                {"scenarios": [{"table": [{"rounds": 0}], "figures": {}, "limits": [], "violations": ["%s/node.log", "%s"]}]}
+                """.formatted(root, "x".repeat(4_000));
+        Files.writeString(root.resolve("report"), report);
+        Step step = new Step(Section.OTHER, "s", "", 1, Step.Kind.SCENARIO, List.of("sh", "-c", "cat report"));
+
+        Outcome outcome = new StepRunner(root, root, List.of()).run(step);
+
+        assertEquals(List.of("node.log", "x".repeat(200) + "…"), outcome.notes());
+    }
+
     @Test
     void stoppingEndsTheChildsDescendantsAndGivesNoResult(@TempDir Path root) throws Exception {
         List<String> command = List.of("sh", "-c", "sleep 600 & echo $! >next; mv next pid; wait; wait");

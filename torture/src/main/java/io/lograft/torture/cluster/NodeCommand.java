@@ -42,6 +42,13 @@ public record NodeCommand(List<String> words) {
         return new NodeCommand(command);
     }
 
+    /** With these options instead of the launcher's default heap. */
+    public NodeCommand withHeap(String options) {
+        List<String> command = new ArrayList<>(List.of("env", "LOGRAFT_HEAP_OPTS=" + options));
+        command.addAll(words);
+        return new NodeCommand(command);
+    }
+
     /** The distribution's launcher with other words than those for a node: any command. */
     List<String> other(List<String> arguments) {
         List<String> command = new ArrayList<>(words.subList(0, words.size() - NODE_WORDS));

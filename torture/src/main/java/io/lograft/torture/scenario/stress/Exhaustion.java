@@ -3,12 +3,14 @@ package io.lograft.torture.scenario.stress;
 import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.cluster.ControlGroup;
 import io.lograft.torture.cluster.FileHandleLimit;
+import io.lograft.torture.cluster.NodeCommand;
 import io.lograft.torture.cluster.NodeProcess;
 import io.lograft.torture.cluster.UnsupportedMachineException;
 import io.lograft.torture.scenario.harness.Bench;
 import io.lograft.torture.scenario.harness.BenchScenario;
 import io.lograft.torture.scenario.harness.Report;
 import io.lograft.torture.scenario.harness.Rounds;
+import io.lograft.torture.scenario.harness.Settings;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Comparator;
@@ -49,14 +51,20 @@ public final class Exhaustion implements BenchScenario {
 
     @Override
     public String summary() {
-        return "a leader has no file handle, hardly any memory, or a tenth of a processor left: no disk is blamed, full ISR"
-                + " within 5 s of the end, and within 15 s somebody serves in time; needs root, cgroup v1";
+        return "a leader has no file handle, hardly any memory, or a tenth of a processor left: no disk is marked as failed, full ISR"
+                + " within 5 s afterwards, gap within 1.5 s once the leader has been slow for 15 s; needs root, cgroup v1";
     }
 
     /** Files have to be opened all the time. */
     @Override
     public Map<String, String> topicConfigs() {
         return Map.of("segment.ms", "2000");
+    }
+
+    /** The memory limit must cover the heap. Otherwise the kernel kills the node as soon as its heap grows. */
+    @Override
+    public NodeCommand firstCommand(Settings settings) {
+        return settings.command().withHeap("-Xms512m -Xmx512m -XX:+AlwaysPreTouch");
     }
 
     @Override
@@ -75,7 +83,8 @@ public final class Exhaustion implements BenchScenario {
                 report.limit("gap once a leader has been slow for 15 s, ms", servedGapMs, SERVED_GAP_LIMIT_MS);
             }
             if (!node.isAlive()) {
-                report.violated("node " + node.id() + " ended: " + node.lastWords());
+                report.violated(
+                        "node " + node.id() + " exited with status " + node.exitCode() + ": " + node.lastWords());
                 node.start();
             }
             bench.await().until("node " + node.id() + " answers", RECOVERY_LIMIT_MS, () -> {

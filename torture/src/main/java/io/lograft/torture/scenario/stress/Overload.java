@@ -23,7 +23,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -52,9 +51,7 @@ public record Overload(int divisor) implements BenchScenario {
 
     @Override
     public NodeCommand firstCommand(Settings settings) {
-        return new NodeCommand(
-                Stream.concat(Stream.of("env", "LOGRAFT_HEAP_OPTS=-Xmx256m"), settings.command().words().stream())
-                        .toList());
+        return settings.command().withHeap("-Xmx256m");
     }
 
     @Override

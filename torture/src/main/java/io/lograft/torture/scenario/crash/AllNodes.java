@@ -59,11 +59,11 @@ public final class AllNodes implements RepeatedFault {
         long restartedAt = bench.nowNs();
         bench.cluster().start();
         long backMs = bench.awaitService(restartedAt, SERVICE_GIVE_UP_MS);
-        report.limit("service back after restart, ms", backMs, SERVICE_LIMIT_MS);
+        report.limit("time until available after the restart, ms", backMs, SERVICE_LIMIT_MS);
         bench.awaitFullIsr();
         MetadataRules.checkLater("after the restart of all nodes", before, bench.describe(), report);
         long recoveredMs = TimeUnit.NANOSECONDS.toMillis(bench.nowNs() - restartedAt);
-        return new Round("all nodes", "service back after " + backMs + " ms", bench.gapMsSince(killedAt), recoveredMs);
+        return new Round("all nodes", "available after " + backMs + " ms", bench.gapMsSince(killedAt), recoveredMs);
     }
 
     /** All that is limited is in every round. */

@@ -28,7 +28,7 @@ public final class BounceStorm implements RepeatedFault {
 
     @Override
     public String summary() {
-        return "for 60 s a random node is killed or stopped in good order every 3 s, and restarted (M06): at least 30"
+        return "for 60 s a random node is killed or stopped gracefully every 3 s, and restarted (M06): at least 30"
                 + " % of the load is acknowledged meanwhile, full ISR within 20 s afterwards";
     }
 

@@ -33,7 +33,7 @@ public final class KilledController implements RepeatedFault {
 
     @Override
     public String summary() {
-        return "kill -9 of the active one of three dedicated controllers, restart after 10 s (M03): records go on, gap"
+        return "kill -9 of the active one of three dedicated controllers, restart after 10 s (M03): writes continue, gap"
                 + " within 0.2 s, a topic can be created within 2 s, no broker is fenced";
     }
 

@@ -33,7 +33,7 @@ public final class KilledFollower implements RepeatedFault {
 
     @Override
     public String summary() {
-        return "kill -9 of a follower, restart after 10 s (M02): partitions that it did not lead go on within 1.2 s";
+        return "kill -9 of a follower, restart after 10 s (M02): partitions that it did not lead continue within 1.2 s";
     }
 
     @Override

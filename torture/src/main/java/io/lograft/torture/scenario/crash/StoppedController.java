@@ -39,7 +39,7 @@ public final class StoppedController implements RepeatedFault {
     @Override
     public String summary() {
         return "SIGSTOP of the controller for 70 s, then SIGCONT (M08): another takes over, the old one changes"
-                + " nothing with its old epoch, and is back, or ends itself, within 10 s";
+                + " nothing with its old epoch, and is back, or exits, within 10 s";
     }
 
     @Override

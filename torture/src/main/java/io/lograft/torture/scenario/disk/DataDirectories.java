@@ -61,7 +61,7 @@ public final class DataDirectories implements BenchScenario {
     @Override
     public String summary() {
         return "nodes have three data directories, one of which fails, is read-only, damaged or replaced, while they run or"
-                + " before they start: nothing acknowledged is lost, only the replicas on it go, they are back within 30 s"
+                + " before they start: nothing acknowledged is lost, only its replicas go offline, they are back within 30 s"
                 + " of the repair; needs root";
     }
 

@@ -42,7 +42,7 @@ public final class DiskTrouble implements BenchScenario {
 
     @Override
     public String summary() {
-        return "the disk under a running node is unplugged, read-only, or its logs' directory gone: it ends by itself"
+        return "the disk under a running node is unplugged, read-only, or its logs' directory gone: it exits"
                 + " (exit code 70) within 1 s of noticing, the others serve, gap within 1.5 s; needs root";
     }
 

@@ -39,8 +39,8 @@ public final class FailedSync implements RepeatedFault {
 
     @Override
     public String summary() {
-        return "fsync fails (EIO) on the partition logs of a leader, on the Raft log of the controller: the node ends by"
-                + " itself (exit code 70) within 1 s, tries no sync again, the others serve, gap within 1.5 s; needs strace";
+        return "fsync fails (EIO) on the partition logs of a leader, on the Raft log of the controller: the node exits"
+                + " (exit code 70) within 1 s, does not retry the sync, the others serve, gap within 1.5 s; needs strace";
     }
 
     /** Each kind five times. */
@@ -61,7 +61,7 @@ public final class FailedSync implements RepeatedFault {
                 kind == Kind.RAFT_LOG ? bench.cluster().node(state.controller()) : Victim.LEADER.choose(bench, state);
         long began = bench.nowNs();
         FailingSyncs.Outcome outcome = fail(bench, report, kind, node, round);
-        FailStop.inTime(report, node, outcome.endedAfterMs());
+        FailStop.inTime(report, outcome.endedAfterMs());
         outcome.failures().forEach((file, attempts) -> {
             if (attempts > 1) {
                 report.violated("after a failure, the sync of " + file + " was tried " + attempts + " times");

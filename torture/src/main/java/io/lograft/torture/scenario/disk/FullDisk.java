@@ -59,8 +59,8 @@ public final class FullDisk implements BenchScenario {
 
     @Override
     public String summary() {
-        return "the disk of a node's partitions, or of its Raft log, is full to the last byte: reads go on, nothing is damaged,"
-                + " full ISR within 10 s of there being room; needs root";
+        return "the disk of a node's partitions, or of its Raft log, is full to the last byte: reads continue, nothing is damaged,"
+                + " full ISR within 10 s after space is freed; needs root";
     }
 
     @Override

@@ -70,7 +70,7 @@ public final class WipedVoter implements RepeatedFault {
     @Override
     public void judge(Bench bench, Report report) {
         report.limit(
-                "slowest to vote again once it was added, ms",
+                "slowest rejoin of a re-added voter, ms",
                 report.recoveries(null).worst(),
                 CATCH_UP_LIMIT_MS);
     }

@@ -56,8 +56,7 @@ public final class GroupRaces implements BenchScenario {
     @Override
     public String summary() {
         return "members of two groups are killed, stopped, added and removed, coordinators killed, nodes restarted"
-                + " (M36): one reader for each partition, no commit of a fenced member, nothing missed, read on within 1"
-                + " s";
+                + " (M36): one consumer for each partition, no commit of a fenced member, nothing missed, consumption resumes within 1 s";
     }
 
     @Override

@@ -51,8 +51,8 @@ public final class HostileMembers implements BenchScenario {
     @Override
     public String summary() {
         return "members with one instance id, commits for others' partitions, subscriptions to nothing, to 10,000"
-                + " topics and to all, members that never acknowledge, and floods: each refused or borne, and other groups"
-                + " read on within 1 s";
+                + " topics and to all, members that never acknowledge, and floods: each refused or tolerated, and other groups"
+                + " keep consuming within 1 s";
     }
 
     @Override

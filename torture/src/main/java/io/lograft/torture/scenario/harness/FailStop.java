@@ -16,7 +16,7 @@ public final class FailStop {
     /** Waits for the end of a node whose disk failed at this time; its last words. */
     public static String await(Bench bench, Report report, NodeProcess node, long failedNs) throws NotInTimeException {
         awaitEnd(bench, report, node);
-        inTime(report, node, TimeUnit.NANOSECONDS.toMillis(bench.nowNs() - failedNs));
+        inTime(report, TimeUnit.NANOSECONDS.toMillis(bench.nowNs() - failedNs));
         return lastLine(node);
     }
 
@@ -30,8 +30,8 @@ public final class FailStop {
         }
     }
 
-    public static void inTime(Report report, NodeProcess node, long ms) {
-        report.limit("end of node " + node.id() + " after its disk failed, ms", ms, LIMIT_MS);
+    public static void inTime(Report report, long ms) {
+        report.limit("time until a node exits after a disk failure, ms", ms, LIMIT_MS);
     }
 
     /** The last line that a node printed, or the beginning of it, without a stack trace. */

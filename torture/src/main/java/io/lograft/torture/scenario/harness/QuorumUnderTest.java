@@ -87,8 +87,8 @@ public final class QuorumUnderTest implements AutoCloseable {
     /** Notes how long metadata could not be changed at worst. */
     public void report(Report report) {
         long gapMs = metadataGapMsSince(beganNs);
-        report.figure("longest time without a change of metadata, ms", gapMs);
-        report.limit("longest time without a change of metadata, ms", gapMs, METADATA_GAP_LIMIT_MS);
+        report.figure("metadata gap, ms", gapMs);
+        report.limit("metadata gap, ms", gapMs, METADATA_GAP_LIMIT_MS);
     }
 
     @Override

@@ -40,7 +40,7 @@ public final class IsolatedLeader implements NetworkFault {
 
     @Override
     public String summary() {
-        return "a leader is cut from all nodes but not from the clients for 10 s (M10): it acknowledges nothing, and says so"
+        return "a leader is partitioned from all nodes but not from the clients for 10 s (M10): it acknowledges nothing, and returns an error"
                 + " within 2 s; gap within 1.5 s; needs root";
     }
 
@@ -89,7 +89,7 @@ public final class IsolatedLeader implements NetworkFault {
             report.violated("a leader without any follower acknowledged " + acknowledged + " records");
         }
         long waitedMs = believer.longestWaitNs(aloneAt) / 1_000_000;
-        report.limit("answer of the isolated leader, ms", waitedMs, ANSWER_LIMIT_MS);
+        report.limit("time until the isolated leader returns an error, ms", waitedMs, ANSWER_LIMIT_MS);
     }
 
     @Override

@@ -37,7 +37,7 @@ public final class LostController implements NetworkFault {
 
     @Override
     public String summary() {
-        return "a leader is cut from three dedicated controllers, not from its followers, for 20 s (M11): gap within 1.5 s, no"
+        return "a leader is partitioned from three dedicated controllers, not from its followers, for 20 s (M11): gap within 1.5 s, no"
                 + " partition changes its leader more than once in 10 s; needs root";
     }
 
@@ -61,9 +61,7 @@ public final class LostController implements NetworkFault {
         Map<Integer, Integer> epochs = epochs(before);
         epochs(bench.describe())
                 .forEach((partition, epoch) -> report.limit(
-                        "changes of the leader of partition " + partition + " in a round",
-                        epoch - epochs.get(partition),
-                        CHANGES_LIMIT));
+                        "most leader changes of a partition in a round", epoch - epochs.get(partition), CHANGES_LIMIT));
         return result;
     }
 

@@ -31,7 +31,7 @@ public final class LostFollower implements NetworkFault {
 
     @Override
     public String summary() {
-        return "a leader is cut from one follower only for 15 s (M12): it leaves the ISR and records go on within 3 s, no"
+        return "a leader is partitioned from one follower only for 15 s (M12): it leaves the ISR and writes continue within 3 s, no"
                 + " leader changes; needs root";
     }
 

@@ -46,7 +46,7 @@ public final class SplitQuorum implements NetworkFault {
 
     @Override
     public String summary() {
-        return "the controller is cut from both other nodes, then from one, then all links go and come one by one (M15): gap"
+        return "the controller is partitioned from both other nodes, then from one, then each link fails and recovers in turn (M15): gap"
                 + " within 2.5 s while a majority sees each other, fewer than 5 new terms a round; needs root";
     }
 

@@ -34,8 +34,8 @@ public final class UnreachableLeader implements NetworkFault {
 
     @Override
     public String summary() {
-        return "clients are cut from a leader and from nobody else for 10 s (M14): sends fail within delivery.timeout.ms (3 s)"
-                + " and 0.5 s more, nothing is stored twice, other partitions go on; needs root";
+        return "clients are partitioned from one leader only for 10 s (M14): sends fail within delivery.timeout.ms (3 s)"
+                + " and 0.5 s more, nothing is stored twice, other partitions continue; needs root";
     }
 
     @Override
@@ -54,7 +54,7 @@ public final class UnreachableLeader implements NetworkFault {
                 }
             });
             report.limit(
-                    "outcome of a send to an unreachable leader, ms",
+                    "time until a send to an unreachable leader fails, ms",
                     impatient.longestWaitNs() / 1_000_000,
                     DELIVERY_TIMEOUT_MS + LATE_LIMIT_MS);
             long elsewhere = bench.gapMsSince(begun, before.notLedBy(leader.id(), Bench.TOPIC));

@@ -41,8 +41,8 @@ public final class QuorumResize implements BenchScenario {
     @Override
     public String summary() {
         return "the metadata quorum grows from 3 to 5 voters and shrinks to 3, the controller first: metadata can be changed"
-                + " again within 3 s, also where the voter that comes or goes is cut off, and a removed one that is restarted"
-                + " disturbs nobody; needs root";
+                + " again within 3 s, also where the added or removed voter is partitioned, and a removed one that is restarted"
+                + " does not disrupt the quorum; needs root";
     }
 
     @Override

@@ -19,7 +19,7 @@ public final class ReplaceBroker implements Drill {
 
     @Override
     public String summary() {
-        return "a broker dies with its disk, and is replaced under its id, then under another: all copies are made anew";
+        return "a broker dies with its disk, and is replaced under its id, then under another: all its replicas are rebuilt";
     }
 
     @Override

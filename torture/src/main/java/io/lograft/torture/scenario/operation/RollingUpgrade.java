@@ -31,7 +31,7 @@ public final class RollingUpgrade implements Drill {
 
     @Override
     public String summary() {
-        return "three nodes of an older release (--old) get the present one in turn, go back, come forward and are finalised:"
+        return "three nodes of an older release (--old) are upgraded in turn, rolled back, upgraded again and finalized:"
                 + " gap within 0.3 s, no send fails, the older release is refused afterwards";
     }
 

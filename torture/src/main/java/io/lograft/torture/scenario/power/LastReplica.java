@@ -40,7 +40,7 @@ public final class LastReplica implements RepeatedFault {
 
     @Override
     public String summary() {
-        return "two of three replicas stand still, the power of the last is cut, the two go on first: nothing is acknowledged"
+        return "two of three replicas are paused, the power of the last is cut, the two resume first: nothing is acknowledged"
                 + " by one alone, one of the two leads within 2 s, nothing is lost; needs root";
     }
 
@@ -95,7 +95,7 @@ public final class LastReplica implements RepeatedFault {
             other.resume();
         }
         long electedMs = awaitAll(bench, "somebody leads again", partition -> partition.leader() >= 0);
-        report.limit("election of a replica that left last, ms", electedMs, ELECTION_LIMIT_MS);
+        report.limit("election of an eligible replica, ms", electedMs, ELECTION_LIMIT_MS);
         return electedMs;
     }
 

@@ -39,8 +39,8 @@ public final class PausesAndPowerCut implements RepeatedFault {
 
     @Override
     public String summary() {
-        return "of five nodes two are stopped, the power of a third is cut, the two go on and the other two are stopped:"
-                + " nothing is lost, nobody leads beside another; needs root";
+        return "of five nodes two are stopped, the power of a third is cut, the two resume and the other two are stopped:"
+                + " nothing is lost, no partition has two leaders; needs root";
     }
 
     @Override

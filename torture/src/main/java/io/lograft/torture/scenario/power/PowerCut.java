@@ -114,7 +114,7 @@ public final class PowerCut implements BenchScenario {
                                 ? null
                                 : "the latest failure: " + bench.workload().latestFailure());
         long backMs = TimeUnit.NANOSECONDS.toMillis(bench.workload().allAcknowledgedSince(restoredAt) - restoredAt);
-        report.limit("service back, ms", backMs, SERVICE_LIMIT_MS);
+        report.limit("time until available, ms", backMs, SERVICE_LIMIT_MS);
         bench.awaitFullIsr();
         MetadataRules.checkLater("after the power cut", before, bench.describe(), report);
         long recoveredMs = TimeUnit.NANOSECONDS.toMillis(bench.nowNs() - restoredAt);

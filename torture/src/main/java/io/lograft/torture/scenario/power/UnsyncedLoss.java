@@ -61,9 +61,9 @@ public final class UnsyncedLoss implements Scenario {
     public String summary() {
         return "a topic with flush=async; the power of "
                 + (all ? "all nodes is cut at once" : "one node after the other is cut")
-                + ", and the system starts anew: "
+                + ", and the machine reboots: "
                 + (all
-                        ? "no more than the last 2 s are lost, and readers are told where the log was cut"
+                        ? "no more than the last 2 s are lost, and consumers are told where the log was truncated"
                         : "nothing is lost")
                 + "; needs root";
     }

@@ -54,7 +54,7 @@ final class PublishCall implements TopicDirectory.Found {
                     "unacknowledged records on this node use " + gateway.publishedBytes()
                             + " bytes, at most gateway.bytes.max="
                             + gateway.published().bytesMax()
-                            + " are allowed; nothing of the request was written by this attempt, retry"
+                            + " are allowed; this attempt wrote no records; retry"
                             + " later"));
         } else {
             deadline = here.loop().schedule(timeoutMs, this::expire);
@@ -115,7 +115,7 @@ final class PublishCall implements TopicDirectory.Found {
         int first = plan.problems().keySet().iterator().next();
         boolean later =
                 plan.problems().values().stream().anyMatch(why -> why.code().retriable());
-        String why = "nothing of the request was written by this attempt, because record " + first + " was refused; ";
+        String why = "this attempt wrote no records, because record " + first + " was refused; ";
         statuses.failRest(
                 later
                         ? new LograftException(

@@ -156,7 +156,7 @@ class PublishTest {
         assertEquals(List.of(ErrorCode.NOT_READY, ErrorCode.NOT_READY), codes(early));
         assertTrue(early.getStatusesList().stream()
                 .allMatch(status -> status.getError().getRetriable()));
-        assertTrue(early.getStatuses(0).getError().getMessage().contains("by this attempt"));
+        assertTrue(early.getStatuses(0).getError().getMessage().contains("this attempt wrote no records"));
         assertEquals(List.of(), bench.values(topic));
         bench.addPartition(topic);
         bench.settle();

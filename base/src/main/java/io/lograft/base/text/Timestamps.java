@@ -38,7 +38,7 @@ public final class Timestamps {
         } catch (DateTimeException | IllegalArgumentException malformed) {
             throw new IllegalArgumentException(
                     Values.shown(text)
-                            + " is no time; give 2026-11-22, '2026-11-22 18:30' (UTC), 2026-11-22T18:30:00+01:00,"
+                            + " is not a valid time; give 2026-11-22, '2026-11-22 18:30' (UTC), 2026-11-22T18:30:00+01:00,"
                             + " seconds or milliseconds since 1970, or -15m",
                     malformed);
         }

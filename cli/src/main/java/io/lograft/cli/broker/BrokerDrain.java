@@ -47,7 +47,7 @@ public final class BrokerDrain implements Callable<Integer> {
             BrokerHoldings drained = new BrokerWait(brokers, new SystemClock(), terminal)
                     .await(broker.id(), BrokerWait.LEADERSHIPS, limitMs);
             terminal.say("broker " + broker.id() + " leads nothing and may be stopped; `lograft broker resume "
-                    + broker.id() + "` puts it back into full service");
+                    + broker.id() + "` returns it to service");
             broker.print(drained);
         }
         return ExitCode.DONE;

@@ -48,9 +48,9 @@ public final class BrokerResume implements Callable<Integer> {
             terminal.say(broker.dryRun()
                     .told(
                             "broker " + broker.id()
-                                    + " is in full service; its leaderships return within minutes, or at once"
+                                    + " is resumed; its leaderships return within minutes, or at once"
                                     + " with `lograft topic elect-leaders`",
-                            "put broker " + broker.id() + " into full service"));
+                            "resume broker " + broker.id()));
             broker.print(brokers.one(broker.id()));
         }
         return ExitCode.DONE;

@@ -36,6 +36,6 @@ public final class QuorumAdd implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         QuorumChange change = nodeAddress == null ? QuorumChange.add(id) : QuorumChange.add(id, nodeAddress);
-        return action.carryOut(change, "node " + id + " votes", "let node " + id + " vote");
+        return action.carryOut(change, "added node " + id + " to the quorum", "add node " + id + " to the quorum");
     }
 }

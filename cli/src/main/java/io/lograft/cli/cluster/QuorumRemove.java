@@ -25,6 +25,9 @@ public final class QuorumRemove implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return action.carryOut(QuorumChange.remove(id), "node " + id + " votes no more", "take the vote of node " + id);
+        return action.carryOut(
+                QuorumChange.remove(id),
+                "removed node " + id + " from the quorum",
+                "remove node " + id + " from the quorum");
     }
 }

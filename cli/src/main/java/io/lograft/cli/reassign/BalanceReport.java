@@ -34,7 +34,7 @@ public final class BalanceReport {
             partitions.print(out);
             out.println();
         }
-        Table brokers = new Table("BROKER", "REPLICAS", "AFTER", "LEADERS", "AFTER", "STORED", "AFTER", "ROOM");
+        Table brokers = new Table("BROKER", "REPLICAS", "AFTER", "LEADERS", "AFTER", "STORED", "AFTER", "AVAILABLE");
         for (BrokerLoad each : plan.brokers()) {
             brokers.row(
                     each.broker(),

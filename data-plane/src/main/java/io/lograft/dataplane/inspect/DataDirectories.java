@@ -109,7 +109,7 @@ final class DataDirectories {
         if (held == null) {
             throw new LograftException(
                     ErrorCode.INVALID_REQUEST,
-                    "a node is using " + store + ", its files change under the reader; stop the node first");
+                    "a node is using " + store + ", so its files may change while they are read; stop the node first");
         }
         try {
             held.close();

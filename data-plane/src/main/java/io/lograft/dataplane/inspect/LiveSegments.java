@@ -57,7 +57,7 @@ final class LiveSegments {
         try (SegmentScan scan = new SegmentScan(disk, partition.path(name))) {
             for (BatchEntry entry = scan.next(); entry != null; entry = scan.next()) {
                 position = entry.position();
-                String problem = entry.baseOffset() == end ? entry.problem() : "offset " + end + " is due";
+                String problem = entry.baseOffset() == end ? entry.problem() : "offset " + end + " is expected";
                 if (problem != null) {
                     problems.found(name, position, FindingKind.BATCH, problem);
                     return base;

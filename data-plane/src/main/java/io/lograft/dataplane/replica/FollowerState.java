@@ -163,7 +163,7 @@ public final class FollowerState {
         long target = Math.min(ownEnd, leaderEnd.endOffset());
         if (target >= log.endOffset()) {
             LOG.warn(
-                    "{}: leader {} requests truncation to epoch {} end {}, but the log ends at {}; offering again",
+                    "{}: leader {} requests truncation to epoch {} end {}, but the log ends at {}; restarting replication",
                     id(),
                     leaderId,
                     leaderEnd.epoch(),
@@ -316,7 +316,7 @@ public final class FollowerState {
     }
 
     private void retry(String why) {
-        LOG.warn("{}: {}; offering to leader {} again", id(), why, leaderId);
+        LOG.warn("{}: {}; restarting replication from leader {}", id(), why, leaderId);
         unattach();
         offerAfterPause();
     }

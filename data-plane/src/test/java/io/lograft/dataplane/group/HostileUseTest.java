@@ -91,7 +91,7 @@ class HostileUseTest {
         join(small, start("g", "b", "", 0));
         assertEquals(
                 "THROTTLED, group 'g' has 2 members, and no more than 2 are allowed (group.members.max); use fewer"
-                        + " members, each reads many partitions",
+                        + " members, each of which can consume many partitions",
                 join(small, start("g", "c", "", 0)));
     }
 

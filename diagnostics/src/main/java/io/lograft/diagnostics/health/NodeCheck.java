@@ -60,7 +60,7 @@ final class NodeCheck {
                     "broker-" + broker.maintenance().name().toLowerCase(Locale.ROOT),
                     "broker " + broker.id() + " at " + broker.address() + " is "
                             + broker.maintenance().name().toLowerCase(Locale.ROOT) + " by an operator",
-                    "lograft broker resume " + broker.id() + "   (to put it back into full service)"));
+                    "lograft broker resume " + broker.id() + "   (to return it to service)"));
         } else if (broker.fenced() || broker.shuttingDown()) {
             findings.add(new Finding(
                     Severity.DEGRADED,

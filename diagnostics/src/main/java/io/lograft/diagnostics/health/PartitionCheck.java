@@ -45,7 +45,7 @@ final class PartitionCheck {
                 Severity.DEGRADED,
                 "under-replicated",
                 underReplicated,
-                "with replicas that are missing or behind: they catch up by themselves once their brokers are in service");
+                "with replicas that are missing or behind: they catch up automatically once their brokers are in service");
         if (!misled.isEmpty()) {
             findings.add(new Finding(
                     Severity.HINT,

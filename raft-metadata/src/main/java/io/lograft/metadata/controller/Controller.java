@@ -533,12 +533,11 @@ public final class Controller {
         active = false;
         if (wasActive) {
             LOG.info("node {} is not the active controller of epoch {} any more: {}", nodeId, epoch, reason);
-            pending.fail(sent, inFlightCode, "the controller of epoch " + epoch + " stood down: " + reason + "; retry");
+            pending.fail(sent, inFlightCode, "the controller of epoch " + epoch + " resigned: " + reason + "; retry");
             pending.fail(
                     Long.MAX_VALUE,
                     ErrorCode.NOT_CONTROLLER,
-                    "the controller of epoch " + epoch + " stood down before it wrote the change: " + reason
-                            + "; retry");
+                    "the controller of epoch " + epoch + " resigned before it wrote the change: " + reason + "; retry");
             pendingRequests = 0;
             for (ControllerListener listener : listeners) {
                 listener.onDeactivated(reason);

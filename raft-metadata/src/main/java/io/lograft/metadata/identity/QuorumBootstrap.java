@@ -328,7 +328,7 @@ public final class QuorumBootstrap {
         nextWordAtMs = now + NEXT_WORD_MS;
         if (handshake().decide(answers) instanceof Handshake.Wait wait) {
             LOG.info(
-                    "A new quorum needs all its voters once; waiting for {} ({}). Start them, or correct quorum.voters {}.",
+                    "Bootstrapping a quorum needs all its voters; waiting for {} ({}). Start them, or correct quorum.voters {}.",
                     wait.missing(),
                     cause.message(),
                     voters);
@@ -338,7 +338,7 @@ public final class QuorumBootstrap {
     private void answer(CallReply<IdentityResponse> reply) {
         QuorumMarker known = marker;
         if (known == null) {
-            reply.fail(ErrorCode.NOT_READY, "This node is still reading its marker; retry.");
+            reply.fail(ErrorCode.NOT_READY, "This node is still loading its quorum identity; retry.");
             return;
         }
         reply.reply(IdentityMessages.response(known, voters, votersOf(raft), clusterId));
@@ -377,7 +377,7 @@ public final class QuorumBootstrap {
             return "node " + nodeId + " responds at that address, not node " + request.getNodeId();
         }
         if (marker == null) {
-            return "it is still reading its marker";
+            return "it is still loading its quorum identity";
         }
         RaftView running = raft;
         if (votersOf(running).stream().noneMatch(voter -> voter.id() == nodeId)) {

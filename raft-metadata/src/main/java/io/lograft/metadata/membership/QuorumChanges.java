@@ -305,7 +305,7 @@ public final class QuorumChanges {
             change.progress = "another voter takes over from the controller, node " + id;
             carryOut(change, () -> handOver(change, -1));
         } else {
-            change.progress = "the other voters agree to continue without node " + id;
+            change.progress = "waiting for the other voters to commit the removal of node " + id;
             carryOut(
                     change,
                     () -> log.removeVoter(id, problem -> loop.execute(() -> settle(change, id, false, problem))));
@@ -318,7 +318,7 @@ public final class QuorumChanges {
             return;
         }
         if (problem.isEmpty()) {
-            LOG.info("Node {} {}; voters: {}.", id, votes ? "votes" : "votes no more", log.voters());
+            LOG.info("Node {} {}; voters: {}.", id, votes ? "joined the quorum" : "left the quorum", log.voters());
             end(done());
         } else if (!log.leadership().ready()) {
             end(refusal(ErrorCode.NOT_CONTROLLER, "the controller has changed meanwhile: " + problem));
@@ -341,7 +341,7 @@ public final class QuorumChanges {
         if (to >= 0 && (voter.isEmpty() || voter.get().silentMs() > RemovalCheck.SILENT_MS)) {
             end(refusal(
                     ErrorCode.QUORUM_CHANGE_REFUSED,
-                    "node " + to + (voter.isEmpty() ? " is no voter" : " is silent")
+                    "node " + to + (voter.isEmpty() ? " is not a voter" : " is not responding")
                             + ", so it cannot be the controller; `lograft quorum describe` shows who can"));
             return;
         }
@@ -399,7 +399,7 @@ public final class QuorumChanges {
                                         ? ", and has not responded for " + joining.silentMs() / 1_000
                                                 + " s: check that its raft.port can be reached"
                                         : ""))
-                .orElse("the voters agree on the change");
+                .orElse("waiting for the voters to commit the change");
     }
 
     private static AlterQuorumResponse done() {

@@ -63,7 +63,7 @@ public final class DefaultConfigs {
                         name -> Outcome.of(
                                 ErrorCode.INVALID_CONFIG,
                                 name
-                                        + " applies to all brokers alike; set it for the cluster (`lograft config set --cluster`, or --entity-default in Kafka's tools)"))
+                                        + " is a cluster-wide setting; set it for the cluster (`lograft config set --cluster`, or --entity-default in Kafka's tools)"))
                 .orElse(Outcome.DONE);
     }
 }

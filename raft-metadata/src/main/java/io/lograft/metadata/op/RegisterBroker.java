@@ -129,7 +129,8 @@ public final class RegisterBroker {
         String refused = "broker " + body.getBrokerId() + " was refused: its release reads feature levels "
                 + oldestLevel(body) + " to " + newestLevel(body) + ", and the cluster is at level " + level.number();
         return newestLevel(body) < level.number()
-                ? refused + "; start Lograft " + level.release() + " or newer on it, in a build that reads this level"
+                ? refused + "; start Lograft " + level.release()
+                        + " or newer on it; CHANGELOG.md lists the levels that each release reads"
                 : refused + "; start the release that the other nodes run, and raise the level first: lograft feature"
                         + " upgrade";
     }

@@ -241,7 +241,7 @@ final class BrokerSessions {
                 || epoch != ofEpoch
                 || broker == null
                 || !broker.incarnation().equals(incarnation)) {
-            from.refuse(signpost.notController("the registration was overtaken; register again"));
+            from.refuse(signpost.notController("the registration was superseded; register again"));
             return;
         }
         Session session = new Session(from, broker);

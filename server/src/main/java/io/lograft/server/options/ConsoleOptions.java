@@ -44,7 +44,7 @@ public final class ConsoleOptions {
         return OptionTypes.of("URL", "http://HOST:PORT or https://HOST:PORT", "", text -> {
             URI url = text.matches("https?://[\\w.:\\[\\]-]+/?") ? URI.create(text.replaceFirst("/$", "")) : null;
             if (url == null || url.getHost() == null || url.getPort() > 65_535) {
-                throw new IllegalArgumentException("is not such a URL");
+                throw new IllegalArgumentException("is not a valid server URL");
             }
             return url;
         });

@@ -37,7 +37,7 @@ public final class NetworkOptions {
             "listeners",
             OptionTypes.listeners(),
             "one listener on bind.address and client.port",
-            "Named listeners for clients. The one named PLAINTEXT, else the first, sets bind.address and client.port, and the other three ports default to the next unused ones.");
+            "Named listeners for clients. The inter-broker listener, else the one named PLAINTEXT, else the first, sets bind.address and client.port, and the other three ports default to the next unused ones.");
 
     private static final Option<String> ADVERTISED_LISTENERS = derived(
             "advertised.listeners",

@@ -38,7 +38,7 @@ public final class GroupErrors {
         if (group.members().size() >= membersMax) {
             return "group '" + name + "' has " + group.members().size() + " members, and no more than "
                     + membersMax
-                    + " are allowed (group.members.max); use fewer members, each reads many partitions";
+                    + " are allowed (group.members.max); use fewer members, each of which can consume many partitions";
         }
         return noRoomForGroup(image, group, name, limits);
     }

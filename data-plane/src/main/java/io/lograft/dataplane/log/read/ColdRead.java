@@ -186,7 +186,7 @@ public final class ColdRead {
     private void checkFollows(int position) throws IOException {
         if (view.baseOffset() != due) {
             throw new CorruptFileException(
-                    path(), position, "offset " + view.baseOffset() + " where " + due + " is due");
+                    path(), position, "offset " + view.baseOffset() + " where " + due + " is expected");
         }
     }
 

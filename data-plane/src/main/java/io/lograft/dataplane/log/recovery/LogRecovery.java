@@ -218,7 +218,7 @@ public final class LogRecovery {
             long base = bases.get(i);
             Damage damage = base == endOffset
                     ? recoverSegment(base, i == bases.size() - 1 ? NOTHING_FOLLOWS : bases.get(i + 1))
-                    : new Damage(0, endOffset, "it begins at offset " + base + " where " + endOffset + " is due");
+                    : new Damage(0, endOffset, "it begins at offset " + base + " where " + endOffset + " is expected");
             if (damage != null) {
                 repair(bases, i, damage);
                 return;

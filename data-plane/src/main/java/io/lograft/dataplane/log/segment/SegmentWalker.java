@@ -133,7 +133,7 @@ public final class SegmentWalker {
             return stamped.message();
         }
         if (batch.baseOffset() != expectedOffset) {
-            return "a batch begins at offset " + batch.baseOffset() + " where " + expectedOffset + " is due";
+            return "a batch begins at offset " + batch.baseOffset() + " where " + expectedOffset + " is expected";
         }
         if (batch.leaderEpoch() < lastEpoch) {
             return "a batch has leader epoch " + batch.leaderEpoch() + " after epoch " + lastEpoch;

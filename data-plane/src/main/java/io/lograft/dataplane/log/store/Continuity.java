@@ -31,13 +31,13 @@ final class Continuity {
                 return AppendResult.refused(
                         ErrorCode.INVALID_BATCH,
                         "the leader sent " + view + " where offset " + expected + " and epoch " + epoch
-                                + " or later are due; the link must start over");
+                                + " or later are expected; replication must restart");
             }
             expected = view.nextOffset();
             epoch = view.leaderEpoch();
         }
         return expected == state.endOffset
-                ? AppendResult.refused(ErrorCode.INVALID_BATCH, "the leader sent no batch; the link must start over")
+                ? AppendResult.refused(ErrorCode.INVALID_BATCH, "the leader sent no batch; replication must restart")
                 : null;
     }
 }

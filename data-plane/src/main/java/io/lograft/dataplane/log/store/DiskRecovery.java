@@ -215,7 +215,8 @@ final class DiskRecovery {
                 checkpoints.amend(new CheckpointRecord.Registered(id, entry.getValue(), false));
                 noteLossy(
                         checkpoints.partitions().get(id),
-                        directory.resolve(CheckpointLog.FILE) + " does not know it, although it holds records");
+                        directory.resolve(CheckpointLog.FILE)
+                                + " has no entry for the partition, although its log has records");
             }
         }
     }

@@ -128,7 +128,7 @@ final class LogAppender {
             return AppendResult.refused(
                     ErrorCode.DISK_FULL,
                     "writing partition " + state.id + " found no space (" + full.getMessage()
-                            + "); free space on the disk, appends resume by themselves");
+                            + "); free space on the disk; appends then resume automatically");
         } catch (IOException failed) {
             host.onWriteFailed("appending to " + state.active.file(), failed);
             return AppendResult.refused(

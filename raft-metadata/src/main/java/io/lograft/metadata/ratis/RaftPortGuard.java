@@ -42,6 +42,7 @@ final class RaftPortGuard extends ChannelInboundHandlerAdapter implements GrpcSe
 
     private static final int CONNECTIONS_MAX = 512;
     private static final int CALLS_PER_CONNECTION_MAX = 128;
+    private static final int RESETS_WINDOW_S = 30;
     private static final Logger LOG = LogManager.getLogger(RaftPortGuard.class);
 
     private final EventLoopGroup threads = new NioEventLoopGroup(2, new DefaultThreadFactory("raft-port", true));
@@ -66,6 +67,7 @@ final class RaftPortGuard extends ChannelInboundHandlerAdapter implements GrpcSe
                     return channel;
                 })
                 .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
+                .maxRstFramesPerWindow(2 * CALLS_PER_CONNECTION_MAX, RESETS_WINDOW_S)
                 .handshakeTimeout(10, TimeUnit.SECONDS)
                 .keepAliveTime(30, TimeUnit.SECONDS)
                 .intercept(this);

@@ -1,0 +1,79 @@
+package io.lograft.server.grpc;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Decodes a connection that resets many streams in small slices, so that its loop serves other connections in between. A reset frees
+ * its place at once, so the limit on open calls does not bound the calls that one read starts. Owned by the connection's loop.
+ */
+@NullMarked
+final class ResetPacer extends ChannelDuplexHandler {
+    static final int SLICE_BYTES = 2 << 10;
+    static final int RESETS_PER_TURN = 8;
+    private static final long PAUSE_MS = 1;
+
+    /** At most the reads of one turn, because the socket is not read during a pause. */
+    private final ArrayDeque<ByteBuf> waiting = new ArrayDeque<>(1);
+
+    /** In the bytes that were passed on last. */
+    private int resets;
+
+    private boolean paused;
+
+    void onReset() {
+        resets++;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        waiting.add((ByteBuf) message);
+        passOn(context);
+    }
+
+    private void passOn(ChannelHandlerContext context) {
+        while (!paused && !waiting.isEmpty()) {
+            boolean slice = resets >= RESETS_PER_TURN && waiting.element().readableBytes() > SLICE_BYTES;
+            resets = 0;
+            context.fireChannelRead(slice ? waiting.element().readRetainedSlice(SLICE_BYTES) : waiting.remove());
+            if (resets >= RESETS_PER_TURN) {
+                paused = true;
+                context.channel().config().setAutoRead(false);
+                var unused = context.executor().schedule(() -> resume(context), PAUSE_MS, TimeUnit.MILLISECONDS);
+            }
+        }
+    }
+
+    private void resume(ChannelHandlerContext context) {
+        paused = false;
+        if (context.isRemoved()) {
+            return;
+        }
+        passOn(context);
+        context.fireChannelReadComplete();
+        if (!paused) {
+            context.channel().config().setAutoRead(true);
+            // Another handler may have turned it on during the pause, and that read was dropped.
+            context.read();
+        }
+    }
+
+    /** The HTTP/2 handler asks for more after every read. */
+    @Override
+    public void read(ChannelHandlerContext context) {
+        if (!paused) {
+            context.read();
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        waiting.forEach(ByteBuf::release);
+        waiting.clear();
+        context.fireChannelInactive();
+    }
+}

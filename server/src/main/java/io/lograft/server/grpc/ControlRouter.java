@@ -14,6 +14,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
@@ -32,7 +34,13 @@ final class ControlRouter extends ChannelInboundHandlerAdapter {
     private static final int TLS_RECORD_BYTES_MAX = 16 << 10;
     private static final int TIMEOUT_S = 10;
 
+    /** Nodes send their preface at once. Thousands of silent connections would delay heartbeats when they close together. */
+    static final int SILENT_CONNECTIONS_MAX = 256;
+
     private final NettyLoops control;
+
+    /** Not yet routed, oldest first. */
+    private final Set<Channel> silent = new LinkedHashSet<>();
 
     ControlRouter(NettyLoops control) {
         this.control = control;
@@ -45,6 +53,12 @@ final class ControlRouter extends ChannelInboundHandlerAdapter {
         accepted.config().setAllocator(UnpooledByteBufAllocator.DEFAULT);
         accepted.pipeline().addFirst(new Preface(listener, accepted));
         listener.channel().eventLoop().register(accepted).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+        silent.add(accepted);
+        if (silent.size() > SILENT_CONNECTIONS_MAX) {
+            Channel oldest = silent.iterator().next();
+            silent.remove(oldest);
+            close(oldest);
+        }
     }
 
     private final class Preface extends ChannelInboundHandlerAdapter {
@@ -94,6 +108,7 @@ final class ControlRouter extends ChannelInboundHandlerAdapter {
 
         private void route(Channel channel) {
             routed = true;
+            silent.remove(channel);
             timeout.cancel(false);
             channel.config().setAutoRead(false);
             channel.deregister().addListener(done -> {
@@ -115,6 +130,7 @@ final class ControlRouter extends ChannelInboundHandlerAdapter {
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
+            silent.remove(context.channel());
             timeout.cancel(false);
         }
 

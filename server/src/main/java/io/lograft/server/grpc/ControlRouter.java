@@ -34,7 +34,10 @@ final class ControlRouter extends ChannelInboundHandlerAdapter {
     private static final int TLS_RECORD_BYTES_MAX = 16 << 10;
     private static final int TIMEOUT_S = 10;
 
-    /** Nodes send their preface at once. Thousands of silent connections would delay heartbeats when they close together. */
+    /**
+     * Nodes send their preface at once. Thousands of silent connections would delay heartbeats when they close together. This is no
+     * lower than the port's default limit per address, so one host alone cannot displace another's connection.
+     */
     static final int SILENT_CONNECTIONS_MAX = 256;
 
     private final NettyLoops control;

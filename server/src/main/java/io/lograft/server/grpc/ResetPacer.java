@@ -17,16 +17,20 @@ final class ResetPacer extends ChannelDuplexHandler {
     static final int RESETS_PER_TURN = 8;
     private static final long PAUSE_MS = 1;
 
-    /** At most the reads of one turn, because the socket is not read during a pause. */
+    /** At most the reads of one turn: a paused socket is read only when the peer closes it, and those bytes are dropped. */
     private final ArrayDeque<ByteBuf> waiting = new ArrayDeque<>(1);
 
-    /** In the bytes that were passed on last. */
+    /** In this turn of the loop. TLS passes each record on separately, so a count per buffer could stay low. */
     private int resets;
+
+    /** Until a turn that reads from the socket has few resets. */
+    private boolean slicing;
 
     private boolean paused;
 
     void onReset() {
         resets++;
+        slicing |= resets >= RESETS_PER_TURN;
     }
 
     @Override
@@ -35,10 +39,18 @@ final class ResetPacer extends ChannelDuplexHandler {
         passOn(context);
     }
 
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        if (!paused) {
+            slicing = resets >= RESETS_PER_TURN;
+            resets = 0;
+        }
+        context.fireChannelReadComplete();
+    }
+
     private void passOn(ChannelHandlerContext context) {
         while (!paused && !waiting.isEmpty()) {
-            boolean slice = resets >= RESETS_PER_TURN && waiting.element().readableBytes() > SLICE_BYTES;
-            resets = 0;
+            boolean slice = slicing && waiting.element().readableBytes() > SLICE_BYTES;
             context.fireChannelRead(slice ? waiting.element().readRetainedSlice(SLICE_BYTES) : waiting.remove());
             if (resets >= RESETS_PER_TURN) {
                 paused = true;
@@ -50,6 +62,7 @@ final class ResetPacer extends ChannelDuplexHandler {
 
     private void resume(ChannelHandlerContext context) {
         paused = false;
+        resets = 0;
         if (context.isRemoved()) {
             return;
         }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +62,27 @@ class ResetPacerTest {
         nextTurn();
         assertEquals(BURST + SLICE + SLICE + DATA, String.join("", decoded));
         assertTrue(channel.config().isAutoRead());
+    }
+
+    @Test
+    void resetsAreCountedAcrossTheBuffersOfATurn() {
+        channel.writeInbound(Stream.generate(() -> Unpooled.copiedBuffer("R", StandardCharsets.US_ASCII))
+                .limit(2 * ResetPacer.RESETS_PER_TURN)
+                .toArray());
+        assertEquals(BURST, String.join("", decoded));
+
+        nextTurn();
+        assertEquals(BURST + BURST, String.join("", decoded));
+    }
+
+    @Test
+    void aQuietSliceDoesNotEndTheSlicing() {
+        receive(BURST);
+        receive(DATA + SLICE + SLICE);
+
+        nextTurn();
+
+        assertEquals(BURST + DATA + SLICE, String.join("", decoded));
     }
 
     @Test

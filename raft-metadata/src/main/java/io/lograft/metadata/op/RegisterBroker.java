@@ -130,7 +130,7 @@ public final class RegisterBroker {
                 + oldestLevel(body) + " to " + newestLevel(body) + ", and the cluster is at level " + level.number();
         return newestLevel(body) < level.number()
                 ? refused + "; start Lograft " + level.release()
-                        + " or newer on it; CHANGELOG.md lists the levels that each release reads"
+                        + " or newer on it; CHANGELOG.md lists the levels that each release adds"
                 : refused + "; start the release that the other nodes run, and raise the level first: lograft feature"
                         + " upgrade";
     }

@@ -43,7 +43,7 @@ public final class DiskTrouble implements BenchScenario {
     @Override
     public String summary() {
         return "the disk under a running node is unplugged, read-only, or its logs' directory gone: it exits"
-                + " (exit code 70) within 1 s of noticing, the others serve, gap within 1.5 s; needs root";
+                + " with code 70 within 1 s of noticing, the others serve, gap within 1.5 s; needs root";
     }
 
     @Override

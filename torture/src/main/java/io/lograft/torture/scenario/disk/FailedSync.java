@@ -40,7 +40,7 @@ public final class FailedSync implements RepeatedFault {
     @Override
     public String summary() {
         return "fsync fails (EIO) on the partition logs of a leader, on the Raft log of the controller: the node exits"
-                + " (exit code 70) within 1 s, does not retry the sync, the others serve, gap within 1.5 s; needs strace";
+                + " with code 70 within 1 s, does not retry the sync, the others serve, gap within 1.5 s; needs strace";
     }
 
     /** Each kind five times. */

@@ -32,11 +32,11 @@ public final class QuorumUnderTest implements AutoCloseable {
     }
 
     public void add(int id) throws NotInTimeException {
-        change("node " + id + " votes", QuorumChange.add(id));
+        change("add voter " + id, QuorumChange.add(id));
     }
 
     public void remove(int id) throws NotInTimeException {
-        change("node " + id + " votes no more", QuorumChange.remove(id));
+        change("remove voter " + id, QuorumChange.remove(id));
     }
 
     private void change(String what, QuorumChange change) throws NotInTimeException {

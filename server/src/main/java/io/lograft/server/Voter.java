@@ -52,6 +52,7 @@ final class Voter implements QuorumBootstrap.Listener {
     private volatile BrokerSession broker;
     private volatile RatisMetadataLog log;
     private volatile Controller controller;
+    private QuorumIdentity member;
 
     Voter(
             NodeOptions options,
@@ -131,7 +132,7 @@ final class Voter implements QuorumBootstrap.Listener {
                 options.voters(),
                 raftOptions(),
                 bootstrap::markStarted,
-                () -> threads.controller().execute(() -> votesNoMore(identity)),
+                () -> threads.controller().execute(() -> raftStopped(identity)),
                 fatal);
         raft.useTls(tls);
         Balancer balancer = new Balancer(threads.controller(), threads.planner(), new BrokerDisks(net));
@@ -155,10 +156,25 @@ final class Voter implements QuorumBootstrap.Listener {
             }
             throw failed;
         }
+        member = identity;
         log = raft;
         controller = made;
         bootstrap.raftKnows(raft);
         settled.complete(null);
+    }
+
+    private void raftStopped(QuorumIdentity identity) {
+        RatisMetadataLog raft = log;
+        if (raft == null || !identity.equals(member)) {
+            return;
+        }
+        if (raft.wasMember()) {
+            votesNoMore(identity);
+            return;
+        }
+        LOG.warn("Node {} lost contact with the controller while joining the quorum. Retrying.", identity.nodeId());
+        onNewLife();
+        onIdentity(identity);
     }
 
     private void votesNoMore(QuorumIdentity identity) {

@@ -8,10 +8,13 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
@@ -49,9 +52,11 @@ final class RaftPortGuard extends ChannelInboundHandlerAdapter implements GrpcSe
     private final List<InetAddress> open = new ArrayList<>();
     private final AtomicBoolean reported = new AtomicBoolean();
     private final @Nullable NodeTls tls;
+    private final Consumer<RequestVoteRequestProto> beforeVote;
 
-    RaftPortGuard(@Nullable NodeTls tls) {
+    RaftPortGuard(@Nullable NodeTls tls, Consumer<RequestVoteRequestProto> beforeVote) {
         this.tls = tls;
+        this.beforeVote = beforeVote;
     }
 
     @Override
@@ -114,7 +119,15 @@ final class RaftPortGuard extends ChannelInboundHandlerAdapter implements GrpcSe
         }
         if (RaftServerProtocolServiceGrpc.SERVICE_NAME.equals(
                 call.getMethodDescriptor().getServiceName())) {
-            return next.startCall(call, headers);
+            return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
+                @Override
+                public void onMessage(Q message) {
+                    if (message instanceof RequestVoteRequestProto vote) {
+                        beforeVote.accept(vote);
+                    }
+                    super.onMessage(message);
+                }
+            };
         }
         call.close(
                 Status.PERMISSION_DENIED.withDescription("this port serves only voters; use lograft quorum"),

@@ -50,6 +50,7 @@ final class RaftWatchdog {
     private long snapshotAtNanos = System.nanoTime();
     private long snapshotIndex;
     private long callId;
+    private volatile boolean wasMember;
 
     RaftWatchdog(
             RaftServer server,
@@ -73,7 +74,20 @@ final class RaftWatchdog {
         this.snapshotIndex = division.getInfo().getLastAppliedIndex();
     }
 
+    /** Whether the configuration names this member, or did at an earlier check. From any thread. */
+    boolean wasMember() {
+        noteMembership();
+        return wasMember;
+    }
+
+    private void noteMembership() {
+        if (division.getRaftConf().getPeer(server.getId()) != null) {
+            wasMember = true;
+        }
+    }
+
     void start() {
+        noteMembership();
         timer.scheduleWithFixedDelay(this::look, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -101,6 +115,7 @@ final class RaftWatchdog {
                 return;
             }
             openAtNanos = System.nanoTime();
+            noteMembership();
             machine.noteEnd();
             repair.look(division, System.nanoTime());
             reconnectSilentPeers();

@@ -116,7 +116,12 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
         RaftStateMachine machine =
                 new RaftStateMachine(new RealDisk(), listener, this::directoryExists, this::endedByOthers, fatal);
         stateMachine = machine;
-        port = new RaftPortGuard(tls);
+        port = new RaftPortGuard(tls, vote -> {
+            RaftServer.Division current = division;
+            if (current != null) {
+                NewMemberVote.enable(current, vote);
+            }
+        });
         Parameters parameters = repair.parameters();
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, port);
         if (tls != null) {
@@ -153,8 +158,16 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
 
     private void endedByOthers() {
         watchdog.stop();
-        LOG.info("Raft member {} is no longer a voter.", self);
+        LOG.info("Raft member {} stopped because it is not in the quorum's configuration.", self);
         removed.run();
+    }
+
+    /**
+     * Whether this member has been in its own configuration since the start. Ratis also stops a new member whose election
+     * timeout expires before the entry that adds it arrives, although the others may already count it.
+     */
+    public boolean wasMember() {
+        return watchdog.wasMember();
     }
 
     private LograftException explained(Exception failed) {

@@ -77,7 +77,16 @@ public final class FullDisk implements BenchScenario {
     public void run(Bench bench, Report report) throws Exception {
         Rounds.all(bench, report, Kind.values(), (kind, round) -> {
             NodeProcess node = bench.cluster().nodes().get((round + kind.ordinal()) % Bench.NODES);
-            return new Rounds.Over(node, fill(bench, report, kind, node));
+            String detail = fill(bench, report, kind, node);
+            if (kind.disk.equals(LOGS)) {
+                return new Rounds.Over(node, detail);
+            }
+            // A write that failed just before the space was freed still halts the node.
+            bench.await().pass(RESTART_MS);
+            if (!node.isAlive()) {
+                node.start();
+            }
+            return new Rounds.Over(node, detail, RESTART_MS);
         });
         report.limit("slowest full ISR, ms", report.recoveries(null).worst(), RECOVERY_LIMIT_MS);
     }

@@ -23,8 +23,14 @@ public final class Rounds {
      *
      * @param node that must be back now
      * @param detail what there is to tell
+     * @param agoMs how long ago the fault ended
      */
-    public record Over(NodeProcess node, String detail) {}
+    public record Over(NodeProcess node, String detail, long agoMs) {
+        /** A fault that has just ended. */
+        public Over(NodeProcess node, String detail) {
+            this(node, detail, 0);
+        }
+    }
 
     /** Notes each fault with the gap since it began, and the time from its end until the node was back, in sync. */
     public static <K extends Enum<K>> void all(Bench bench, Report report, K[] kinds, Fault<K> fault) throws Exception {
@@ -33,7 +39,7 @@ public final class Rounds {
             for (K kind : kinds) {
                 long startedAt = bench.nowNs();
                 Over over = fault.make(kind, round);
-                long recovered = bench.awaitBack(over.node());
+                long recovered = over.agoMs() + bench.awaitBack(over.node());
                 String label = kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
                 String detail = "node " + over.node().id() + ", " + over.detail();
                 long gap = bench.gapMsSince(startedAt);

@@ -52,6 +52,7 @@ final class Voter implements QuorumBootstrap.Listener {
     private volatile BrokerSession broker;
     private volatile RatisMetadataLog log;
     private volatile Controller controller;
+    private volatile boolean stopped;
     private QuorumIdentity member;
 
     Voter(
@@ -127,6 +128,9 @@ final class Voter implements QuorumBootstrap.Listener {
     /** Starts Raft as this member, and the controller on it. Blocks for a moment. */
     @Override
     public void onIdentity(QuorumIdentity identity) {
+        if (stopped) {
+            return;
+        }
         RatisMetadataLog raft = new RatisMetadataLog(
                 identity,
                 options.voters(),
@@ -161,6 +165,9 @@ final class Voter implements QuorumBootstrap.Listener {
         controller = made;
         bootstrap.raftKnows(raft);
         settled.complete(null);
+        if (stopped) {
+            stopRaft();
+        }
     }
 
     private void raftStopped(QuorumIdentity identity) {
@@ -169,33 +176,41 @@ final class Voter implements QuorumBootstrap.Listener {
             return;
         }
         if (raft.wasMember()) {
-            votesNoMore(identity);
+            votesNoMore(identity, raft.isLeaving());
             return;
         }
         LOG.warn("Node {} lost contact with the controller while joining the quorum. Retrying.", identity.nodeId());
-        onNewLife();
+        detachRaft();
         onIdentity(identity);
     }
 
-    private void votesNoMore(QuorumIdentity identity) {
+    private void votesNoMore(QuorumIdentity identity, boolean leaving) {
         LOG.warn("The quorum continues without node {}. It votes again once it is added.", identity.nodeId());
-        onNewLife();
-        lookWhetherCounted(identity, threads.controller().clock().monotonicMs());
+        detachRaft();
+        lookWhetherCounted(identity, leaving, threads.controller().clock().monotonicMs());
     }
 
     /** Only what the controller says after the end counts: before, it may not have known of the removal either. */
-    private void lookWhetherCounted(QuorumIdentity identity, long endedAtMs) {
+    private void lookWhetherCounted(QuorumIdentity identity, boolean leaving, long endedAtMs) {
         threads.controller().schedule(DOUBT_MS, () -> {
             BrokerSession told = broker;
-            if (log != null || told == null) {
+            if (log != null || !identity.equals(member)) {
                 return;
             }
-            Optional<Boolean> counted = told.votersSince(endedAtMs)
+            Optional<Boolean> counted = Optional.ofNullable(told)
+                    .flatMap(session -> session.votersSince(endedAtMs))
                     .map(voters -> voters.stream()
                             .anyMatch(voter ->
                                     voter.id() == identity.nodeId() && voter.generation() == identity.generation()));
-            if (counted.isEmpty()) {
-                lookWhetherCounted(identity, endedAtMs);
+            if (leaving && counted.orElse(true)) {
+                LOG.info(
+                        "The removal of node {} is not confirmed, so it keeps answering vote requests.",
+                        identity.nodeId());
+                onIdentity(identity);
+            } else if (counted.isEmpty()) {
+                if (told != null) {
+                    lookWhetherCounted(identity, false, endedAtMs);
+                }
             } else if (counted.get()) {
                 fatal.fatal("the Raft server stopped, but this node is still a voter of the quorum", null);
             }
@@ -204,6 +219,11 @@ final class Voter implements QuorumBootstrap.Listener {
 
     @Override
     public void onNewLife() {
+        member = null;
+        detachRaft();
+    }
+
+    private void detachRaft() {
         bootstrap.raftKnows(null);
         stopRaft();
         endpoint.detach();
@@ -246,6 +266,7 @@ final class Voter implements QuorumBootstrap.Listener {
 
     /** Passes leadership on if held, and ends this voter's part. */
     void stop() {
+        stopped = true;
         bootstrap.stop();
         stopRaft();
     }
@@ -253,7 +274,9 @@ final class Voter implements QuorumBootstrap.Listener {
     /** What keeps the voter from its work now, if anything. */
     Optional<String> obstacle() {
         RatisMetadataLog raft = log;
-        if (raft == null) {
+        if (raft == null
+                || raft.voters().stream()
+                        .noneMatch(voter -> voter.id() == options.nodeId().value())) {
             return Optional.of("this node does not vote in the metadata quorum; `lograft quorum add " + options.nodeId()
                     + "` adds it");
         }

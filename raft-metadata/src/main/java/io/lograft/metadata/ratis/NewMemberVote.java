@@ -15,9 +15,10 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Lets a joining member vote. Ratis 3.3.0 refuses every vote until a leader's heartbeat says that the member has caught up,
+ * Lets a joining or leaving member vote. Ratis 3.3.0 refuses every vote until a leader's heartbeat says that the member has caught up,
  * so a quorum that already needs this vote would never elect that leader. A vote request shows that the candidate counts the
- * member, so the heartbeat is delivered locally. It changes neither term, vote nor log.
+ * member, so the heartbeat is delivered locally. It changes neither term, vote nor log. A member that knew no leader takes the
+ * candidate for it until the next term or election timeout.
  */
 @NullMarked
 final class NewMemberVote {
@@ -35,7 +36,6 @@ final class NewMemberVote {
                 || division.getRaftConf().getPeer(candidate) == null) {
             return;
         }
-        // Ratis accepts one leader per term, and forgets it at the next election timeout.
         RaftPeerId sender = Objects.requireNonNullElse(info.getLeaderId(), candidate);
         AppendEntriesRequestProto heartbeat = AppendEntriesRequestProto.newBuilder()
                 .setServerRequest(header.toBuilder().setRequestorId(sender.toByteString()))

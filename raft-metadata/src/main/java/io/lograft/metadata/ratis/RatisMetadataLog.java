@@ -170,6 +170,12 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
         return watchdog.wasMember();
     }
 
+    /** Whether the last configuration here is the joint one of this member's removal, in which its vote still counts. */
+    public boolean isLeaving() {
+        return division.getRaftConf().getPreviousPeers().stream()
+                .anyMatch(peer -> peer.getId().equals(self));
+    }
+
     private LograftException explained(Exception failed) {
         for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
             if (cause instanceof LograftException known) {

@@ -325,7 +325,37 @@ public enum ErrorCode {
             false,
             false,
             "a user of this name exists",
-            "choose another name, or change its password with `lograft user password NAME`");
+            "choose another name, or change its password with `lograft user password NAME`"),
+    UNKNOWN_SUBJECT(62, false, false, "the subject does not exist", "`lograft schema list` shows the subjects"),
+    UNKNOWN_SCHEMA_VERSION(
+            63, false, false, "the subject has no such version", "`lograft schema list SUBJECT` shows its versions"),
+    UNKNOWN_SCHEMA(
+            64,
+            false,
+            false,
+            "the schema is not registered",
+            "register it, or check that the client uses the right registry"),
+    INVALID_SCHEMA(
+            65, false, false, "the schema or one of its references is invalid", "correct it as the message says"),
+    INCOMPATIBLE_SCHEMA(
+            66,
+            false,
+            false,
+            "the schema breaks the subject's compatibility level",
+            "correct the named fields, or change the level with `lograft schema config`"),
+    SCHEMA_REFERENCED(67, false, false, "another schema references the version", "delete that schema first"),
+    SCHEMA_DELETION_ORDER(
+            68,
+            false,
+            false,
+            "the version is soft-deleted already, or is not soft-deleted yet",
+            "delete it once, and then permanently"),
+    SCHEMA_CHANGE_REFUSED(
+            69,
+            false,
+            false,
+            "the subject's mode or the registry's content forbids the change",
+            "the message names the cause; `lograft schema config` shows the mode");
 
     private static final ErrorCode[] BY_NUMBER = values();
 

@@ -38,10 +38,16 @@ import io.lograft.proto.v1.AlterQuorumRequest;
 import io.lograft.proto.v1.AlterQuorumResponse;
 import io.lograft.proto.v1.AlterQuotaRequest;
 import io.lograft.proto.v1.AlterQuotaResponse;
+import io.lograft.proto.v1.AlterSchemaSettingsRequest;
+import io.lograft.proto.v1.AlterSchemaSettingsResponse;
 import io.lograft.proto.v1.AlterUserRequest;
 import io.lograft.proto.v1.AlterUserResponse;
 import io.lograft.proto.v1.CheckAccessRequest;
 import io.lograft.proto.v1.CheckAccessResponse;
+import io.lograft.proto.v1.CheckPasswordRequest;
+import io.lograft.proto.v1.CheckPasswordResponse;
+import io.lograft.proto.v1.CheckSchemaRequest;
+import io.lograft.proto.v1.CheckSchemaResponse;
 import io.lograft.proto.v1.CommitOffsetsRequest;
 import io.lograft.proto.v1.CommitOffsetsResponse;
 import io.lograft.proto.v1.CreateAclsRequest;
@@ -56,6 +62,8 @@ import io.lograft.proto.v1.DeleteOffsetsRequest;
 import io.lograft.proto.v1.DeleteOffsetsResponse;
 import io.lograft.proto.v1.DeleteRecordsRequest;
 import io.lograft.proto.v1.DeleteRecordsResponse;
+import io.lograft.proto.v1.DeleteSchemaVersionsRequest;
+import io.lograft.proto.v1.DeleteSchemaVersionsResponse;
 import io.lograft.proto.v1.DeleteTopicRequest;
 import io.lograft.proto.v1.DeleteTopicResponse;
 import io.lograft.proto.v1.DescribeClusterRequest;
@@ -72,6 +80,8 @@ import io.lograft.proto.v1.DescribeLogLevelsRequest;
 import io.lograft.proto.v1.DescribeLogLevelsResponse;
 import io.lograft.proto.v1.DescribeProducersRequest;
 import io.lograft.proto.v1.DescribeProducersResponse;
+import io.lograft.proto.v1.DescribeSchemaSettingsRequest;
+import io.lograft.proto.v1.DescribeSchemaSettingsResponse;
 import io.lograft.proto.v1.DescribeStorageRequest;
 import io.lograft.proto.v1.DescribeStorageResponse;
 import io.lograft.proto.v1.DescribeTopicsRequest;
@@ -90,6 +100,10 @@ import io.lograft.proto.v1.FindCoordinatorRequest;
 import io.lograft.proto.v1.FindCoordinatorResponse;
 import io.lograft.proto.v1.FindTransactionCoordinatorRequest;
 import io.lograft.proto.v1.FindTransactionCoordinatorResponse;
+import io.lograft.proto.v1.GetSchemaRequest;
+import io.lograft.proto.v1.GetSchemaResponse;
+import io.lograft.proto.v1.GetSchemaVersionRequest;
+import io.lograft.proto.v1.GetSchemaVersionResponse;
 import io.lograft.proto.v1.InitProducerRequest;
 import io.lograft.proto.v1.InitProducerResponse;
 import io.lograft.proto.v1.InitTransactionsRequest;
@@ -106,10 +120,14 @@ import io.lograft.proto.v1.ListPartitionReassignmentsRequest;
 import io.lograft.proto.v1.ListPartitionReassignmentsResponse;
 import io.lograft.proto.v1.ListQuotasRequest;
 import io.lograft.proto.v1.ListQuotasResponse;
+import io.lograft.proto.v1.ListSchemaVersionsRequest;
+import io.lograft.proto.v1.ListSchemaVersionsResponse;
 import io.lograft.proto.v1.ListTransactionsRequest;
 import io.lograft.proto.v1.ListTransactionsResponse;
 import io.lograft.proto.v1.ListUsersRequest;
 import io.lograft.proto.v1.ListUsersResponse;
+import io.lograft.proto.v1.LookupSchemaRequest;
+import io.lograft.proto.v1.LookupSchemaResponse;
 import io.lograft.proto.v1.OpenProducerRequest;
 import io.lograft.proto.v1.OpenProducerResponse;
 import io.lograft.proto.v1.OpenTransactionalProducerRequest;
@@ -126,6 +144,8 @@ import io.lograft.proto.v1.PublishStreamRequest;
 import io.lograft.proto.v1.PublishStreamResponse;
 import io.lograft.proto.v1.PublishTransactionRequest;
 import io.lograft.proto.v1.PublishTransactionResponse;
+import io.lograft.proto.v1.RegisterSchemaRequest;
+import io.lograft.proto.v1.RegisterSchemaResponse;
 import io.lograft.proto.v1.SubscribeRequest;
 import io.lograft.proto.v1.SubscribeResponse;
 import io.lograft.proto.v1.UnregisterBrokerRequest;
@@ -249,6 +269,8 @@ public final class Rpc {
             new CallType<>("lograft.v1.SecurityService/AlterUser");
     public static final CallType<ListUsersRequest, ListUsersResponse> LIST_USERS =
             new CallType<>("lograft.v1.SecurityService/ListUsers");
+    public static final CallType<CheckPasswordRequest, CheckPasswordResponse> CHECK_PASSWORD =
+            new CallType<>("lograft.v1.SecurityService/CheckPassword");
     public static final CallType<CreateAclsRequest, CreateAclsResponse> CREATE_ACLS =
             new CallType<>("lograft.v1.SecurityService/CreateAcls");
     public static final CallType<DeleteAclsRequest, DeleteAclsResponse> DELETE_ACLS =
@@ -261,6 +283,25 @@ public final class Rpc {
             new CallType<>("lograft.v1.SecurityService/AlterQuota");
     public static final CallType<ListQuotasRequest, ListQuotasResponse> LIST_QUOTAS =
             new CallType<>("lograft.v1.SecurityService/ListQuotas");
+
+    public static final CallType<RegisterSchemaRequest, RegisterSchemaResponse> REGISTER_SCHEMA =
+            new CallType<>("lograft.v1.SchemaService/RegisterSchema");
+    public static final CallType<LookupSchemaRequest, LookupSchemaResponse> LOOKUP_SCHEMA =
+            new CallType<>("lograft.v1.SchemaService/LookupSchema");
+    public static final CallType<CheckSchemaRequest, CheckSchemaResponse> CHECK_SCHEMA =
+            new CallType<>("lograft.v1.SchemaService/CheckSchema");
+    public static final CallType<GetSchemaRequest, GetSchemaResponse> GET_SCHEMA =
+            new CallType<>("lograft.v1.SchemaService/GetSchema");
+    public static final CallType<GetSchemaVersionRequest, GetSchemaVersionResponse> GET_SCHEMA_VERSION =
+            new CallType<>("lograft.v1.SchemaService/GetSchemaVersion");
+    public static final CallType<ListSchemaVersionsRequest, ListSchemaVersionsResponse> LIST_SCHEMA_VERSIONS =
+            new CallType<>("lograft.v1.SchemaService/ListSchemaVersions");
+    public static final CallType<DeleteSchemaVersionsRequest, DeleteSchemaVersionsResponse> DELETE_SCHEMA_VERSIONS =
+            new CallType<>("lograft.v1.SchemaService/DeleteSchemaVersions");
+    public static final CallType<DescribeSchemaSettingsRequest, DescribeSchemaSettingsResponse>
+            DESCRIBE_SCHEMA_SETTINGS = new CallType<>("lograft.v1.SchemaService/DescribeSchemaSettings");
+    public static final CallType<AlterSchemaSettingsRequest, AlterSchemaSettingsResponse> ALTER_SCHEMA_SETTINGS =
+            new CallType<>("lograft.v1.SchemaService/AlterSchemaSettings");
 
     // lograft.internal.v1, on the node port.
     public static final StreamType<LivenessRequest, LivenessResponse> LIVENESS =

@@ -16,6 +16,7 @@ import io.lograft.proto.v1.BatchLogServiceGrpc;
 import io.lograft.proto.v1.ClusterServiceGrpc;
 import io.lograft.proto.v1.GroupServiceGrpc;
 import io.lograft.proto.v1.MessagingServiceGrpc;
+import io.lograft.proto.v1.SchemaServiceGrpc;
 import io.lograft.proto.v1.SecurityServiceGrpc;
 import io.lograft.proto.v1.TransactionServiceGrpc;
 import java.lang.reflect.Field;
@@ -36,6 +37,7 @@ class RpcTest {
             AdminServiceGrpc.getServiceDescriptor(),
             ClusterServiceGrpc.getServiceDescriptor(),
             GroupServiceGrpc.getServiceDescriptor(),
+            SchemaServiceGrpc.getServiceDescriptor(),
             SecurityServiceGrpc.getServiceDescriptor(),
             TransactionServiceGrpc.getServiceDescriptor(),
             TransactionPeerServiceGrpc.getServiceDescriptor(),

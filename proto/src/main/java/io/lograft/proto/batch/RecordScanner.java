@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the structure of a batch's records and reports their offsets and timestamps. Unlike {@link RecordCursor} it skips
@@ -30,6 +31,9 @@ public final class RecordScanner {
     private long origin;
 
     private long decompressedBytesMax;
+    private final RecordPart.Bytes headerName = new RecordPart.Bytes(RecordPart.HEADER_BYTES_MAX);
+    private @Nullable RecordPart key;
+    private @Nullable RecordPart value;
 
     /** Receives the records of a batch in order. */
     public interface Visitor {
@@ -77,6 +81,23 @@ public final class RecordScanner {
         }
     }
 
+    /** As above, and fills the parts before each visit. */
+    public void scan(
+            RecordBatch batch,
+            long decompressedBytesMax,
+            @Nullable RecordPart key,
+            @Nullable RecordPart value,
+            Visitor visitor) {
+        this.key = key;
+        this.value = value;
+        try {
+            scan(batch, decompressedBytesMax, visitor);
+        } finally {
+            this.key = null;
+            this.value = null;
+        }
+    }
+
     private Blocks open(RecordBatch batch) throws IOException {
         Compression compression = batch.compression();
         if (compression == null) {
@@ -108,8 +129,8 @@ public final class RecordScanner {
             skip(1); // attributes
             long timestampDelta = readVarlong();
             previousDelta = readNumber("offset delta", previousDelta + 1, lastDelta);
-            boolean hasKey = skipField("key length", -1, recordEnd);
-            skipField("value length", -1, recordEnd);
+            boolean hasKey = readField("key length", -1, recordEnd, dataOf(key));
+            readField("value length", -1, recordEnd, dataOf(value));
             skipHeaders(recordEnd);
             if (!visitor.visit(
                     baseOffset + previousDelta, baseTimestampMs + (appendTime ? 0 : timestampDelta), hasKey)) {
@@ -123,18 +144,43 @@ public final class RecordScanner {
 
     private void skipHeaders(long recordEnd) throws IOException {
         for (int left = readNumber("header count", 0, recordEnd - position()); left > 0; left--) {
-            skipField("header key length", 0, recordEnd);
-            skipField("header value length", -1, recordEnd);
+            readField("header key length", 0, recordEnd, key == null && value == null ? null : headerName);
+            readField("header value length", -1, recordEnd, headerOf(isNamed(key) ? key : value));
         }
         if (position() != recordEnd) {
             throw new IOException("a record's fields end at byte " + position() + ", its length says " + recordEnd);
         }
     }
 
-    /** Returns false if the field is null. */
-    private boolean skipField(String name, int lengthMin, long recordEnd) throws IOException {
+    private static RecordPart.@Nullable Bytes dataOf(@Nullable RecordPart part) {
+        if (part == null) {
+            return null;
+        }
+        part.header.length = -1;
+        return part.data;
+    }
+
+    private boolean isNamed(@Nullable RecordPart part) {
+        return part != null && part.headerName.equals(headerName.view);
+    }
+
+    private RecordPart.@Nullable Bytes headerOf(@Nullable RecordPart part) {
+        return part != null && isNamed(part) ? part.header : null;
+    }
+
+    /** Skips what {@code into} does not keep. Returns false if the field is null. */
+    private boolean readField(String name, int lengthMin, long recordEnd, RecordPart.@Nullable Bytes into)
+            throws IOException {
         int length = readNumber(name, lengthMin, recordEnd - position());
-        skip(Math.max(0, length));
+        int kept = into == null ? 0 : into.reset(length);
+        for (int copied = 0; into != null && copied < kept; ) {
+            requireMore();
+            int now = Math.min(kept - copied, end - at);
+            into.view.put(copied, bytes, at, now);
+            at += now;
+            copied += now;
+        }
+        skip(Math.max(0, length) - kept);
         return length >= 0;
     }
 

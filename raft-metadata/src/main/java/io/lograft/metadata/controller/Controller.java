@@ -211,6 +211,11 @@ public final class Controller {
         return log.voters();
     }
 
+    /** See {@link MetadataLog#isCutOff}. From any thread. */
+    public boolean isCutOff() {
+        return log.isCutOff();
+    }
+
     /** How the quorum stands, as this node sees it; complete only on its leader. */
     public QuorumStatus quorum() {
         return log.status();

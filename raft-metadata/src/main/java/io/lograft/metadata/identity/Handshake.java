@@ -127,7 +127,8 @@ final class Handshake {
 
     /** How a node whose metadata is lost comes back; ends a sentence. */
     static String remedy(int nodeId) {
-        return "add the node again: `lograft quorum remove " + nodeId
+        return "add the node again with `lograft quorum replace " + nodeId
+                + "`, or step by step: `lograft quorum remove " + nodeId
                 + "` through another node, then start this one with an empty metadata.dir and a running"
                 + " voter in quorum.voters, then `lograft quorum add " + nodeId + "`.";
     }

@@ -36,7 +36,8 @@ public final class ClusterImage {
             TreePMap.empty(),
             TreePMap.empty(),
             ReplicaCounts.NONE,
-            SecurityImage.EMPTY);
+            SecurityImage.EMPTY,
+            SchemaImage.EMPTY);
 
     private final long version;
     private final long term;
@@ -52,6 +53,7 @@ public final class ClusterImage {
     private final PSortedMap<Integer, PSortedMap<String, String>> brokerConfigs;
     private final ReplicaCounts counts;
     private final SecurityImage security;
+    private final SchemaImage schemas;
 
     ClusterImage(
             long version,
@@ -67,7 +69,8 @@ public final class ClusterImage {
             PSortedMap<String, String> clusterConfigs,
             PSortedMap<Integer, PSortedMap<String, String>> brokerConfigs,
             ReplicaCounts counts,
-            SecurityImage security) {
+            SecurityImage security,
+            SchemaImage schemas) {
         this.version = version;
         this.term = term;
         this.clusterId = clusterId;
@@ -82,6 +85,7 @@ public final class ClusterImage {
         this.brokerConfigs = brokerConfigs;
         this.counts = counts;
         this.security = security;
+        this.schemas = schemas;
     }
 
     /**
@@ -192,6 +196,10 @@ public final class ClusterImage {
         return security;
     }
 
+    public SchemaImage schemas() {
+        return schemas;
+    }
+
     /** Settings of the cluster, by key. */
     public PSortedMap<String, String> clusterConfigs() {
         return clusterConfigs;
@@ -233,7 +241,8 @@ public final class ClusterImage {
                 && topics.equals(that.topics)
                 && clusterConfigs.equals(that.clusterConfigs)
                 && brokerConfigs.equals(that.brokerConfigs)
-                && security.equals(that.security);
+                && security.equals(that.security)
+                && schemas.equals(that.schemas);
     }
 
     @Override

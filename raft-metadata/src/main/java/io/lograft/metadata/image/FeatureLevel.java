@@ -56,6 +56,12 @@ public record FeatureLevel(int number, String release) {
     /** From here on a Kafka group's offsets in unused topics expire. Below it, a rollback finds them all. */
     public static final int OFFSET_EXPIRY = 9;
 
+    /** From here on every in-sync follower serves the consumers in its rack. */
+    public static final int FOLLOWER_READS = 9;
+
+    /** From here on every node knows schemas, and validates records against them. */
+    public static final int SCHEMAS = 9;
+
     /** Whether every node of a cluster at this level can read the message; its definition says since when it exists. */
     public boolean allows(Message message) {
         return SinceLevel.of(message) <= number && (number >= TIMESTAMP_SETTINGS || !setsTimestampSetting(message));

@@ -45,6 +45,7 @@ final class ImageBuilder {
     private long nextProducerId;
     private FeatureLevel level;
     private SecurityImage security;
+    private SchemaImage schemas;
     private PSortedMap<Integer, BrokerImage> brokers;
     private PSortedMap<TopicId, TopicImage> topics;
     private PSortedMap<String, TopicId> topicIds;
@@ -61,6 +62,7 @@ final class ImageBuilder {
         nextProducerId = from.nextProducerId();
         level = from.level();
         security = from.security();
+        schemas = from.schemas();
         brokers = from.brokersById();
         topics = from.topicsById();
         topicIds = from.topicIds();
@@ -84,7 +86,8 @@ final class ImageBuilder {
                 clusterConfigs,
                 brokerConfigs,
                 counts.appliedTo(from.counts()),
-                security);
+                security,
+                schemas);
         return ImageDelta.of(from, to, touchedBrokers, touchedTopics);
     }
 
@@ -104,6 +107,7 @@ final class ImageBuilder {
             case CONFIG -> configure(record.getConfig());
             case PRODUCER_IDS -> producerIds(record.getProducerIds());
             case SECURITY -> security = security.apply(record.getSecurity());
+            case SCHEMAS -> schemas = schemas.apply(record.getSchemas());
             case FEATURE_LEVEL -> raiseLevel(record.getFeatureLevel());
             case RECORD_NOT_SET ->
                 throw new MetadataFormatException("a metadata record of the entry at index " + index

@@ -84,6 +84,7 @@ public final class ImageDelta {
                 && from.level().equals(to.level())
                 && from.clusterConfigs() == to.clusterConfigs()
                 && from.security() == to.security()
+                && from.schemas() == to.schemas()
                 && from.allBrokerConfigs() == to.allBrokerConfigs();
     }
 

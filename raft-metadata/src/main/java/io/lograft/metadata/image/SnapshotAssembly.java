@@ -25,6 +25,7 @@ final class SnapshotAssembly {
     private SnapshotHeader header;
     private FeatureLevel level = FeatureLevel.OLDEST;
     private SecurityImage security = SecurityImage.EMPTY;
+    private SchemaImage schemas = SchemaImage.EMPTY;
     private TopicSnapshot topic;
     private List<PartitionImage> partitionsOfTopic = new ArrayList<>();
     private final ReplicaCounts.Change counts = new ReplicaCounts.Change();
@@ -50,6 +51,7 @@ final class SnapshotAssembly {
             case REASSIGNMENTS -> reassignments(item.getReassignments());
             case CONFIG -> config(item.getConfig());
             case SECURITY -> security = security.apply(item.getSecurity());
+            case SCHEMAS -> schemas = schemas.apply(item.getSchemas());
             case END -> end(item.getEnd());
             case ITEM_NOT_SET ->
                 throw new MetadataFormatException(
@@ -78,7 +80,8 @@ final class SnapshotAssembly {
                 clusterConfigs,
                 brokerConfigs,
                 counts.appliedTo(ReplicaCounts.NONE),
-                security);
+                security,
+                schemas);
     }
 
     private void broker(BrokerSnapshot broker) {

@@ -14,7 +14,7 @@ final class SnapshotFormat {
     static final int PARTITIONS_PER_ITEM = 256;
 
     /** An item longer than this is damage. */
-    static final int ITEM_BYTES_MAX = 1 << 20;
+    static final int ITEM_BYTES_MAX = 4 << 20;
 
     private SnapshotFormat() {}
 }

@@ -9,6 +9,7 @@ import io.lograft.proto.metadata.v1.PartitionSnapshot;
 import io.lograft.proto.metadata.v1.PartitionsSnapshot;
 import io.lograft.proto.metadata.v1.ReassignmentSnapshot;
 import io.lograft.proto.metadata.v1.ReassignmentsSnapshot;
+import io.lograft.proto.metadata.v1.SchemaRecord;
 import io.lograft.proto.metadata.v1.SecurityRecord;
 import io.lograft.proto.metadata.v1.Setting;
 import io.lograft.proto.metadata.v1.SnapshotEnd;
@@ -75,6 +76,9 @@ public final class SnapshotWriter {
         configs(image);
         for (SecurityRecord run : image.security().records()) {
             item(SnapshotItem.newBuilder().setSecurity(run));
+        }
+        for (SchemaRecord run : image.schemas().records()) {
+            item(SnapshotItem.newBuilder().setSchemas(run));
         }
         item(SnapshotItem.newBuilder()
                 .setEnd(SnapshotEnd.newBuilder()

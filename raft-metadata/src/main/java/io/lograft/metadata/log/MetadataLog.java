@@ -29,6 +29,9 @@ public interface MetadataLog {
     /** Who leads, as this voter knows it now. */
     Leadership leadership();
 
+    /** Whether this voter still leads, although the majority has been silent for long enough to have elected another. */
+    boolean isCutOff();
+
     /** How the quorum stands, as this voter sees it; complete only on the leader. */
     QuorumStatus status();
 

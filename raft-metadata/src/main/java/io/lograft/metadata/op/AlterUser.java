@@ -3,9 +3,7 @@ package io.lograft.metadata.op;
 import com.google.protobuf.ByteString;
 import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
-import io.lograft.base.Peer;
 import io.lograft.base.text.Values;
-import io.lograft.metadata.image.AclTable;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.proto.internal.v1.UserChange;
 import io.lograft.proto.metadata.v1.MetadataRecord;
@@ -14,8 +12,10 @@ import io.lograft.proto.metadata.v1.SecurityRecord;
 import io.lograft.proto.metadata.v1.UserRecord;
 import io.lograft.proto.v1.AlterUserRequest;
 import io.lograft.proto.v1.ScramMechanism;
+import io.lograft.security.UserNames;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** Creates, changes or deletes a user. */
@@ -52,14 +52,9 @@ public final class AlterUser {
         AlterUserRequest request = change.getRequest();
         String name = request.getName();
         boolean exists = before.getVerifiersCount() > 0;
-        if (!SecurityRecords.isText(name, SecurityRecords.NAME_LENGTH_MAX)
-                || name.contains(":")
-                || !name.equals(name.strip())
-                || name.equals(AclTable.WILDCARD)
-                || name.equalsIgnoreCase(Peer.ANONYMOUS)) {
-            return SecurityRecords.invalid(
-                    Values.shown(name) + " is not a user name; use 1 to " + SecurityRecords.NAME_LENGTH_MAX
-                            + " characters without colons, control characters or outer spaces, and neither * nor anonymous");
+        Optional<String> misnamed = UserNames.problem(name);
+        if (misnamed.isPresent()) {
+            return SecurityRecords.invalid(misnamed.get());
         }
         if (request.getDelete() == (change.getVerifiersCount() + request.getRemoveCount() > 0)) {
             return SecurityRecords.invalid("the request must either delete user " + Values.shown(name)

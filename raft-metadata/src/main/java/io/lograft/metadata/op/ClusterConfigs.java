@@ -91,7 +91,8 @@ final class ClusterConfigs {
                                             + "replicas at a time.")))
             .with(NodeConfigs.ALL)
             .with(KafkaConfigs.BROKER)
-            .with(DefaultConfigs.OF_TOPICS);
+            .with(DefaultConfigs.OF_TOPICS)
+            .with(SchemaConfigs.CLUSTER);
 
     static final ConfigTable BROKER = new ConfigTable(
                     "broker",

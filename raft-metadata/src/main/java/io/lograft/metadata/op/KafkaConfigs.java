@@ -128,6 +128,9 @@ final class KafkaConfigs {
                     ? FeatureLevel.KAFKA_PROTOCOL
                     : FeatureLevel.KAFKA_SETTINGS;
         }
+        if (SchemaConfigs.has(name)) {
+            return FeatureLevel.SCHEMAS;
+        }
         return switch (name) {
             case TopicConfigs.MAX_MESSAGE_BYTES ->
                 Long.parseLong(value) > BatchSizes.BYTES_PORTABLE ? FeatureLevel.KAFKA_SETTINGS : 0;

@@ -120,6 +120,7 @@ public final class TopicConfigs {
                                     new ConfigType.Choice(List.of("ack", "async")),
                                     "ack: a replica acknowledges a record after fsync; async: it acknowledges after the write and"
                                             + " flushes in the background.")))
+            .with(SchemaConfigs.TOPIC)
             .with(KafkaConfigs.TOPIC);
 
     private TopicConfigs() {}

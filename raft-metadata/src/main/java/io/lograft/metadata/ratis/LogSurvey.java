@@ -1,6 +1,7 @@
 package io.lograft.metadata.ratis;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +16,10 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import org.apache.ratis.thirdparty.io.netty.channel.ConnectTimeoutException;
 import org.jspecify.annotations.NullMarked;
 
-/** Asks other voters where their logs end. Blocks the calling thread for a limited time. */
+/** Asks other voters where their logs end, or only whether they run. Blocks the calling thread for a limited time. */
 @NullMarked
 final class LogSurvey {
     private static final Logger LOG = LogManager.getLogger(LogSurvey.class);
@@ -48,19 +50,55 @@ final class LogSurvey {
         return Map.copyOf(ends);
     }
 
-    /** A pre-vote for an empty log is refused and changes nothing, and the reply holds the peer's last entry. */
+    /** What a probe found. */
+    enum Finding {
+        ALIVE,
+        GONE,
+        SILENT
+    }
+
+    /** Blocks for at most twice Ratis' request timeout. */
+    static Finding probe(RaftServer.Division division, RaftPeerId peer) {
+        Finding first = probeOnce(division, peer);
+        if (first != Finding.GONE) {
+            return first;
+        }
+        // Between its attempts to connect, gRPC repeats the last failure, which may be from before the peer started.
+        PeerConnections.reset(division.getRaftServer(), peer);
+        return probeOnce(division, peer);
+    }
+
+    private static Finding probeOnce(RaftServer.Division division, RaftPeerId peer) {
+        try {
+            lastEntry(division, peer);
+            return Finding.ALIVE;
+        } catch (IOException | StatusRuntimeException failed) {
+            for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
+                if (cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException)) {
+                    return Finding.GONE;
+                }
+            }
+            return Finding.SILENT;
+        }
+    }
+
     private static Optional<TermIndex> ask(RaftServer.Division division, RaftPeerId peer) {
+        try {
+            return Optional.of(lastEntry(division, peer));
+        } catch (IOException | StatusRuntimeException unreachable) {
+            LOG.debug("Voter {} did not respond: {}", peer, unreachable.toString());
+            return Optional.empty();
+        }
+    }
+
+    /** A pre-vote for an empty log is refused and changes nothing, and the reply holds the peer's last entry. */
+    private static TermIndex lastEntry(RaftServer.Division division, RaftPeerId peer) throws IOException {
         RequestVoteRequestProto request = RequestVoteRequestProto.newBuilder()
                 .setServerRequest(ClientProtoUtils.toRaftRpcRequestProtoBuilder(division.getMemberId(), peer))
                 .setCandidateTerm(division.getInfo().getCurrentTerm())
                 .setPreVote(true)
                 .build();
-        try {
-            return Optional.of(TermIndex.valueOf(
-                    division.getRaftServer().getServerRpc().requestVote(request).getLastEntry()));
-        } catch (IOException | StatusRuntimeException unreachable) {
-            LOG.debug("Voter {} did not respond: {}", peer, unreachable.toString());
-            return Optional.empty();
-        }
+        return TermIndex.valueOf(
+                division.getRaftServer().getServerRpc().requestVote(request).getLastEntry());
     }
 }

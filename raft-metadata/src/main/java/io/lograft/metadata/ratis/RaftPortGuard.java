@@ -43,6 +43,8 @@ final class RaftPortGuard extends ChannelInboundHandlerAdapter implements GrpcSe
     /** A quorum has at most nine voters with a few connections each. The rest is for broken connections that have not timed out. */
     static final int CONNECTIONS_PER_IP_MAX = 128;
 
+    static final long HANDSHAKE_LIMIT_MS = 10_000;
+
     private static final int CONNECTIONS_MAX = 512;
     private static final int CALLS_PER_CONNECTION_MAX = 128;
     private static final int RESETS_WINDOW_S = 30;
@@ -73,7 +75,7 @@ final class RaftPortGuard extends ChannelInboundHandlerAdapter implements GrpcSe
                 })
                 .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
                 .maxRstFramesPerWindow(2 * CALLS_PER_CONNECTION_MAX, RESETS_WINDOW_S)
-                .handshakeTimeout(10, TimeUnit.SECONDS)
+                .handshakeTimeout(HANDSHAKE_LIMIT_MS, TimeUnit.MILLISECONDS)
                 .keepAliveTime(30, TimeUnit.SECONDS)
                 .intercept(this);
     }

@@ -1,6 +1,9 @@
 package io.lograft.metadata.ratis;
 
+import io.lograft.base.Clock;
 import io.lograft.base.FatalHandler;
+import io.lograft.base.PeerSilence;
+import io.lograft.base.real.SystemClock;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executors;
@@ -15,19 +18,17 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.apache.ratis.util.LifeCycle;
 
 /**
  * Looks after the Raft member ten times a second: a division that closed itself ends the node (the server around it would go
- * on and look healthy); connections to silent peers are made anew (otherwise TCP takes as long to come back after an outage
- * as that has lasted, and a name that did not resolve, or resolves to another address now, is never looked up again); and a
- * snapshot is written from time to time even where few entries come.
+ * on and look healthy); {@link LeaderWatch} and {@link PeerConnections} act on silent members; and a snapshot is written from time
+ * to time even where few entries come.
  */
 final class RaftWatchdog {
+    static final long PERIOD_MS = 100;
+
     private static final Logger LOG = LogManager.getLogger(RaftWatchdog.class);
-    private static final long PERIOD_MS = 100;
-    private static final long SILENCE_MS = 2_000;
 
     /** A member that was removed closes its division too, and says so once that is done. */
     private static final long CLOSED_LIMIT_MS = 3_000;
@@ -43,23 +44,26 @@ final class RaftWatchdog {
     private final FatalHandler fatal;
     private final ScheduledExecutorService timer;
     private final ClientId clientId = ClientId.randomId();
-    private final Map<RaftPeerId, Long> resetAtNanos = new HashMap<>();
+    private final Clock clock = new SystemClock();
+    private final LeaderWatch leader;
+    private final PeerConnections connections;
 
-    private long openAtNanos = System.nanoTime();
-    private long leaderSeenAtNanos = System.nanoTime();
+    private long openAtMs = clock.monotonicMs();
+    private final PeerSilence closed = new PeerSilence(PERIOD_MS, openAtMs, openAtMs);
+    private long leaderSeenAtMs = clock.monotonicMs();
     private long snapshotAtNanos = System.nanoTime();
     private long snapshotIndex;
     private long callId;
     private volatile boolean wasMember;
 
     RaftWatchdog(
-            RaftServer server,
             RaftServer.Division division,
             RaftStateMachine machine,
             FollowerRepair repair,
             RaftOptions options,
+            boolean tls,
             FatalHandler fatal) {
-        this.server = server;
+        this.server = division.getRaftServer();
         this.division = division;
         this.machine = machine;
         this.repair = repair;
@@ -71,6 +75,10 @@ final class RaftWatchdog {
             return thread;
         });
         this.election = new FastElection(server, division, timer, options);
+        ElectionTimeouts timeouts = new ElectionTimeouts(options, clock, division.getInfo()::isLeader);
+        timeouts.install(division);
+        this.leader = new LeaderWatch(division, timeouts, clock, options, this::gone);
+        this.connections = new PeerConnections(clock, tls, peer -> PeerConnections.reset(server, peer));
         this.snapshotIndex = division.getInfo().getLastAppliedIndex();
     }
 
@@ -93,10 +101,27 @@ final class RaftWatchdog {
 
     /** The process of this node is gone. From any thread. */
     void gone(int nodeId) {
+        post(() -> {
+            leader.gone(nodeId);
+            election.gone(nodeId, System.nanoTime());
+        });
+    }
+
+    /** This member asks for a vote, so it is running. From any thread. */
+    void running(RaftPeerId member) {
+        post(() -> connections.running(member));
+    }
+
+    /** Whether the configured election timeout, without its backoff, would have ended this member's leadership. */
+    boolean isCutOff() {
+        return leader.majoritySilentMs() > options.electionTimeoutMaxMs();
+    }
+
+    private void post(Runnable event) {
         try {
-            timer.execute(() -> election.gone(nodeId, System.nanoTime()));
+            timer.execute(event);
         } catch (RejectedExecutionException stopped) {
-            LOG.debug("Node {} went down while this member was stopping.", nodeId);
+            LOG.debug("The Raft watchdog has stopped, and ignores an event.");
         }
     }
 
@@ -108,17 +133,18 @@ final class RaftWatchdog {
         try {
             LifeCycle.State state = division.getInfo().getLifeCycleState();
             if (state.isClosingOrClosed() || state == LifeCycle.State.EXCEPTION) {
-                boolean forLong = System.nanoTime() - openAtNanos > TimeUnit.MILLISECONDS.toNanos(CLOSED_LIMIT_MS);
+                boolean forLong = closed.check(openAtMs, clock.monotonicMs()) > CLOSED_LIMIT_MS;
                 if (forLong && !timer.isShutdown()) {
                     fatal.fatal("Raft is " + state + " while this node is running", null);
                 }
                 return;
             }
-            openAtNanos = System.nanoTime();
+            openAtMs = clock.monotonicMs();
+            leader.look();
             noteMembership();
             machine.noteEnd();
             repair.look(division, System.nanoTime());
-            reconnectSilentPeers();
+            connections.look(silences());
             snapshotIfDue();
             election.warmUp();
         } catch (RuntimeException unexpected) {
@@ -126,55 +152,22 @@ final class RaftWatchdog {
         }
     }
 
-    private void reconnectSilentPeers() {
-        long now = System.nanoTime();
-        if (division.getInfo().isLeader()) {
-            leaderSeenAtNanos = now;
+    /** A leader expects responses from its followers, and a member without a leader from all others. */
+    private Map<RaftPeerId, Long> silences() {
+        Map<RaftPeerId, Long> silentMs = new HashMap<>();
+        if (division.getInfo().getLeaderId() != null) {
+            leaderSeenAtMs = clock.monotonicMs();
             for (ServerRpcProto follower :
                     division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
-                RaftPeerId peer = RaftPeerId.valueOf(follower.getId().getId());
-                if (follower.getLastRpcElapsedTimeMs() > SILENCE_MS) {
-                    reset(peer, now);
-                } else if (resetAtNanos.remove(peer) != null) {
-                    LOG.info("Raft member {} is responding again.", peer);
-                }
+                silentMs.put(RaftPeerId.valueOf(follower.getId().getId()), follower.getLastRpcElapsedTimeMs());
             }
-            return;
+            return silentMs;
         }
-        if (division.getInfo().getLeaderId() != null) {
-            leaderSeenAtNanos = now;
-            resetAtNanos.clear();
-            return;
+        for (RaftPeer peer : division.getRaftConf().getCurrentPeers()) {
+            silentMs.put(peer.getId(), clock.monotonicMs() - leaderSeenAtMs);
         }
-        if (now - leaderSeenAtNanos > TimeUnit.MILLISECONDS.toNanos(SILENCE_MS)) {
-            for (RaftPeer peer : division.getRaftConf().getCurrentPeers()) {
-                reset(peer.getId(), now);
-            }
-        }
-    }
-
-    private void reset(RaftPeerId peer, long now) {
-        Long last = resetAtNanos.get(peer);
-        boolean recently = last != null && now - last < TimeUnit.MILLISECONDS.toNanos(SILENCE_MS);
-        if (recently || peer.equals(server.getId())) {
-            return;
-        }
-        if (last == null) {
-            LOG.warn(
-                    "No response from Raft member {} for {} s; reconnecting until it responds.",
-                    peer,
-                    TimeUnit.MILLISECONDS.toSeconds(SILENCE_MS));
-        }
-        resetAtNanos.put(peer, now);
-        if (server.getServerRpc() instanceof RaftServerRpcWithProxy<?, ?> rpc) {
-            // Ratis gives each of the two old connections 3 s to end well, unless its thread is interrupted.
-            Thread.currentThread().interrupt();
-            try {
-                rpc.getProxies().resetProxy(peer);
-            } finally {
-                Thread.interrupted();
-            }
-        }
+        silentMs.remove(server.getId());
+        return silentMs;
     }
 
     private void snapshotIfDue() {

@@ -121,6 +121,10 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
             if (current != null) {
                 NewMemberVote.enable(current, vote);
             }
+            RaftWatchdog watching = watchdog;
+            if (watching != null) {
+                watching.running(RaftPeerId.valueOf(vote.getServerRequest().getRequestorId()));
+            }
         });
         Parameters parameters = repair.parameters();
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, port);
@@ -145,7 +149,7 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
             close();
             throw explained(failed);
         }
-        watchdog = new RaftWatchdog(server, division, machine, repair, options, fatal);
+        watchdog = new RaftWatchdog(division, machine, repair, options, tls != null, fatal);
         watchdog.start();
         listener.onLeadershipChanged();
         LOG.info("Raft member {} of group {} listens on port {}.", self, groupId.getUuid(), options.bindPort());
@@ -342,6 +346,12 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
         }
     }
 
+    @Override
+    public boolean isCutOff() {
+        RaftWatchdog current = watchdog;
+        return current != null && current.isCutOff();
+    }
+
     /** Ends without handing leadership over, as a crash does; what is on disk is complete. For tests. */
     void abandon() {
         stateMachine.expectClose();
@@ -350,6 +360,11 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
         server = null;
         RatisProcess.closeWithin(current, options.closeTimeoutMs());
         port.close();
+    }
+
+    /** The election timeout that Ratis uses now, at most. */
+    int electionTimeoutMaxMs() {
+        return division.properties().maxRpcTimeoutMs();
     }
 
     /** Where this member's log stands. */

@@ -58,6 +58,9 @@ final class BrokerLink implements LinkHandler<LivenessRequest> {
 
         /** Who votes in the quorum; the same object as long as nothing changes. */
         List<Voter> voters();
+
+        /** Whether another controller may have been elected. */
+        boolean isCutOff();
     }
 
     BrokerLink(Link<LivenessResponse> link, Peer peer, EventLoop loop, Clock clock, Owner owner) {
@@ -104,6 +107,10 @@ final class BrokerLink implements LinkHandler<LivenessRequest> {
         }
         contact.setDisksFull(heartbeat.getDisksFull());
         contact.setMetadataVersion(heartbeat.getMetadataVersion());
+        // An acknowledgement extends the time for which the broker accepts writes.
+        if (owner.isCutOff()) {
+            return;
+        }
         View now = view;
         HeartbeatAck.Builder ack = HeartbeatAck.newBuilder()
                 .setSequence(heartbeat.getSequence())

@@ -34,6 +34,10 @@ import io.lograft.metadata.op.PublishOptions;
 import io.lograft.metadata.op.RecreatedTopics;
 import io.lograft.metadata.op.ReportReplicas;
 import io.lograft.metadata.op.UnregisterBroker;
+import io.lograft.metadata.schema.AlterSchemaSettings;
+import io.lograft.metadata.schema.DeleteSchemaVersions;
+import io.lograft.metadata.schema.RegisterSchema;
+import io.lograft.metadata.schema.SchemaChanges;
 import io.lograft.proto.internal.v1.AllocateProducerIdsResponse;
 import io.lograft.proto.internal.v1.BarrierResponse;
 import io.lograft.proto.internal.v1.ControlRequest;
@@ -45,6 +49,8 @@ import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.NodeFeatures;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -221,6 +227,21 @@ final class ControlCalls {
                             request.getDeleteAcls(),
                             (answer, result) -> error(answer, result.hasError() ? result.getError() : null)
                                     .setDeleteAcls(result));
+                case REGISTER_SCHEMA ->
+                    changeSchemas(
+                            RegisterSchema::decide,
+                            request.getRegisterSchema(),
+                            (answer, result) -> result.ifPresent(answer::setRegisterSchema));
+                case DELETE_SCHEMA_VERSIONS ->
+                    changeSchemas(
+                            DeleteSchemaVersions::decide,
+                            request.getDeleteSchemaVersions(),
+                            ControlResponse.Builder::setDeleteSchemaVersions);
+                case ALTER_SCHEMA_SETTINGS ->
+                    changeSchemas(
+                            AlterSchemaSettings::decide,
+                            request.getAlterSchemaSettings(),
+                            ControlResponse.Builder::setAlterSchemaSettings);
                 case DESCRIBE_FEATURES -> sessions.levels().ask(active.voters(), this::describeFeatures);
                 case UPGRADE_FEATURES -> sessions.levels().ask(active.voters(), this::upgradeFeatures);
                 case ALTER_QUORUM -> alterQuorum(quorumChanges);
@@ -231,6 +252,16 @@ final class ControlCalls {
                                     + " older node",
                             -1));
             }
+        }
+
+        private <Q, R> void changeSchemas(
+                BiFunction<ClusterImage, Q, Decision<MetadataRecord, R>> operation,
+                Q body,
+                BiConsumer<ControlResponse.Builder, R> fill) {
+            run(
+                    (image, asked, nowMs) -> SchemaChanges.answer(operation, image, asked, fill),
+                    body,
+                    (answer, result) -> result.accept(answer));
         }
 
         private void describeFeatures(Map<Integer, NodeFeatures> voters) {

@@ -60,6 +60,8 @@ final class ControlClient {
                     UPGRADE_FEATURES,
                     CREATE_ACLS,
                     ALTER_QUOTA,
+                    REGISTER_SCHEMA,
+                    ALTER_SCHEMA_SETTINGS,
                     ELECT_LEADERS -> true;
             case ALTER_PARTITION_REASSIGNMENTS ->
                 request.getAlterPartitionReassignments().getChangesList().stream()
@@ -73,6 +75,7 @@ final class ControlClient {
                     UNREGISTER_BROKER,
                     USER_CHANGE,
                     DELETE_ACLS,
+                    DELETE_SCHEMA_VERSIONS,
                     REQUEST_NOT_SET -> false;
         };
     }

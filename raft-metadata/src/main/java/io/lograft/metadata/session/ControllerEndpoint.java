@@ -137,6 +137,11 @@ public final class ControllerEndpoint implements ControllerListener, BrokerLink.
     }
 
     @Override
+    public boolean isCutOff() {
+        return served.isCutOff();
+    }
+
+    @Override
     public void onBroken(BrokerLink from, Closed cause) {
         controllerLoop.execute(() -> sessions.broken(from, cause));
     }

@@ -7,6 +7,7 @@ import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.Net;
+import io.lograft.base.PeerSilence;
 import io.lograft.base.Timer;
 import io.lograft.metadata.identity.Voter;
 import io.lograft.metadata.identity.VoterMessages;
@@ -30,7 +31,7 @@ import org.apache.logging.log4j.Logger;
  * liveness loop; the getters may be called from any thread.
  *
  * <p>States: IDLE → REGISTERING (stream opened, Register sent) → LIVE (Registered came) → IDLE (broken, refused, or without
- * an acknowledgement for half a session timeout), and again after {@link SessionSettings#findMs}; from each → STOPPED.
+ * an acknowledgement for half a session timeout in which this loop ran), and again after {@link SessionSettings#findMs}; from each → STOPPED.
  */
 final class LivenessClient {
     private static final Logger LOG = LogManager.getLogger(LivenessClient.class);
@@ -62,6 +63,7 @@ final class LivenessClient {
     private Timer timer;
     private long sequence;
     private long progressAtMs;
+    private PeerSilence silence;
     private boolean ready;
     private boolean blocked;
     private boolean disksFull;
@@ -303,6 +305,7 @@ final class LivenessClient {
         sequence = 0;
         toldVoters = List.of();
         progressAtMs = clock.monotonicMs();
+        silence = new PeerSilence(settings.heartbeatMs(), progressAtMs, progressAtMs);
         LOG.info(
                 "Registered with controller {} of epoch {}; broker epoch {}.",
                 message.getControllerId(),
@@ -321,7 +324,7 @@ final class LivenessClient {
         if (blocked) {
             progressAtMs = now;
         }
-        if (now - progressAtMs > sessionTimeoutMs / 2) {
+        if (silence.check(progressAtMs, now) > sessionTimeoutMs / 2) {
             giveUp(-1, "no acknowledgement for " + (now - progressAtMs) + " ms");
             return;
         }

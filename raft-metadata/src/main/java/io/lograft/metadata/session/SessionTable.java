@@ -1,7 +1,11 @@
 package io.lograft.metadata.session;
 
+import io.lograft.base.AdaptiveTimeout;
+import io.lograft.base.PeerSilence;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -12,7 +16,8 @@ import java.util.TreeMap;
  * <ul>
  *   <li>at once, when a probe finds that its process is gone (refused, or another incarnation answers), within the limits
  *       of {@link FencingGuard};
- *   <li>after the session timeout without a byte, if this controller was itself on time;
+ *   <li>after the session timeout without a byte, not counting this controller's own pauses. The timeout backs off for a process
+ *       that has come back from a silence, unless a probe finds it gone;
  *   <li>at once, when it ends its session in good order.
  * </ul>
  */
@@ -23,10 +28,15 @@ final class SessionTable {
     static final long PROBE_INTERVAL_MS = 20;
 
     private static final long IDLE_TICK_MS = 100;
+    private static final int BACKOFF_FACTOR_MAX = 4;
 
     private final long timeoutMs;
     private final FencingGuard guard = new FencingGuard();
     private final TreeMap<Integer, Session> sessions = new TreeMap<>();
+
+    /** The newest process of each broker; kept after its fencing, which may prove to be a false alarm. */
+    private final Map<Integer, BrokerProcess> processes = new HashMap<>();
+
     private long lastTickMs;
 
     SessionTable(long timeoutMs, long nowMs) {
@@ -55,17 +65,42 @@ final class SessionTable {
         SILENT
     }
 
+    private static final class BrokerProcess {
+        final String incarnation;
+        final AdaptiveTimeout timeout;
+
+        /** When it was last heard on a stream of its own, as of the latest tick. */
+        long heardMs = Long.MAX_VALUE;
+
+        BrokerProcess(String incarnation, long timeoutMs) {
+            this.incarnation = incarnation;
+            this.timeout = new AdaptiveTimeout(timeoutMs, BACKOFF_FACTOR_MAX * timeoutMs);
+        }
+
+        void heard(long atMs) {
+            if (atMs > heardMs) {
+                timeout.survived(atMs - heardMs, atMs);
+            }
+            heardMs = atMs;
+        }
+    }
+
     private static final class Session {
         final String incarnation;
         final long brokerEpoch;
-        Contact contact;
+        final BrokerProcess process;
+        final Contact contact;
+        final PeerSilence silence;
+        boolean gone;
         boolean linked;
         boolean fencing;
         long probeUntilMs;
         long nextProbeMs = Long.MAX_VALUE;
 
-        Session(String incarnation, long brokerEpoch, Contact contact, boolean linked) {
-            this.incarnation = incarnation;
+        Session(BrokerProcess process, long brokerEpoch, Contact contact, boolean linked, long nowMs) {
+            this.incarnation = process.incarnation;
+            this.process = process;
+            this.silence = new PeerSilence(IDLE_TICK_MS, contact.atMs(), nowMs);
             this.brokerEpoch = brokerEpoch;
             this.contact = contact;
             this.linked = linked;
@@ -79,7 +114,7 @@ final class SessionTable {
      */
     Action inherit(int brokerId, String incarnation, long brokerEpoch, long silentMs, long nowMs) {
         long heardMs = nowMs - Math.min(silentMs, timeoutMs / 2);
-        Session session = new Session(incarnation, brokerEpoch, new Contact(heardMs), false);
+        Session session = new Session(process(brokerId, incarnation), brokerEpoch, new Contact(heardMs), false, nowMs);
         sessions.put(brokerId, session);
         return beginProbing(brokerId, session, nowMs);
     }
@@ -99,13 +134,23 @@ final class SessionTable {
                 && session.linked
                 && !session.fencing
                 && !session.incarnation.equals(incarnation)
-                && nowMs - session.contact.atMs() <= timeoutMs;
+                && nowMs - session.contact.atMs() <= session.process.timeout.ms(nowMs);
     }
 
     /** A broker's registration is applied, or resumed. Replaces what was known of the id. */
     void open(int brokerId, String incarnation, long brokerEpoch, Contact contact) {
         guard.registered(brokerId, incarnation);
-        sessions.put(brokerId, new Session(incarnation, brokerEpoch, contact, true));
+        BrokerProcess process = process(brokerId, incarnation);
+        process.heard(contact.atMs());
+        sessions.put(brokerId, new Session(process, brokerEpoch, contact, true, contact.atMs()));
+    }
+
+    private BrokerProcess process(int brokerId, String incarnation) {
+        return processes.compute(
+                brokerId,
+                (id, known) -> known != null && known.incarnation.equals(incarnation)
+                        ? known
+                        : new BrokerProcess(incarnation, timeoutMs));
     }
 
     /** The liveness stream broke. Nothing if the session is already another one. */
@@ -136,6 +181,7 @@ final class SessionTable {
         }
         switch (finding) {
             case GONE -> {
+                session.gone = true;
                 if (guard.permit(brokerId, incarnation, registeredBrokers, nowMs)) {
                     return List.of(fence(brokerId, session, "its process is gone"));
                 }
@@ -168,10 +214,17 @@ final class SessionTable {
                 return;
             }
             if (late) {
-                session.contact.stamp(nowMs);
+                session.process.heardMs = Long.MAX_VALUE;
             }
-            long silentMs = nowMs - session.contact.atMs();
-            if (silentMs > timeoutMs) {
+            long heardMs = session.contact.atMs();
+            if (session.linked) {
+                session.process.heard(heardMs);
+            }
+            long silentMs = nowMs - heardMs;
+            boolean expired = session.gone
+                    ? silentMs > timeoutMs
+                    : session.silence.check(heardMs, nowMs) > session.process.timeout.ms(nowMs);
+            if (expired) {
                 actions.add(fence(brokerId, session, "no heartbeat was received for " + silentMs + " ms"));
             } else if (!session.linked && nowMs >= session.nextProbeMs) {
                 session.nextProbeMs = Long.MAX_VALUE;

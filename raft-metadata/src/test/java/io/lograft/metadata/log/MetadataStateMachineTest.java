@@ -38,13 +38,20 @@ import io.lograft.proto.metadata.v1.RemoveTopicRecord;
 import io.lograft.proto.metadata.v1.ReplicaChange;
 import io.lograft.proto.metadata.v1.ReplicaChangesRecord;
 import io.lograft.proto.metadata.v1.ReplicaFault;
+import io.lograft.proto.metadata.v1.SchemaRecord;
 import io.lograft.proto.metadata.v1.ScramVerifier;
 import io.lograft.proto.metadata.v1.SecurityRecord;
 import io.lograft.proto.metadata.v1.Setting;
+import io.lograft.proto.metadata.v1.StoredSchema;
+import io.lograft.proto.metadata.v1.StoredSchemaSettings;
+import io.lograft.proto.metadata.v1.StoredVersion;
 import io.lograft.proto.metadata.v1.TopicRecord;
 import io.lograft.proto.metadata.v1.UserRecord;
 import io.lograft.proto.v1.Acl;
 import io.lograft.proto.v1.QuotaEntity;
+import io.lograft.proto.v1.Schema;
+import io.lograft.proto.v1.SchemaReference;
+import io.lograft.proto.v1.SchemaSettings;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -131,7 +138,7 @@ class MetadataStateMachineTest {
     void everyKindOfRecordStaysWhatItIs() {
         List<MetadataRecord> records = everyKind();
         assertEquals(
-                MetadataRecord.RecordCase.values().length - 6,
+                MetadataRecord.RecordCase.values().length - 7,
                 records.stream().map(MetadataRecord::getRecordCase).distinct().count());
         byte[] bytes = EntryCodec.encode(5, 0, records);
         byte[] expected = Golden.expected("entry-v1", bytes);
@@ -143,6 +150,39 @@ class MetadataStateMachineTest {
         theRemovalOfABrokerStaysWhatItIs();
         listenersKeepTheirEncoding();
         securityKeepsItsEncoding();
+        schemasKeepTheirEncoding();
+    }
+
+    private static void schemasKeepTheirEncoding() {
+        StoredVersion version = StoredVersion.newBuilder()
+                .setSubject("s")
+                .setVersion(2)
+                .setId(3)
+                .setDeleted(true)
+                .build();
+        MetadataRecord schemas = record().setSchemas(SchemaRecord.newBuilder()
+                        .addSchemas(StoredSchema.newBuilder()
+                                .setId(3)
+                                .setGuid("g")
+                                .setFingerprint(ByteString.copyFromUtf8("f"))
+                                .setSchema(Schema.newBuilder()
+                                        .setTypeValue(1)
+                                        .setText("t")
+                                        .addReferences(SchemaReference.newBuilder()
+                                                .setName("n")
+                                                .setSubject("r")
+                                                .setVersion(1))))
+                        .addVersions(version)
+                        .addRemovedVersions(version)
+                        .addSettings(StoredSchemaSettings.newBuilder()
+                                .setSubject("s")
+                                .setSettings(SchemaSettings.newBuilder()
+                                        .setCompatibilityValue(2)
+                                        .setModeValue(1)
+                                        .setNormalize(true))))
+                .build();
+        byte[] bytes = EntryCodec.encode(5, 17, List.of(schemas));
+        assertArrayEquals(Golden.expected("entry-v1-schemas", bytes), bytes);
     }
 
     private static void securityKeepsItsEncoding() {

@@ -12,8 +12,10 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Stands before servers of this machine, and can do to their connections what a long outage does: they stay open, and nothing
@@ -24,6 +26,8 @@ final class DeafRelay implements Closeable {
 
     private final List<Closeable> sockets = new CopyOnWriteArrayList<>();
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+
+    private volatile long delayMs;
 
     private static final class Connection {
         private final int port;
@@ -51,6 +55,11 @@ final class DeafRelay implements Closeable {
         connections.stream().filter(each -> each.port == port).forEach(each -> each.deaf = true);
     }
 
+    /** New connections are accepted at once, but reach their server only after this time. */
+    void delayHandshakes(long ms) {
+        delayMs = ms;
+    }
+
     private void accept(ServerSocket listener, int port) throws IOException {
         while (true) {
             Socket from = listener.accept();
@@ -59,11 +68,12 @@ final class DeafRelay implements Closeable {
             sockets.add(to);
             Connection connection = new Connection(listener.getLocalPort());
             connections.add(connection);
-            start(() -> {
-                to.connect(new InetSocketAddress("127.0.0.1", port));
-                start(() -> pump(to, from, connection));
-                pump(from, to, connection);
-            });
+            CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS)
+                    .execute(() -> start(() -> {
+                        to.connect(new InetSocketAddress("127.0.0.1", port));
+                        start(() -> pump(to, from, connection));
+                        pump(from, to, connection);
+                    }));
         }
     }
 

@@ -9,6 +9,7 @@ import io.lograft.metadata.identity.Voter;
 import io.lograft.metadata.log.MetadataLog;
 import io.lograft.metadata.log.RecordingListener;
 import io.lograft.metadata.log.TestQuorum;
+import io.lograft.security.tls.NodeTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,6 +35,7 @@ final class RatisTestQuorum implements TestQuorum {
     private final Path directory;
     private final QuorumVoters voters;
     private final RaftOptions template;
+    private final NodeTls tls;
     private final List<Integer> ports;
     private final TreeMap<Integer, RatisMetadataLog> logs = new TreeMap<>();
     private final TreeMap<Integer, RecordingListener> listeners = new TreeMap<>();
@@ -47,6 +49,11 @@ final class RatisTestQuorum implements TestQuorum {
 
     /** @param reachedAt where the others reach the voter that listens on a port of 127.0.0.1 */
     RatisTestQuorum(Path directory, int size, RaftOptions template, IntFunction<Address> reachedAt) {
+        this(directory, size, template, reachedAt, null);
+    }
+
+    RatisTestQuorum(Path directory, int size, RaftOptions template, IntFunction<Address> reachedAt, NodeTls tls) {
+        this.tls = tls;
         this.directory = directory;
         this.template = template;
         this.ports = FreePorts.of(size);
@@ -152,6 +159,7 @@ final class RatisTestQuorum implements TestQuorum {
     public void restart(int id) {
         RatisMetadataLog log = newLog(id, voters, () -> {});
         RecordingListener listener = new RecordingListener();
+        log.useTls(tls);
         log.start(listener);
         synchronized (this) {
             logs.put(id, log);

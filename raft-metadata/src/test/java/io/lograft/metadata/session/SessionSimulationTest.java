@@ -87,6 +87,19 @@ class SessionSimulationTest {
     }
 
     @Test
+    void aLeaderThatIsCutOffFromItsMajorityExtendsNoBrokersLease() {
+        SimCluster cluster = SimCluster.ofThree(1);
+        cluster.awaitAllInService();
+        SimMember leader = cluster.members.get(cluster.quorum.leader());
+        cluster.quorum.leaderCutOff = true;
+        long cutOffAtMs = leader.node.clock().monotonicMs();
+        cluster.runFor(5_000);
+        assertTrue(leader.session.lastContactMs() <= cutOffAtMs);
+        cluster.quorum.leaderCutOff = false;
+        cluster.await("an acknowledgement", () -> leader.session.lastContactMs() > cutOffAtMs);
+    }
+
+    @Test
     void onlyAnAnswerThatCameSinceSaysWhoVotesNow() {
         SimCluster cluster = SimCluster.ofThree(1);
         cluster.awaitAllInService();
@@ -157,6 +170,39 @@ class SessionSimulationTest {
                         .distinct()
                         .count(),
                 "the same incarnation keeps its epoch: " + victim.events);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aBrokerDoesNotBlameTheControllerForItsOwnPause(long seed) {
+        SimCluster cluster = new SimCluster(seed, 3, 1, SimLogFaults.NONE, SessionSettings.DEFAULTS);
+        cluster.awaitAllInService();
+        SimMember broker = cluster.member(4);
+        List<String> before = List.copyOf(broker.events);
+        for (int i = 0; i < 5; i++) {
+            pause(cluster, broker, 600);
+        }
+        assertEquals(before, broker.events);
+    }
+
+    @Test
+    void aBrokerThatPausesRepeatedlyIsFencedOnceAndStillAtOnceWhenItDies() {
+        SimCluster cluster = new SimCluster(17, 3, 1, SimLogFaults.NONE, SessionSettings.DEFAULTS);
+        cluster.awaitAllInService();
+        SimMember broker = cluster.member(4);
+        for (int i = 0; i < 10; i++) {
+            pause(cluster, broker, 1_300);
+        }
+        assertEquals(1, cluster.active().endpoint.fencings());
+        broker.node.kill();
+        cluster.await("the victim to be fenced", () -> cluster.outOfService(broker.id), 100);
+    }
+
+    private static void pause(SimCluster cluster, SimMember member, long ms) {
+        member.node.pause();
+        cluster.runFor(ms);
+        member.node.resume();
+        cluster.runFor(3_030);
     }
 
     @Test

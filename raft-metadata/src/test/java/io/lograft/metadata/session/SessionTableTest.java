@@ -121,14 +121,78 @@ class SessionTableTest {
     }
 
     @Test
-    void aLateControllerFencesNobodyAndReArms() {
+    void aLongPauseOfTheControllerNeitherCountsAsSilenceNorResetsIt() {
         open(1);
-        ticksUntil(900);
-        now += 400;
+        ticksUntil(700);
+        now += 5_000;
         assertEquals(List.of(), table.tick(now));
-        long late = now;
-        assertEquals(List.of(), ticksUntil(late + TIMEOUT_MS));
-        assertEquals(1, ticksUntil(late + TIMEOUT_MS + 20).size());
+        assertEquals(List.of(), ticksUntil(now + 160));
+        assertEquals(1, ticksUntil(now + 20).size());
+    }
+
+    @Test
+    void shortPausesOfTheControllerDoNotCountAsSilence() {
+        open(1);
+        for (int i = 0; i < 4; i++) {
+            now += 300;
+            assertEquals(List.of(), table.tick(now));
+        }
+        assertEquals(1, ticksUntil(now + TIMEOUT_MS).size());
+    }
+
+    /** Fences broker 1 for its silence, and lets the same process return after so long. */
+    private Contact returnsAfter(long silentMs) {
+        open(1);
+        assertEquals(1, ticksUntil(now + silentMs).size());
+        table.forget(1, 11);
+        return open(1);
+    }
+
+    @Test
+    void aFalseAlarmRaisesTheTimeoutOfThatBrokerOnly() {
+        returnsAfter(1_500);
+        open(2);
+        assertEquals(
+                List.of(2),
+                ticksUntil(now + 3_000).stream().map(Action::brokerId).toList());
+        assertEquals(1, ticksUntil(now + 100).size());
+    }
+
+    @Test
+    void aNearMissRaisesTheTimeoutToo() {
+        Contact contact = open(1);
+        ticksUntil(900);
+        contact.stamp(now);
+        assertEquals(List.of(), ticksUntil(now + 1_800));
+        assertEquals(1, ticksUntil(now + 100).size());
+    }
+
+    @Test
+    void aRealOutageDoesNotRaiseTheTimeout() {
+        returnsAfter(5_000);
+        assertEquals(1, ticksUntil(now + TIMEOUT_MS + 100).size());
+    }
+
+    @Test
+    void aNewProcessStartsWithTheConfiguredTimeout() {
+        returnsAfter(1_500);
+        table.open(1, "restarted", 12, new Contact(now));
+        assertEquals(1, ticksUntil(now + TIMEOUT_MS + 100).size());
+    }
+
+    @Test
+    void aDeadProcessIsFencedNoLaterAfterAFalseAlarm() {
+        table.broken(1, returnsAfter(1_500), now);
+        assertEquals(1, probed(1, Finding.GONE).size());
+    }
+
+    @Test
+    void beyondTheGuardsLimitADeadProcessGetsOnlyTheConfiguredTimeout() {
+        table.broken(1, returnsAfter(1_500), now);
+        table.broken(2, open(2), now);
+        assertEquals(1, probed(2, Finding.GONE).size());
+        assertEquals(List.of(), probed(1, Finding.GONE));
+        assertEquals(1, ticksUntil(now + TIMEOUT_MS + 100).size());
     }
 
     @Test

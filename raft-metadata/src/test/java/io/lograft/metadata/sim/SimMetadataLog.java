@@ -89,6 +89,11 @@ public final class SimMetadataLog implements MetadataLog {
     }
 
     @Override
+    public boolean isCutOff() {
+        return quorum.leaderCutOff;
+    }
+
+    @Override
     public void transferLeadership() {
         if (quorum.leader() == nodeId) {
             quorum.loseLeader();

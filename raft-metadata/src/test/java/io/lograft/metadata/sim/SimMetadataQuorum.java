@@ -57,6 +57,9 @@ public final class SimMetadataQuorum {
     private boolean watching;
     private int snapshots;
 
+    /** Lets the leader go on as if it had lost its majority and had not stepped down yet. */
+    public boolean leaderCutOff;
+
     /** Voters that always hear each other. */
     public SimMetadataQuorum(SimScheduler scheduler, int founders, SimLogFaults faults) {
         this(scheduler, founders, faults, (one, other) -> true);

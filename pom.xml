@@ -19,9 +19,11 @@
     <module>base</module>
     <module>proto</module>
     <module>security</module>
+    <module>schema</module>
     <module>raft-metadata</module>
     <module>data-plane</module>
     <module>client</module>
+    <module>schema-client</module>
     <module>service</module>
     <module>broker</module>
     <module>kafka</module>
@@ -56,6 +58,7 @@
     <test.jvm.tuning>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.tuning>
 
     <archunit.version>1.5.0</archunit.version>
+    <avro.version>1.12.2</avro.version>
     <awaitility.version>4.3.0</awaitility.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commonmark.version>0.27.0</commonmark.version>
@@ -66,11 +69,10 @@
     <jackson.version>2.22.4</jackson.version>
     <jline.version>4.6.0</jline.version>
     <jmh.version>1.37</jmh.version>
+    <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <junit.version>5.14.4</junit.version>
     <!-- The module kafka uses its internal message classes, which change between releases. -->
     <kafka.version>4.3.1</kafka.version>
-    <!-- Only tests: holds the manifests to what Kubernetes knows. -->
-    <kubernetes.version>27.0.1</kubernetes.version>
     <log4j.version>2.26.1</log4j.version>
     <!-- Not org.lz4: that one is not kept any more, and its readers can leak memory (CVE-2025-66566). -->
     <lz4.version>1.13.0</lz4.version>
@@ -86,6 +88,7 @@
     <ratis.version>3.3.0</ratis.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <snappy.version>1.1.10.8</snappy.version>
+    <wire.version>7.2.2</wire.version>
     <zstd.version>1.5.7-15</zstd.version>
 
     <exec-maven-plugin.version>3.6.3</exec-maven-plugin.version>
@@ -183,6 +186,11 @@
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
         <version>2.50.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jetbrains.kotlin</groupId>
+        <artifactId>kotlin-stdlib</artifactId>
+        <version>2.1.21</version>
       </dependency>
 
       <!-- Codecs of record batches: see proto/pom.xml. -->
@@ -318,6 +326,63 @@
       </dependency>
 
       <dependency>
+        <groupId>io.lograft</groupId>
+        <artifactId>lograft-schema</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.lograft</groupId>
+        <artifactId>lograft-schema-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+
+      <!-- Without what only container files, code generation, YAML and asserted formats need. -->
+      <dependency>
+        <groupId>org.apache.avro</groupId>
+        <artifactId>avro</artifactId>
+        <version>${avro.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.apache.commons</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.squareup.wire</groupId>
+        <artifactId>wire-schema-jvm</artifactId>
+        <version>${wire.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.google.guava</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.palantir.javapoet</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.squareup</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>${json-schema-validator.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.ethlo.time</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.fasterxml.jackson.dataformat</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
@@ -326,18 +391,6 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.kubernetes</groupId>
-        <artifactId>client-java-api</artifactId>
-        <version>${kubernetes.version}</version>
-        <exclusions>
-          <!-- Its descriptions of objects need nothing else. -->
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.commonmark</groupId>

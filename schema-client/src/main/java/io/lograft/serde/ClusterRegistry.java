@@ -1,0 +1,60 @@
+package io.lograft.serde;
+
+import io.lograft.base.LograftException;
+import io.lograft.client.SchemaAdmin;
+import io.lograft.proto.v1.GetSchemaRequest;
+import io.lograft.proto.v1.GetSchemaVersionRequest;
+import io.lograft.proto.v1.LookupSchemaRequest;
+import io.lograft.proto.v1.RegisteredSchema;
+import io.lograft.proto.v1.Schema;
+import io.lograft.proto.v1.SchemaVersion;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** The cluster's own registry. */
+record ClusterRegistry(SchemaAdmin admin) implements SchemaRegistry {
+    @Override
+    public int register(String subject, Schema schema) {
+        return await(admin.register(subject, schema)).getRegistered().getId();
+    }
+
+    @Override
+    public SchemaVersion lookup(String subject, Schema schema) {
+        return await(admin.lookup(LookupSchemaRequest.newBuilder()
+                        .setSubject(subject)
+                        .setSchema(schema)
+                        .build()))
+                .getVersion();
+    }
+
+    @Override
+    public RegisteredSchema byId(int id) {
+        return await(admin.get(GetSchemaRequest.newBuilder().setId(id).build())).getRegistered();
+    }
+
+    @Override
+    public RegisteredSchema byGuid(UUID guid) {
+        return await(admin.get(
+                        GetSchemaRequest.newBuilder().setGuid(guid.toString()).build()))
+                .getRegistered();
+    }
+
+    @Override
+    public SchemaVersion version(String subject, int version) {
+        return await(admin.getVersion(GetSchemaVersionRequest.newBuilder()
+                        .setSubject(subject)
+                        .setVersion(version)
+                        .setIncludeDeleted(version > 0)
+                        .build()))
+                .getVersion();
+    }
+
+    private static <T> T await(CompletableFuture<T> call) {
+        try {
+            return call.join();
+        } catch (CompletionException failure) {
+            throw failure.getCause() instanceof LograftException refused ? refused : failure;
+        }
+    }
+}

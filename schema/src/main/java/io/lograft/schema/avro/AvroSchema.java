@@ -1,0 +1,131 @@
+package io.lograft.schema.avro;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.lograft.proto.v1.SchemaType;
+import io.lograft.schema.model.DataType;
+import io.lograft.schema.model.Incompatibility;
+import io.lograft.schema.model.JsonText;
+import io.lograft.schema.model.Limits;
+import io.lograft.schema.model.ParsedSchema;
+import io.lograft.schema.model.RecordText;
+import io.lograft.schema.model.RecordType;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import org.apache.avro.NameValidator;
+import org.apache.avro.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** An Avro schema. */
+public final class AvroSchema implements ParsedSchema, RecordType {
+    private static final List<String> KEYS = List.of(
+            "name", "type", "namespace", "doc", "fields", "symbols", "items", "values", "size", "default", "order");
+    private static final Comparator<String> KEY_ORDER = Comparator.<String>comparingInt(
+                    key -> KEYS.contains(key) ? KEYS.indexOf(key) : KEYS.size())
+            .thenComparing(Comparator.naturalOrder());
+
+    private final String text;
+    private final List<String> referenced;
+    private final Schema schema;
+    private volatile @Nullable DataType dataType;
+
+    /** {@code referenced} are the texts of its references, each after those that it uses. */
+    public AvroSchema(String text, Collection<String> referenced) {
+        this.text = JsonText.schema(text).toString();
+        this.referenced = List.copyOf(referenced);
+        this.schema = parse(false);
+    }
+
+    private Schema parse(boolean strict) {
+        Schema.Parser parser = new Schema.Parser(strict ? NameValidator.UTF_VALIDATOR : NameValidator.NO_VALIDATION);
+        try {
+            referenced.forEach(parser.setValidateDefaults(false)::parse);
+            return parser.setValidateDefaults(strict).parse(text);
+        } catch (RuntimeException malformed) {
+            // The parser also reports mistakes with the JDK's exceptions.
+            throw Limits.invalid("the Avro schema is invalid: " + Limits.detail(malformed.getMessage()));
+        }
+    }
+
+    public Schema avro() {
+        return schema;
+    }
+
+    @Override
+    public void checkNew() {
+        parse(true);
+    }
+
+    @Override
+    public SchemaType type() {
+        return SchemaType.SCHEMA_TYPE_AVRO;
+    }
+
+    @Override
+    public String text() {
+        return text;
+    }
+
+    /** Avro's canonical form would drop defaults and logical types. */
+    @Override
+    @SuppressWarnings("deprecation") // Avro has no other way to print referenced types by name.
+    public String normalized() {
+        Schema.Parser parser = new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
+        referenced.forEach(parser::parse);
+        return JsonText.sorted(JsonText.schema(schema.toString(parser.getTypes().values(), false)), KEY_ORDER)
+                .toString();
+    }
+
+    @Override
+    public List<Incompatibility> problemsReading(ParsedSchema writer) {
+        return AvroResolution.problems(schema, ((AvroSchema) writer).schema);
+    }
+
+    @Override
+    public RecordType recordType(List<Integer> indexes) {
+        return this;
+    }
+
+    @Override
+    public String name() {
+        return schema.getFullName();
+    }
+
+    @Override
+    public void validate(ByteBuffer payload) {
+        AvroReader.read(schema, payload, null);
+    }
+
+    @Override
+    public DataType dataType() {
+        DataType known = dataType;
+        if (known == null) {
+            known = AvroTypes.of(schema);
+            dataType = known;
+        }
+        return known;
+    }
+
+    @Override
+    public String toJson(ByteBuffer payload) {
+        return toJson(schema, payload);
+    }
+
+    static String toJson(Schema schema, ByteBuffer payload) {
+        RecordText line = new RecordText(payload.remaining());
+        try (JsonGenerator json = JsonText.MAPPER.createGenerator(line)) {
+            AvroReader.read(schema, payload, json);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return line.toString();
+    }
+
+    @Override
+    public byte[] fromJson(String json) {
+        return AvroWriter.write(schema, JsonText.record(json));
+    }
+}

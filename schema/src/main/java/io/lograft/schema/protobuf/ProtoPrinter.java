@@ -1,0 +1,208 @@
+package io.lograft.schema.protobuf;
+
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
+import com.google.protobuf.Empty;
+import com.google.protobuf.Message;
+import com.google.protobuf.TextFormat;
+import io.lograft.schema.model.Limits;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Prints a file in its normalized form. Messages keep their order, because records name them by index. */
+final class ProtoPrinter {
+    private static final int NUMBER_MAX = (1 << 29) - 1;
+
+    private final StringBuilder out = new StringBuilder();
+    private final boolean proto3;
+    private final ProtoOptions options;
+    private String indent = "";
+
+    private ProtoPrinter(FileDescriptor file) {
+        this.proto3 = file.toProto().getSyntax().equals("proto3");
+        this.options = ProtoOptions.of(file);
+    }
+
+    static String print(FileDescriptor file) {
+        if (file.toProto().hasEdition()) {
+            throw Limits.invalid("Protobuf editions are not supported; use the syntax proto2 or proto3");
+        }
+        ProtoPrinter printer = new ProtoPrinter(file);
+        printer.file(file);
+        return printer.out.toString();
+    }
+
+    private void file(FileDescriptor file) {
+        line("syntax = \"" + (proto3 ? "proto3" : "proto2") + "\";");
+        if (!file.getPackage().isEmpty()) {
+            line("package " + file.getPackage() + ";");
+        }
+        file.getDependencies().stream()
+                .map(each -> "import " + (file.getPublicDependencies().contains(each) ? "public " : "")
+                        + quoted(each.getName()) + ";")
+                .sorted()
+                .forEach(this::line);
+        optionLines(file.toProto().getOptions());
+        file.getMessageTypes().forEach(this::message);
+        enums(file.getEnumTypes());
+        extensions(file.getExtensions());
+        file.getServices()
+                .forEach(service -> block(
+                        "service " + service.getName(),
+                        service.toProto().getOptions(),
+                        () -> service.getMethods()
+                                .forEach(method -> block(
+                                        "rpc " + method.getName() + "("
+                                                + (method.isClientStreaming() ? "stream ." : ".")
+                                                + method.getInputType().getFullName() + ") returns ("
+                                                + (method.isServerStreaming() ? "stream ." : ".")
+                                                + method.getOutputType().getFullName() + ")",
+                                        method.toProto().getOptions(),
+                                        () -> {}))));
+    }
+
+    private void message(Descriptor message) {
+        DescriptorProto proto = message.toProto();
+        List<Descriptor> nested = message.getNestedTypes();
+        List<Descriptor> declared =
+                nested.stream().filter(type -> !type.getOptions().getMapEntry()).toList();
+        // An entry that precedes a declared message counts for that one's index, so it is spelled out in its place.
+        int spelledOut =
+                declared.isEmpty() ? 0 : declared.get(declared.size() - 1).getIndex() + 1;
+        block("message " + message.getName(), proto.getOptions(), () -> {
+            nested.subList(0, spelledOut).forEach(this::message);
+            enums(message.getEnumTypes());
+            proto.getReservedRangeList().stream()
+                    .sorted(Comparator.comparingInt(DescriptorProto.ReservedRange::getStart))
+                    .forEach(range -> line("reserved " + range(range.getStart(), range.getEnd() - 1) + ";"));
+            proto.getReservedNameList().stream().sorted().forEach(name -> line("reserved " + quoted(name) + ";"));
+            proto.getExtensionRangeList()
+                    .forEach(range -> line("extensions " + range(range.getStart(), range.getEnd() - 1) + ";"));
+            Set<OneofDescriptor> printed = new HashSet<>();
+            byNumber(message.getFields()).forEach(field -> {
+                OneofDescriptor oneof = field.getRealContainingOneof();
+                if (oneof == null) {
+                    field(field, field.isMapField() && field.getMessageType().getIndex() >= spelledOut);
+                } else if (printed.add(oneof)) {
+                    block(
+                            "oneof " + oneof.getName(),
+                            oneof.toProto().getOptions(),
+                            () -> byNumber(oneof.getFields()).forEach(member -> field(member, false)));
+                }
+            });
+            extensions(message.getExtensions());
+        });
+    }
+
+    private static Stream<FieldDescriptor> byNumber(List<FieldDescriptor> fields) {
+        return fields.stream().sorted(Comparator.comparingInt(FieldDescriptor::getNumber));
+    }
+
+    private void extensions(List<FieldDescriptor> extensions) {
+        byNumber(extensions)
+                .forEach(field -> block(
+                        "extend ." + field.getContainingType().getFullName(),
+                        Empty.getDefaultInstance(),
+                        () -> field(field, false)));
+    }
+
+    private void field(FieldDescriptor field, boolean asMap) {
+        List<String> settings = new ArrayList<>();
+        if (field.hasDefaultValue()) {
+            settings.add("default = "
+                    + ProtoOptions.print(field, field.getDefaultValue())
+                            .replace("Infinity", "inf")
+                            .replace("NaN", "nan"));
+        }
+        if (!field.getJsonName().equals(ProtoFiles.camelCase(field.getName()))) {
+            settings.add("json_name = " + quoted(field.getJsonName()));
+        }
+        settings.addAll(options.print(field.toProto().getOptions()));
+        String type = asMap
+                ? field.getMessageType().getFields().stream()
+                        .map(ProtoPrinter::type)
+                        .collect(Collectors.joining(", ", "map<", ">"))
+                : label(field) + type(field);
+        line(type + " " + field.getName() + " = " + field.getNumber() + bracketed(settings) + ";");
+    }
+
+    private String label(FieldDescriptor field) {
+        if (field.isRepeated()) {
+            return "repeated ";
+        }
+        if (field.isRequired()) {
+            return "required ";
+        }
+        boolean optional = proto3
+                ? field.toProto().getProto3Optional() && !field.isExtension()
+                : field.getContainingOneof() == null;
+        return optional ? "optional " : "";
+    }
+
+    static String type(FieldDescriptor field) {
+        return switch (field.getType()) {
+            case MESSAGE -> "." + field.getMessageType().getFullName();
+            case ENUM -> "." + field.getEnumType().getFullName();
+            case GROUP -> throw ProtoFiles.groupIn(field.getContainingType().getFullName());
+            default -> field.getType().name().toLowerCase(Locale.ROOT);
+        };
+    }
+
+    /** The first value of an enum is its default, so the values keep their order. */
+    private void enums(List<EnumDescriptor> enums) {
+        enums.stream()
+                .sorted(Comparator.comparing(EnumDescriptor::getName))
+                .map(EnumDescriptor::toProto)
+                .forEach(type -> block("enum " + type.getName(), type.getOptions(), () -> {
+                    type.getReservedRangeList()
+                            .forEach(range -> line("reserved " + range(range.getStart(), range.getEnd()) + ";"));
+                    type.getReservedNameList().stream()
+                            .sorted()
+                            .forEach(name -> line("reserved " + quoted(name) + ";"));
+                    type.getValueList()
+                            .forEach(value -> line(value.getName() + " = " + value.getNumber()
+                                    + bracketed(options.print(value.getOptions())) + ";"));
+                }));
+    }
+
+    private static String range(int first, int last) {
+        return first == last ? "" + first : first + " to " + (last >= NUMBER_MAX ? "max" : last);
+    }
+
+    private static String bracketed(List<String> settings) {
+        return settings.isEmpty() ? "" : " [" + String.join(", ", settings) + "]";
+    }
+
+    private static String quoted(String text) {
+        return '"' + TextFormat.escapeDoubleQuotesAndBackslashes(text).replace("\n", "\\n") + '"';
+    }
+
+    private void optionLines(Message own) {
+        options.print(own).forEach(option -> line("option " + option + ";"));
+    }
+
+    private void block(String head, Message own, Runnable body) {
+        out.append(indent.isEmpty() ? "\n" : "");
+        line(head + " {");
+        String outer = indent;
+        indent += "  ";
+        optionLines(own);
+        body.run();
+        indent = outer;
+        line("}");
+    }
+
+    private void line(String text) {
+        out.append(indent).append(text).append('\n');
+    }
+}

@@ -1,0 +1,5 @@
+/** Protobuf schemas and records. */
+@NullMarked
+package io.lograft.schema.protobuf;
+
+import org.jspecify.annotations.NullMarked;

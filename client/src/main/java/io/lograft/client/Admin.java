@@ -16,6 +16,8 @@ import io.lograft.proto.v1.AddPartitionsResponse;
 import io.lograft.proto.v1.AlterQuorumResponse;
 import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.CreateTopicResponse;
+import io.lograft.proto.v1.DeleteTopicRequest;
+import io.lograft.proto.v1.DeleteTopicResponse;
 import io.lograft.proto.v1.DescribeClusterRequest;
 import io.lograft.proto.v1.DescribeClusterResponse;
 import io.lograft.proto.v1.DescribeLimitsRequest;
@@ -87,6 +89,11 @@ public final class Admin {
         return new Admin(calls, offsets, deletion, groups, transactions, timeout.toMillis());
     }
 
+    /** The schema registry, with this admin's time limit. */
+    public SchemaAdmin schemas() {
+        return new SchemaAdmin(calls, timeoutMs);
+    }
+
     /** Users, ACLs and quotas, with this admin's time limit. */
     public SecurityAdmin security() {
         return new SecurityAdmin(calls, timeoutMs);
@@ -105,6 +112,16 @@ public final class Admin {
     /** Deletes a topic with all its records, and never a later one of the same name. */
     public CompletableFuture<Void> deleteTopic(String name) {
         return new TopicDeletion(calls).delete(name, timeoutMs);
+    }
+
+    /** Checks what {@link #deleteTopic} would say, and changes nothing. */
+    public CompletableFuture<Void> validateTopicDeletion(String name) {
+        DeleteTopicRequest request = DeleteTopicRequest.newBuilder()
+                .setName(name)
+                .setValidateOnly(true)
+                .build();
+        return call(Rpc.DELETE_TOPIC, request, DeleteTopicResponse::getError, false)
+                .thenAccept(answer -> Failures.check(answer.reply().getError()));
     }
 
     /**

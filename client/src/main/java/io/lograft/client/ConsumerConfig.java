@@ -31,7 +31,8 @@ import java.util.Map;
  * else notices. Each process needs its own</td></tr>
  * <tr><td>{@code group.remote.assignor}</td><td>none</td><td>uniform-sticky, range</td><td>how partitions are shared; the
  * group takes what most members prefer, uniform-sticky if none does</td></tr>
- * <tr><td>{@code client.rack}</td><td>none</td><td>up to 249 characters</td><td>where the application runs</td></tr>
+ * <tr><td>{@code client.rack}</td><td>none</td><td>up to 249 characters</td><td>where the application runs; it reads from an in-sync replica in that rack
+ * if there is one</td></tr>
  * <tr><td>{@code session.timeout.ms}</td><td>10,000 ms</td><td>1,000 to 3,600,000</td><td>a member that was not heard of
  * for so long is out of the group. The client sees to that by itself, however slow the application is</td></tr>
  * <tr><td>{@code max.poll.interval.ms}</td><td>300,000 ms</td><td>1,000 to 2^31-1</td><td>a consumer that does not poll for so
@@ -179,7 +180,8 @@ public final class ConsumerConfig {
                 number(FETCH_MAX_BYTES),
                 reset(get(AUTO_OFFSET_RESET)),
                 backoff(),
-                get(ISOLATION_LEVEL).equals("read_committed"));
+                get(ISOLATION_LEVEL).equals("read_committed"),
+                get(CLIENT_RACK));
     }
 
     /** The option that says where to read without a position. */

@@ -14,6 +14,8 @@ import io.lograft.proto.v1.AlterUserRequest;
 import io.lograft.proto.v1.AlterUserResponse;
 import io.lograft.proto.v1.CheckAccessRequest;
 import io.lograft.proto.v1.CheckAccessResponse;
+import io.lograft.proto.v1.CheckPasswordRequest;
+import io.lograft.proto.v1.CheckPasswordResponse;
 import io.lograft.proto.v1.CreateAclsRequest;
 import io.lograft.proto.v1.CreateAclsResponse;
 import io.lograft.proto.v1.DeleteAclsRequest;
@@ -84,18 +86,43 @@ public final class SecurityAdmin {
         }
         return AlterUserRequest.newBuilder()
                 .setName(name)
-                .addSaltedPasswords(salted(ScramMechanism.SCRAM_MECHANISM_SHA_256, ScramHash.SHA_256, password))
-                .addSaltedPasswords(salted(ScramMechanism.SCRAM_MECHANISM_SHA_512, ScramHash.SHA_512, password));
+                .addSaltedPasswords(salted(ScramMechanism.SCRAM_MECHANISM_SHA_256, password))
+                .addSaltedPasswords(salted(ScramMechanism.SCRAM_MECHANISM_SHA_512, password));
     }
 
-    private static SaltedPassword salted(ScramMechanism mechanism, ScramHash hash, String password) {
-        byte[] salt = ScramHash.salt(Secrets.bytes(ScramHash.SALT_SEED_BYTES));
-        return SaltedPassword.newBuilder()
+    private static SaltedPassword salted(ScramMechanism mechanism, String password) {
+        SaltedPassword salt = SaltedPassword.newBuilder()
                 .setMechanism(mechanism)
                 .setIterations(ScramHash.ITERATIONS)
-                .setSalt(ByteString.copyFrom(salt))
-                .setSaltedPassword(ByteString.copyFrom(hash.saltedPassword(password, salt, ScramHash.ITERATIONS)))
+                .setSalt(ByteString.copyFrom(ScramHash.salt(Secrets.bytes(ScramHash.SALT_SEED_BYTES))))
                 .build();
+        return hashed(salt, password);
+    }
+
+    private static ScramHash hash(SaltedPassword salt) {
+        return salt.getMechanism() == ScramMechanism.SCRAM_MECHANISM_SHA_256 ? ScramHash.SHA_256 : ScramHash.SHA_512;
+    }
+
+    private static SaltedPassword hashed(SaltedPassword salt, String password) {
+        return salt.toBuilder()
+                .setSaltedPassword(ByteString.copyFrom(
+                        hash(salt).saltedPassword(password, salt.getSalt().toByteArray(), salt.getIterations())))
+                .build();
+    }
+
+    /** Whether this is the user's password; {@link ErrorCode#UNKNOWN_USER}. It is hashed on the common pool, and is not sent. */
+    public CompletableFuture<Boolean> checkPassword(String name, String password) {
+        CheckPasswordRequest.Builder request = CheckPasswordRequest.newBuilder().setName(name);
+        return call(Rpc.CHECK_PASSWORD, request.build(), CheckPasswordResponse::getError, false)
+                .thenComposeAsync(known -> {
+                    known.getSaltsList()
+                            .forEach(salt -> request.addStoredKeys(ByteString.copyFrom(hash(salt)
+                                    .storedKey(hashed(salt, password)
+                                            .getSaltedPassword()
+                                            .toByteArray()))));
+                    return call(Rpc.CHECK_PASSWORD, request.build(), CheckPasswordResponse::getError, false);
+                })
+                .thenApply(CheckPasswordResponse::getMatches);
     }
 
     public CompletableFuture<List<User>> listUsers() {

@@ -61,6 +61,12 @@ public interface DataPlane {
         return subscribe(id, leaderEpoch, offset, lastEpoch, false);
     }
 
+    /** As {@link #subscribe}, but also served while this node is an in-sync follower. A follower's only refusals are retriable. */
+    FetchSubscription subscribeInSync(
+            TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch, boolean readCommitted);
+
+    int brokerId();
+
     /** Ends a transaction in a partition that this node leads, and answers when the marker is committed. Idempotent. */
     void writeMarker(TopicIdPartition id, Marker marker, ProduceReply reply);
 

@@ -180,6 +180,15 @@ final class LoopReplicas implements OfferIntake, LeaderLines, ReplicaRepairs {
         partition.read(subscription);
     }
 
+    void readInSync(Subscription subscription) {
+        Partition partition = partitions.get(subscription.id());
+        if (partition == null) {
+            read(subscription);
+            return;
+        }
+        partition.readInSync(subscription);
+    }
+
     void forget(Subscription subscription) {
         Partition partition = partitions.get(subscription.id());
         if (partition != null) {

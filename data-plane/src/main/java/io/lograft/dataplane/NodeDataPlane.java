@@ -181,6 +181,27 @@ public final class NodeDataPlane implements DataPlane {
     }
 
     @Override
+    public FetchSubscription subscribeInSync(
+            TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch, boolean readCommitted) {
+        int index = indexOf(id);
+        LoopReplicas target = replicas.get(index);
+        return new Subscription(
+                id,
+                leaderEpoch,
+                offset,
+                lastEpoch,
+                readCommitted,
+                loops.get(index),
+                target::readInSync,
+                target::forget);
+    }
+
+    @Override
+    public int brokerId() {
+        return options.brokerId();
+    }
+
+    @Override
     public void listOffset(TopicIdPartition id, int leaderEpoch, OffsetQuery query, OffsetReply reply) {
         int index = indexOf(id);
         LoopReplicas target = replicas.get(index);

@@ -1,6 +1,8 @@
 package io.lograft.dataplane;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.lograft.base.Address;
 import io.lograft.base.CallHandler;
@@ -65,6 +67,21 @@ class FollowerLinkTest {
         assertEquals(1, net.open);
         scheduler.runFor(1_000);
         assertEquals(1, net.open);
+    }
+
+    @Test
+    void aPauseOfThisNodeIsNotTheLeadersSilence() {
+        standBy();
+        learn(true);
+        Object first = net.handler;
+        node.pause();
+        scheduler.runFor(5_000);
+        node.resume();
+        scheduler.runFor(600);
+        assertEquals(1, net.open);
+        assertSame(first, net.handler);
+        scheduler.runFor(3_000);
+        assertNotSame(first, net.handler);
     }
 
     @Test

@@ -27,6 +27,9 @@ final class Delivery {
 
         boolean isReadCommitted();
 
+        /** Empty if the subscriber names none. */
+        String rack();
+
         void onRecords(Records records);
 
         /** @param why null if it reached its stop position */
@@ -135,7 +138,7 @@ final class Delivery {
     /** Begins to fetch, or goes on after what was fetched had to be dropped. */
     private void fetch() {
         if (consumer == null) {
-            consumer = here.newConsumer(owner.isReadCommitted());
+            consumer = here.newConsumer(owner.isReadCommitted(), owner.rack());
             consumer.queue().onAdded(this::onNews);
             consumer.assign(open.keySet());
             open.values().forEach(this::seek);

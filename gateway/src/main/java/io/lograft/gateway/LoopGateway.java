@@ -132,9 +132,9 @@ final class LoopGateway {
     }
 
     /** A consumer; its user closes it. */
-    ConsumerCore newConsumer(boolean readCommitted) {
+    ConsumerCore newConsumer(boolean readCommitted, String rack) {
         ConsumerSettings settings =
-                new ConsumerSettings(CONSUMER_BUFFER_BYTES, ConsumerSettings.Reset.NONE, BACKOFF, readCommitted);
+                new ConsumerSettings(CONSUMER_BUFFER_BYTES, ConsumerSettings.Reset.NONE, BACKOFF, readCommitted, rack);
         ConsumerCore core = new ConsumerCore(settings, net, loop, metadata, offsets, rng, WaitListener.NONE, counters);
         core.start();
         return core;

@@ -9,6 +9,7 @@ import io.lograft.base.TopicPartition;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.client.core.SequencedBatches;
 import io.lograft.client.core.TopicView;
+import io.lograft.metadata.op.SchemaConfigs;
 import io.lograft.proto.v1.PublishRequest;
 import io.lograft.proto.v1.PublishResponse;
 import java.util.List;
@@ -68,6 +69,10 @@ final class PublishCall implements TopicDirectory.Found {
             publishSequenced(topic);
         } else {
             new RecordSender(here.shared(), topic, here.loop().clock()).send(request.getRecordsList(), statuses);
+            if (SchemaConfigs.isValidated(topic.configs())) {
+                // The leader refuses a whole batch for one record, and that must not fail another caller.
+                here.shared().accumulator().endBatches(topic);
+            }
         }
     }
 

@@ -47,6 +47,7 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
     private GroupPlace group;
     private boolean halfClosed;
     private boolean readCommitted;
+    private String rack = "";
 
     Subscription(Gateway gateway, LoopGateway here, Link<SubscribeResponse> link, String host) {
         this.host = host;
@@ -91,6 +92,7 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
             return;
         }
         topic = start.getTopic();
+        rack = start.getClientRack();
         readCommitted = SubscriptionPlan.isReadCommitted(start);
         state = State.STARTING;
         here.topics().find(topic, new TopicDirectory.Found() {
@@ -226,6 +228,11 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
     @Override
     public boolean isReadCommitted() {
         return readCommitted;
+    }
+
+    @Override
+    public String rack() {
+        return rack;
     }
 
     @Override

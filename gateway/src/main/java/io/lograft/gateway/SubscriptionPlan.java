@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 /** From what a subscriber asks for to where each partition begins and ends. Owned by the stream's loop. */
 final class SubscriptionPlan {
     private static final long LOOKUP_TIMEOUT_MS = 10_000;
+    private static final int RACK_CHARS_MAX = 249;
     private static final Position LATEST = Position.newBuilder().setLatest(true).build();
 
     private final TopicView topic;
@@ -60,6 +61,9 @@ final class SubscriptionPlan {
         if (start.getPartitionsCount() > GatewayLimits.PARTITIONS_MAX) {
             return "the start names " + start.getPartitionsCount() + " partitions; allowed: "
                     + GatewayLimits.PARTITIONS_MAX;
+        }
+        if (start.getClientRack().length() > RACK_CHARS_MAX) {
+            return "client_rack has " + start.getClientRack().length() + " characters; allowed: " + RACK_CHARS_MAX;
         }
         Map<Integer, PartitionStart> seen = new HashMap<>();
         String problem = positions(start.hasStart(), start.getStart(), start.hasStop(), start.getStop());

@@ -181,6 +181,23 @@ public final class Accumulator {
         return CompletableFuture.allOf(waits.toArray(new CompletableFuture<?>[0]));
     }
 
+    /** Ends the topic's open batches, so that later records do not join them. From any thread. */
+    public void endBatches(TopicView topic) {
+        lock.lock();
+        try {
+            for (int partition = 0; partition < topic.partitions().size(); partition++) {
+                PartitionQueue queue = queues.get(new TopicIdPartition(topic.id(), partition));
+                if (queue != null && queue.open != null) {
+                    close(queue);
+                    signal(queue);
+                }
+            }
+        } finally {
+            lock.unlock();
+        }
+        wake.run();
+    }
+
     /** Rejects records while no transaction is open; null accepts them again. */
     void rejectWith(Supplier<LograftException> error) {
         lock.lock();

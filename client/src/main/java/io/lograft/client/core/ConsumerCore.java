@@ -30,7 +30,7 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /**
- * Keeps each assigned partition subscribed at its leader, from where it left off, and queues what comes. The application
+ * Keeps each assigned partition subscribed at its leader or a follower in the rack, from where it left off, and queues what comes. The application
  * never sees a subscription end: it sees records in order, or a position that changed, or a failure that it must decide
  * about. Owned by the client's loop, but for {@link #queue}.
  */
@@ -247,7 +247,7 @@ public final class ConsumerCore implements MetadataListener {
             case UNRESOLVED -> resolve(fetch);
             case SEEKING -> lookUp(fetch);
             case WAITING -> subscribe(fetch);
-            case SUBSCRIBED -> moveIfLeaderChanged(fetch);
+            case SUBSCRIBED -> moveIfSourceChanged(fetch);
             case STOPPED -> {
                 return;
             }
@@ -394,25 +394,42 @@ public final class ConsumerCore implements MetadataListener {
             pumpAt(fetch.notBeforeMs(), nowMs);
             return;
         }
-        FetchConnection connection = connection(partition.leader(), nowMs);
+        int source = source(fetch, partition);
+        FetchConnection connection = connection(source, nowMs);
         if (connection == null || fetch.state() != PartitionFetch.State.WAITING) {
             return;
         }
+        fetch.replica().onSubscribed(source != partition.leader());
         Subscribe.Builder subscribe = Subscribe.newBuilder()
                 .setTopicId(ByteString.copyFrom(fetch.id().topicId().toBytes()))
                 .setPartition(fetch.id().partition())
                 .setLeaderEpoch(partition.leaderEpoch())
                 .setOffset(fetch.offset())
                 .setLastEpoch(fetch.lastEpoch())
+                .setClientRack(settings.rack())
                 .setReadCommitted(settings.readCommitted());
         fetch.subscribed(connection, connection.subscribe(fetch, subscribe));
     }
 
-    private void moveIfLeaderChanged(PartitionFetch fetch) {
+    private int source(PartitionFetch fetch, PartitionView partition) {
+        long nowMs = loop.clock().monotonicMs();
+        int chosen = fetch.replica().choose(settings.rack(), metadata.view(), partition, nowMs);
+        boolean dials = chosen != partition.leader() && !connections.containsKey(chosen);
+        long pauseMs = dials ? pauses.waitMs(chosen, metadata.view(), nowMs) : 0;
+        // In short steps, because a timer keeps a closed consumer reachable.
+        pumpAt(
+                Math.min(
+                        nowMs + REPORT_MS,
+                        Math.max(nowMs + pauseMs, fetch.replica().followerNotBeforeMs())),
+                nowMs);
+        return pauseMs > 0 ? partition.leader() : chosen;
+    }
+
+    private void moveIfSourceChanged(PartitionFetch fetch) {
         PartitionView partition = metadata.view().partition(fetch.id());
         if (partition != null
                 && partition.hasLeader()
-                && partition.leader() != fetch.connection().broker()) {
+                && source(fetch, partition) != fetch.connection().broker()) {
             endSubscription(fetch);
             fetch.unsubscribed(0, loop.clock().monotonicMs());
             subscribe(fetch);
@@ -460,6 +477,7 @@ public final class ConsumerCore implements MetadataListener {
             return;
         }
         fetch.setDenied(false);
+        fetch.replica().onData();
         if (settings.readCommitted() && !data.hasLastStableOffset()) {
             onIsolationIgnored(connection, fetch, data.getBatches().size());
             return;
@@ -547,6 +565,7 @@ public final class ConsumerCore implements MetadataListener {
             fail(fetch, Failures.of(data.getError()));
             return;
         }
+        fetch.replica().onFailed(nowMs, rng);
         // Before the hint is passed on: whoever hears of it, this consumer too, may subscribe anew at once.
         fetch.unsubscribed(settings.retryBackoff().delayMs(fetch.failures() + 1, rng), nowMs);
         PartitionView before = metadata.view().partition(fetch.id());
@@ -599,7 +618,10 @@ public final class ConsumerCore implements MetadataListener {
         counters.streamBroke();
         pauses.failed(connection.broker(), cause, metadata.view(), nowMs);
         metadata.hedge();
-        connection.fetches().forEach(fetch -> fetch.unsubscribed(0, nowMs));
+        for (PartitionFetch fetch : connection.fetches()) {
+            fetch.replica().onFailed(nowMs, rng);
+            fetch.unsubscribed(0, nowMs);
+        }
         pumpAll();
     }
 
@@ -644,6 +666,9 @@ public final class ConsumerCore implements MetadataListener {
         }
         boolean connecting = fetch.state() == PartitionFetch.State.SUBSCRIBED
                 && !fetch.connection().isConnected();
+        if (connecting && fetch.replica().isAtFollower()) {
+            return "the follower in its rack, broker " + fetch.connection().broker() + ", cannot be reached";
+        }
         return connecting ? pauses.unreachable(fetch.connection().broker()) : null;
     }
 

@@ -7,8 +7,15 @@ package io.lograft.client.core;
  * @param reset where to read when there is no position, or it is gone
  * @param retryBackoff between attempts to subscribe
  * @param readCommitted whether to read only up to the last stable offset, without aborted records
+ * @param rack where in-sync replicas are preferred to the leader; empty for nowhere
  */
-public record ConsumerSettings(long bufferBytes, Reset reset, Backoff retryBackoff, boolean readCommitted) {
+public record ConsumerSettings(
+        long bufferBytes, Reset reset, Backoff retryBackoff, boolean readCommitted, String rack) {
+    /** Reads from leaders only. */
+    public ConsumerSettings(long bufferBytes, Reset reset, Backoff retryBackoff, boolean readCommitted) {
+        this(bufferBytes, reset, retryBackoff, readCommitted, "");
+    }
+
     /** With isolation level read_uncommitted. */
     public ConsumerSettings(long bufferBytes, Reset reset, Backoff retryBackoff) {
         this(bufferBytes, reset, retryBackoff, false);

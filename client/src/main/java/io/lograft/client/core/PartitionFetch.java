@@ -6,7 +6,7 @@ import io.lograft.base.TopicPartition;
 /**
  * One assigned partition: where to read on, and the subscription that does. {@code UNRESOLVED} until the topic's id is
  * known, {@code SEEKING} until the position is, {@code WAITING} for a leader or for the end of a pause, {@code SUBSCRIBED}
- * at its leader, {@code STOPPED} by a failure until the application seeks. One that is paused gets no further than {@code
+ * at a replica, {@code STOPPED} by a failure until the application seeks. One that is paused gets no further than {@code
  * WAITING}. Owned by the client's loop.
  */
 final class PartitionFetch {
@@ -21,6 +21,7 @@ final class PartitionFetch {
     static final int NO_EPOCH = -1;
 
     private final TopicPartition partition;
+    private final ReplicaChoice replica = new ReplicaChoice();
     private State state = State.UNRESOLVED;
     private TopicIdPartition id;
     private long generation;
@@ -44,6 +45,10 @@ final class PartitionFetch {
 
     TopicPartition partition() {
         return partition;
+    }
+
+    ReplicaChoice replica() {
+        return replica;
     }
 
     State state() {

@@ -120,9 +120,17 @@ public final class GrpcStatus {
                     INVALID_REPLICATION_FACTOR,
                     INVALID_CONFIG,
                     INVALID_BATCH,
+                    INVALID_SCHEMA,
                     BATCH_TOO_LARGE,
                     REQUEST_TOO_LARGE -> Status.Code.INVALID_ARGUMENT;
-            case UNKNOWN_TOPIC, UNKNOWN_PARTITION, UNKNOWN_BROKER, UNKNOWN_GROUP, UNKNOWN_USER -> Status.Code.NOT_FOUND;
+            case UNKNOWN_TOPIC,
+                    UNKNOWN_PARTITION,
+                    UNKNOWN_BROKER,
+                    UNKNOWN_GROUP,
+                    UNKNOWN_USER,
+                    UNKNOWN_SUBJECT,
+                    UNKNOWN_SCHEMA_VERSION,
+                    UNKNOWN_SCHEMA -> Status.Code.NOT_FOUND;
             case UNAUTHENTICATED -> Status.Code.UNAUTHENTICATED;
             case TOPIC_EXISTS, USER_EXISTS -> Status.Code.ALREADY_EXISTS;
             case NOT_ALLOWED -> Status.Code.PERMISSION_DENIED;

@@ -10,6 +10,7 @@ import io.lograft.proto.v1.BatchLogServiceGrpc;
 import io.lograft.proto.v1.ClusterServiceGrpc;
 import io.lograft.proto.v1.GroupServiceGrpc;
 import io.lograft.proto.v1.MessagingServiceGrpc;
+import io.lograft.proto.v1.SchemaServiceGrpc;
 import io.lograft.proto.v1.SecurityServiceGrpc;
 import io.lograft.proto.v1.TransactionServiceGrpc;
 import java.util.Collection;
@@ -45,6 +46,7 @@ public final class MethodTable {
                 ClusterServiceGrpc.getServiceDescriptor(),
                 GroupServiceGrpc.getServiceDescriptor(),
                 MessagingServiceGrpc.getServiceDescriptor(),
+                SchemaServiceGrpc.getServiceDescriptor(),
                 SecurityServiceGrpc.getServiceDescriptor(),
                 TransactionServiceGrpc.getServiceDescriptor());
     }

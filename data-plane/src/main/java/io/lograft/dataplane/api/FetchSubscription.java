@@ -41,7 +41,7 @@ public interface FetchSubscription {
             return ReadBuffers.NONE.newLoan();
         }
 
-        /** The leader has accepted the offset, and is about to read or park. May be called again. */
+        /** The replica has accepted the offset, and is about to read or park. May be called again. */
         default void onBounds(long highWatermark, long lastStableOffset, long logStartOffset) {}
 
         /** {@link #reserve} was refused. The next read starts at the same offset. */

@@ -1,6 +1,7 @@
 package io.lograft.dataplane.api;
 
 import io.lograft.base.ErrorCode;
+import java.util.Optional;
 
 /** Takes the outcome of one produce. Called exactly once, on the partition's loop, with {@link Acks#NONE} too. */
 public interface ProduceReply {
@@ -19,6 +20,14 @@ public interface ProduceReply {
      * @param leader who leads, as far as this node knows; never null
      */
     void onError(ErrorCode error, String message, LeaderHint leader);
+
+    /**
+     * The records that the caller's own checks refuse, if any. The leader asks, because a retry of a batch that it has written
+     * succeeds regardless. May throw a {@code LograftException} to refuse the whole batch.
+     */
+    default Optional<InvalidRecords> refusedRecords() {
+        return Optional.empty();
+    }
 
     /** Before the outcome: the batch has been checked and converted, and holds this many bytes from now on. */
     default void onValidated(int storedBytes) {}

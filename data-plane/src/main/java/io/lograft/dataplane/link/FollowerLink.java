@@ -6,6 +6,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.Net;
+import io.lograft.base.PeerSilence;
 import io.lograft.base.Timer;
 import io.lograft.dataplane.api.BrokerPeer;
 import io.lograft.dataplane.log.EpochEnd;
@@ -62,6 +63,7 @@ public final class FollowerLink {
     private Timer reconnect;
     private Timer beat;
     private long lastHeardMs;
+    private PeerSilence silence;
     private boolean sentSinceBeat;
     private Address address;
     private long leaderBrokerEpoch = -1;
@@ -138,6 +140,7 @@ public final class FollowerLink {
         leaderBrokerEpoch = peer.brokerEpoch();
         helloSent = false;
         lastHeardMs = context.nowMs();
+        silence = new PeerSilence(context.options().silentFollowerMs() / 4, lastHeardMs, lastHeardMs);
         Conversation conversation = new Conversation();
         conversation.own = net.open(address, Rpc.REPLICATE, conversation, context.loop());
         link = conversation.own;
@@ -205,7 +208,7 @@ public final class FollowerLink {
         if (link == null) {
             return;
         }
-        if (context.nowMs() - lastHeardMs >= context.options().silentFollowerMs()) {
+        if (silence.check(lastHeardMs, context.nowMs()) >= context.options().silentFollowerMs()) {
             drop("no message was received for " + (context.nowMs() - lastHeardMs) + " ms");
             reconnectLater();
             return;

@@ -6,6 +6,7 @@ import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.LograftException;
+import io.lograft.base.PeerSilence;
 import io.lograft.base.Timer;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.replica.LinkLiveness;
@@ -38,6 +39,7 @@ public final class LeaderLink implements LinkHandler<ReplicateRequest> {
     private final List<? extends OfferIntake> intakes;
     private final ToIntFunction<TopicIdPartition> intakeOf;
     private final long silentMs;
+    private final PeerSilence silence;
     private final CatchUpThrottle throttle;
     private final Consumer<LeaderLink> onGone;
     private final LinkLiveness liveness;
@@ -73,6 +75,7 @@ public final class LeaderLink implements LinkHandler<ReplicateRequest> {
         this.throttle = throttle;
         this.onGone = onGone;
         this.liveness = new LinkLiveness(loop.clock().monotonicMs());
+        this.silence = new PeerSilence(silentMs / 4, liveness.lastHeardMs(), liveness.lastHeardMs());
         this.outboxes = new Outbox[intakes.size()];
         armBeat();
     }
@@ -163,9 +166,9 @@ public final class LeaderLink implements LinkHandler<ReplicateRequest> {
         if (gone) {
             return;
         }
-        long silence = loop.clock().monotonicMs() - liveness.lastHeardMs();
-        if (silence >= silentMs) {
-            end(ErrorCode.TIMED_OUT, "no message was received for " + silence + " ms");
+        long now = loop.clock().monotonicMs();
+        if (silence.check(liveness.lastHeardMs(), now) >= silentMs) {
+            end(ErrorCode.TIMED_OUT, "no message was received for " + (now - liveness.lastHeardMs()) + " ms");
             return;
         }
         if (!sentSinceBeat && ready) {

@@ -47,6 +47,7 @@ public final class FollowerState {
     private final int leaderId;
     private final int leaderEpoch;
     private final FollowerEvents events;
+    private final FollowerReads reads;
     private final ArrayDeque<PushedBatches> pending = new ArrayDeque<>(0);
     private LeaderLine line;
 
@@ -62,7 +63,14 @@ public final class FollowerState {
     /** The disk is full, and the leader is of a release that would push records regardless. */
     private boolean waitsForSpace;
 
-    FollowerState(ReplicaContext context, ReplicaLog log, int leaderId, int leaderEpoch, FollowerEvents events) {
+    FollowerState(
+            ReplicaContext context,
+            ReplicaLog log,
+            int leaderId,
+            int leaderEpoch,
+            FollowerEvents events,
+            PartitionGauges gauges) {
+        this.reads = new FollowerReads(context, log, leaderEpoch, gauges);
         this.context = context;
         this.log = log;
         this.leaderId = leaderId;
@@ -90,6 +98,10 @@ public final class FollowerState {
 
     long highWatermark() {
         return highWatermark;
+    }
+
+    FollowerReads reads() {
+        return reads;
     }
 
     /** What to acknowledge now; only while attached. */
@@ -197,6 +209,7 @@ public final class FollowerState {
             return;
         }
         step = Step.ATTACHED;
+        reads.onAttached(highWatermark);
         caughtUpAt = leaderHighWatermark;
         caughtUpToLeader = false;
         raiseHighWatermark(leaderHighWatermark);
@@ -259,6 +272,7 @@ public final class FollowerState {
         pending.clear();
         step = Step.CLOSED;
         line.close(generation);
+        reads.onDetached();
     }
 
     /** The disk failed: the leader is told before the role ends. */
@@ -333,6 +347,7 @@ public final class FollowerState {
             step = Step.UNATTACHED;
         }
         pending.clear();
+        reads.onDetached();
     }
 
     private void offerAfterPause() {
@@ -393,6 +408,7 @@ public final class FollowerState {
             highWatermark = known;
             log.noteHighWatermark(known);
             events.onHighWatermark();
+            reads.onHighWatermark(known);
         }
     }
 

@@ -91,7 +91,12 @@ final class LeaderAppends {
         ByteBuffer stored = batch;
         if (check.good()) {
             try {
-                stored = context.recordValidator().toStore(batch, config);
+                invalid = reply.refusedRecords().orElse(null);
+                if (invalid == null) {
+                    stored = context.recordValidator().toStore(batch, config);
+                } else {
+                    check = new BatchCheck(ErrorCode.INVALID_BATCH, invalid.message());
+                }
             } catch (LograftException refused) {
                 check = new BatchCheck(refused.code(), refused.getMessage());
             }

@@ -43,6 +43,10 @@ final class LeaderFollowers {
 
     private Timer lagTimer;
     private long lagTimerAtMs;
+
+    /** Nobody leaves for being late until then. */
+    private long graceUntilMs = Long.MIN_VALUE;
+
     private Timer retryTimer;
     private boolean closed;
 
@@ -205,6 +209,7 @@ final class LeaderFollowers {
         }
         pauseFullFollowers();
         long now = context.nowMs();
+        discountPause(now);
         List<Integer> wanted = wanted(now);
         if (isr.shouldPropose(wanted, now)) {
             propose(wanted);
@@ -332,10 +337,22 @@ final class LeaderFollowers {
 
     /** When it must leave unless it confirms records or a deletion; {@link Long#MAX_VALUE} if it owes neither. */
     private long dueMs(ReplicaProgress replica) {
-        return Math.min(
+        long dueMs = Math.min(
                 isBehind(replica) ? leaveDeadlineMs(replica) : Long.MAX_VALUE,
                 replica.deletionDeadlineMs(
                         context.options().silentFollowerMs(), context.options().replicaLagTimeMaxMs()));
+        return Math.max(dueMs, graceUntilMs);
+    }
+
+    /**
+     * An overdue timer means that this loop did not run, so acknowledgements may be waiting unread. The followers get one more
+     * interval, but not twice in a row: a loop that is always late must still remove a dead one.
+     */
+    private void discountPause(long now) {
+        long silentMs = context.options().silentFollowerMs();
+        if (lagTimer != null && now - lagTimerAtMs > silentMs / 20 && lagTimerAtMs - silentMs / 4 > graceUntilMs) {
+            graceUntilMs = now + silentMs / 4;
+        }
     }
 
     /** Members have everything below the high watermark, whatever they have said so far; who may join has it too. */
@@ -381,6 +398,7 @@ final class LeaderFollowers {
         }
         lagTimerAtMs = atMs;
         lagTimer = context.loop().schedule(atMs - now, () -> {
+            discountPause(context.nowMs());
             lagTimer = null;
             evaluate();
             onChange.run();

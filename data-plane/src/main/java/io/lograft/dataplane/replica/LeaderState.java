@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
 /**
  * A replica that leads under one leader epoch: takes appends and reads, and moves the high watermark as its own position
  * and its followers' acknowledgements grow. {@link LeaderAppends} holds the produces, {@link LeaderFollowers} the
- * followers and the ISR, {@link LeaderReads} the readers. Owned by the partition's loop.
+ * followers and the ISR, {@link ReplicaReads} the readers. Owned by the partition's loop.
  */
 final class LeaderState {
     private final ReplicaContext context;
@@ -27,7 +27,7 @@ final class LeaderState {
     private final HighWatermark highWatermark;
     private final LeaderAppends appends;
     private final LeaderFollowers followers;
-    private final LeaderReads reads;
+    private final ReplicaReads reads;
     private final PendingDeletions deletions;
     private final ReplicaListener listener;
     private PartitionState state;
@@ -49,7 +49,7 @@ final class LeaderState {
         this.followers = new LeaderFollowers(context, log, state, epochStart, highWatermark, gauges, this::advance);
         this.deletions = new PendingDeletions(context, log, followers);
         this.appends = new LeaderAppends(context, log, leaderEpoch, highWatermark.offset(), gauges, this::onAppended);
-        this.reads = new LeaderReads(context, log, leaderEpoch, epochStart, highWatermark.offset(), gauges);
+        this.reads = new ReplicaReads(context, log, leaderEpoch, epochStart, highWatermark.offset(), gauges);
     }
 
     void start() {

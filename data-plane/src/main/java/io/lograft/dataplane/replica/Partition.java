@@ -212,9 +212,20 @@ public final class Partition implements ReplicaLog.Listener {
         subscription.finish(new End(refusalCode(requested), refusalMessage(requested), context.hint(id()), -1));
     }
 
+    /** As {@link #read}, but an in-sync follower serves it too. */
+    public void readInSync(Subscription subscription) {
+        if (follower != null && follower.reads().isServing()) {
+            follower.reads().read(subscription);
+            return;
+        }
+        read(subscription);
+    }
+
     public void forget(Subscription subscription) {
         if (role == ReplicaState.LEADING) {
             leader.forget(subscription);
+        } else if (follower != null) {
+            follower.reads().forget(subscription);
         }
     }
 
@@ -290,6 +301,8 @@ public final class Partition implements ReplicaLog.Listener {
     public void onStartOffset() {
         if (role == ReplicaState.LEADING) {
             leader.onStartOffset();
+        } else if (follower != null) {
+            follower.reads().onStartOffset();
         }
     }
 
@@ -398,6 +411,8 @@ public final class Partition implements ReplicaLog.Listener {
         if (same) {
             if (role == ReplicaState.LEADING) {
                 leader.onMetadata(metadata);
+            } else if (role == ReplicaState.FOLLOWING) {
+                follower.reads().onInSync(metadata.isr().contains(context.brokerId()));
             }
             return;
         }
@@ -441,7 +456,8 @@ public final class Partition implements ReplicaLog.Listener {
     }
 
     private void follow() {
-        follower = new FollowerState(context, log, metadata.leader(), metadata.leaderEpoch(), new CutGuard());
+        follower = new FollowerState(context, log, metadata.leader(), metadata.leaderEpoch(), new CutGuard(), gauges);
+        follower.reads().onInSync(metadata.isr().contains(context.brokerId()));
         if (diskFull != null) {
             follower.onDiskFull(true);
         }

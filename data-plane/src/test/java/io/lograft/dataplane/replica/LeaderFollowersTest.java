@@ -64,6 +64,27 @@ class LeaderFollowersTest {
         assertEquals(List.of(LEADER, JOINING), proposals.last());
     }
 
+    @Test
+    void afterItsOwnPauseTheLeaderReadsAcknowledgementsBeforeItShrinksTheIsr() {
+        List<PushSource> waiting = new ArrayList<>();
+        onLoop(() -> {
+            followers.start();
+            offer(SILENT, new LinkLiveness(0));
+            waiting.add(offer(LEAVING, new LinkLiveness(0)));
+            log.growTo(10);
+            followers.onAppended(0);
+        });
+        loop.pause();
+        scheduler.runFor(OPTIONS.silentFollowerMs() + 500);
+        loop.resume();
+        scheduler.runFor(10);
+        assertEquals(List.of(), proposals.proposed);
+
+        onLoop(() -> waiting.get(0).onAck(0, 10));
+        scheduler.runFor(OPTIONS.silentFollowerMs() / 4);
+        assertEquals(List.of(List.of(LEADER, LEAVING)), proposals.proposed);
+    }
+
     /** A follower offers only once it has created its log, which takes long when a topic has thousands of partitions. */
     @Test
     void aMemberThatIsStillCreatingItsLogStaysWhileItsBrokerIsHeard() {

@@ -51,9 +51,13 @@ final class StuckLogs implements LogStore, ReplicaLog {
 
     /** The read that is under way finds nothing. */
     void finishRead(long offset) {
+        finishRead(List.of(), offset);
+    }
+
+    void finishRead(List<ByteBuffer> batches, long offset) {
         ReadCallback done = read;
         read = null;
-        done.onBatches(List.of(), offset);
+        done.onBatches(batches, offset);
     }
 
     @Override

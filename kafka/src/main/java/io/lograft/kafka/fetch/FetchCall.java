@@ -8,6 +8,7 @@ import io.lograft.base.Timer;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.partition.PartitionApi;
+import io.lograft.broker.partition.Racks;
 import io.lograft.broker.request.Request;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.dataplane.api.FetchSubscription;
@@ -20,10 +21,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +44,7 @@ final class FetchCall {
     private final Request fetch;
     private final MemoryPool pool;
     private final FetchResult result;
+    private final String rack;
     private final int minBytes;
     private final int maxBytes;
     private final int memoryBytesMax;
@@ -82,6 +86,7 @@ final class FetchCall {
         this.fetch = broker.admitFetch(request.caller(), request.loop());
         this.pool = request.broker().memory().responses();
         this.result = result;
+        this.rack = Objects.requireNonNullElse(message.rackId(), "");
         this.maxBytes = Math.max(
                 1,
                 Math.min(
@@ -200,26 +205,33 @@ final class FetchCall {
         }
         long offset = result.part(partition).nextOffset;
         int lastEpoch = offset == partition.wanted.fetchOffset() ? partition.wanted.lastFetchedEpoch() : -1;
+        String topic = found.topic().name();
+        // Translating an internal topic needs its coordinator, which is the leader.
+        String servedRack = TopicRef.isInternal(topic) ? "" : rack;
+        int follower =
+                offset == partition.wanted.fetchOffset() ? follower(servedRack, found.id(), offset) : Racks.NO_BROKER;
+        // Before a redirect, a read without memory has the leader check the position.
+        int readBytes = follower == Racks.NO_BROKER ? memoryBytes : 0;
         FetchSubscription source = broker.subscribe(
                 fetch,
                 found.id(),
                 found.leaderEpoch(partition.wanted.currentLeaderEpoch()),
                 offset,
                 lastEpoch,
-                result.readCommitted());
+                result.readCommitted(),
+                servedRack);
         reads++;
-        promisedBytes += memoryBytes;
-        String topic = found.topic().name();
+        promisedBytes += readBytes;
         // An internal topic is translated, so its stored bytes never reach the socket.
         ReadBuffers.Loan buffer = (TopicRef.isInternal(topic)
                         ? ReadBuffers.NONE
                         : request.broker().memory().directReads())
                 .newLoan();
         partition.read = new PartitionRead(partition, source, request.loop(), memory, buffer, session);
-        Reading reading = new Reading(partition, found.id(), memoryBytes, buffer);
+        Reading reading = new Reading(partition, found.id(), readBytes, buffer, follower);
         partition.read.start(
                 allowance,
-                memoryBytes,
+                readBytes,
                 TopicRef.isInternal(topic)
                         ? new InternalRead(
                                 request::image,
@@ -230,6 +242,11 @@ final class FetchCall {
                                 response,
                                 reading)
                         : reading);
+    }
+
+    private int follower(String consumerRack, TopicIdPartition id, long offset) {
+        int near = broker.racks().followerIn(consumerRack, id);
+        return near != Racks.NO_BROKER && session.redirects().allows(id, offset, nowMs()) ? near : Racks.NO_BROKER;
     }
 
     private void finish() {
@@ -244,6 +261,7 @@ final class FetchCall {
             session.memoryWait().cancel();
         }
         fetch.transferred(bytes);
+        broker.racks().onSent(rack, bytes);
         response.complete(built);
     }
 
@@ -277,8 +295,15 @@ final class FetchCall {
         private final TopicIdPartition id;
         private final int memoryBytes;
         private final ReadBuffers.Loan buffer;
+        private final int follower;
 
-        Reading(SessionPartition partition, TopicIdPartition id, int memoryBytes, ReadBuffers.Loan buffer) {
+        Reading(
+                SessionPartition partition,
+                TopicIdPartition id,
+                int memoryBytes,
+                ReadBuffers.Loan buffer,
+                int follower) {
+            this.follower = follower;
             this.buffer = buffer;
             this.partition = partition;
             this.id = id;
@@ -321,26 +346,46 @@ final class FetchCall {
 
         @Override
         public void onRefused(int neededBytes, int extraBytes) {
-            partition.onRefused(neededBytes, extraBytes);
-            deferred.add(partition);
+            if (!redirects()) {
+                partition.onRefused(neededBytes, extraBytes);
+                deferred.add(partition);
+            }
             done();
+        }
+
+        /** Ends the request's wait, or the consumer would get nothing from this partition meanwhile. */
+        private boolean redirects() {
+            if (follower == Racks.NO_BROKER) {
+                return false;
+            }
+            session.redirects().onRedirected(id, partition.wanted.fetchOffset(), nowMs());
+            result.redirect(partition, follower);
+            partition.reset();
+            due = true;
+            return true;
         }
 
         @Override
         public void onParked() {
+            redirects();
             done();
         }
 
         @Override
         public void onEnd(FetchSubscription.End end) {
             fetch.answered(end.error());
+            Errors error = PartitionErrors.ofRead(end.error(), partition.wanted.currentLeaderEpoch());
+            LeaderHint leader = broker.leaderOf(fetch, id, end.leader());
+            boolean asFollower = broker.racks().isOwn(rack) && !broker.racks().isThisNode(leader.leader());
             if (end.error() == ErrorCode.DIVERGED) {
                 result.diverge(partition, end.divergedEndOffset());
+            } else if (asFollower && FetchResult.needsRedirect(partition, error, leader)) {
+                result.redirect(partition, leader.leader());
+            } else if (asFollower && error == Errors.UNKNOWN_LEADER_EPOCH) {
+                // After that error the Java client would ask this follower again, without a pause.
+                result.fail(partition, Errors.NOT_LEADER_OR_FOLLOWER, LeaderHint.UNKNOWN);
             } else {
-                result.fail(
-                        partition,
-                        PartitionErrors.ofRead(end.error(), partition.wanted.currentLeaderEpoch()),
-                        broker.leaderOf(fetch, id, end.leader()));
+                result.fail(partition, error, leader);
             }
             due = true;
             done();

@@ -117,6 +117,28 @@ final class FetchResult {
         }
     }
 
+    /** Names the broker at which the consumer shall continue. */
+    void redirect(SessionPartition partition, int broker) {
+        Part part = part(partition);
+        part.ended = true;
+        // Some clients drop the records of a response that redirects.
+        if (part.bytes == 0) {
+            part.emptyBatch = null;
+            part.data.setPreferredReadReplica(broker);
+        }
+    }
+
+    /**
+     * Whether a follower's refusal is better sent as a redirect. After the error, several clients stay at the follower for minutes, unless
+     * the leader epoch has changed.
+     */
+    static boolean needsRedirect(SessionPartition partition, Errors error, LeaderHint leader) {
+        int epoch = partition.wanted.currentLeaderEpoch();
+        return (error == Errors.NOT_LEADER_OR_FOLLOWER || error == Errors.KAFKA_STORAGE_ERROR)
+                && leader.leader() >= 0
+                && (epoch == -1 || epoch == leader.leaderEpoch());
+    }
+
     void diverge(SessionPartition partition, long endOffset) {
         Part part = part(partition);
         part.ended = true;

@@ -36,6 +36,7 @@ public final class FetchSession implements ConnectionState {
 
     private final NodeMemory memory;
     private final MemoryWait memoryWait;
+    private final Redirects redirects;
     private final Map<SessionPartition.Key, SessionPartition> partitions = new LinkedHashMap<>();
 
     /** The partitions without a read. One that has returned records goes to the end, so that none starves. */
@@ -56,6 +57,7 @@ public final class FetchSession implements ConnectionState {
     private FetchSession(ClientConnection connection) {
         this.memory = connection.broker().memory();
         this.memoryWait = new MemoryWait(memory.responses(), connection.loop());
+        this.redirects = new Redirects(memory.connections());
         memory.fetchers().incrementAndGet();
     }
 
@@ -174,6 +176,10 @@ public final class FetchSession implements ConnectionState {
         return memoryWait;
     }
 
+    Redirects redirects() {
+        return redirects;
+    }
+
     boolean isEmpty() {
         return partitions.isEmpty();
     }
@@ -216,6 +222,7 @@ public final class FetchSession implements ConnectionState {
     public void close() {
         List.copyOf(partitions.keySet()).forEach(this::remove);
         memoryWait.cancel();
+        redirects.close();
         memory.fetchers().decrementAndGet();
     }
 }

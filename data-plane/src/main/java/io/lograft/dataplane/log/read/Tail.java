@@ -108,6 +108,11 @@ public final class Tail {
         }
     }
 
+    /** Whether somebody had read lately at the last append, or has since. */
+    public boolean hasReader() {
+        return hasReader;
+    }
+
     /** Somebody reads committed batches, from here or from the disk. */
     public void noteReader() {
         hasReader = true;

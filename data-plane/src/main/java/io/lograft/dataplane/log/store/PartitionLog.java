@@ -280,6 +280,7 @@ final class PartitionLog
     public boolean mayDefer() {
         return !config.flushAsync()
                 && !flush.isAsync()
+                && !state.tail.hasReader()
                 && !loops.context().space().isFull();
     }
 

@@ -1,6 +1,7 @@
 package io.lograft.dataplane.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicId;
@@ -17,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class LeaderReadsTest {
+class ReplicaReadsTest {
     private static final TopicIdPartition ID = new TopicIdPartition(new TopicId(1, 2), 0);
     private static final int EPOCH = 5;
 
@@ -26,7 +27,10 @@ class LeaderReadsTest {
     private final StuckLogs log = new StuckLogs(ID);
     private final List<String> answers = new ArrayList<>();
     private final long contactMs = loop.clock().monotonicMs();
-    private final LeaderReads reads = reads();
+    private final ReplicaContext context = context();
+    private final PartitionGauges gauges = new PartitionGauges(context.counters(), "t");
+    private final ReplicaReads reads = new ReplicaReads(context, log, EPOCH, 0, 10, gauges);
+    private final FollowerReads follower = new FollowerReads(context, log, EPOCH, gauges);
 
     @Test
     void aReadThatFindsNothingWaitsAndIsEndedWithTheLeadership() {
@@ -46,6 +50,15 @@ class LeaderReadsTest {
         reads.endAll(ErrorCode.NOT_LEADER, "another one leads");
         assertEquals(List.of(), answers);
         log.finishRead(3);
+        assertEquals(List.of("NOT_LEADER"), answers);
+    }
+
+    @Test
+    void batchesThatAreReadAfterTheRoleHasEndedAreNotDelivered() {
+        log.growTo(10);
+        begin(3);
+        reads.endAll(ErrorCode.NOT_LEADER, "another one leads");
+        log.finishRead(List.of(ByteBuffer.allocate(100)), 10);
         assertEquals(List.of("NOT_LEADER"), answers);
     }
 
@@ -72,8 +85,44 @@ class LeaderReadsTest {
         assertEquals(List.of("UNKNOWN_LEADER_EPOCH"), answers);
     }
 
-    private LeaderReads reads() {
-        ReplicaContext context = new ReplicaContext(
+    @Test
+    void aFollowerLeavesTheVerdictOnAMissingOffsetToTheLeader() {
+        follow(10, 10);
+        beginAtFollower(11, -1);
+        beginAtFollower(11, EPOCH);
+        assertEquals(List.of("NOT_LEADER", "NOT_LEADER"), answers);
+    }
+
+    @Test
+    void aFollowerParksAReadAboveItsHighWatermarkUntilItLeavesTheIsr() {
+        follow(10, 6);
+        beginAtFollower(8, -1);
+        assertEquals(List.of(), answers);
+        follower.onInSync(false);
+        assertEquals(List.of("NOT_LEADER"), answers);
+        assertFalse(follower.isServing());
+    }
+
+    @Test
+    void aFollowerThatLosesItsLeaderEndsItsReads() {
+        follow(10, 10);
+        beginAtFollower(10, -1);
+        follower.onDetached();
+        assertEquals(List.of("NOT_LEADER"), answers);
+    }
+
+    private void follow(long endOffset, long highWatermark) {
+        log.growTo(endOffset);
+        follower.onInSync(true);
+        follower.onAttached(highWatermark);
+    }
+
+    private void beginAtFollower(long offset, int lastEpoch) {
+        read(new Subscription(ID, EPOCH, offset, lastEpoch, false, loop, follower::read, follower::forget));
+    }
+
+    private ReplicaContext context() {
+        return new ReplicaContext(
                 DataPlaneOptions.of(1),
                 loop,
                 log,
@@ -92,7 +141,6 @@ class LeaderReadsTest {
                 id -> LeaderHint.UNKNOWN,
                 new Counters(),
                 new LargePushes());
-        return new LeaderReads(context, log, EPOCH, 0, 10, new PartitionGauges(context.counters(), "t"));
     }
 
     private void begin(long offset) {
@@ -100,8 +148,10 @@ class LeaderReadsTest {
     }
 
     private void begin(long offset, int lastEpoch) {
-        Subscription subscription =
-                new Subscription(ID, EPOCH, offset, lastEpoch, false, loop, reads::read, reads::forget);
+        read(new Subscription(ID, EPOCH, offset, lastEpoch, false, loop, reads::read, reads::forget));
+    }
+
+    private void read(Subscription subscription) {
         subscription.read(1_000, new FetchSubscription.Reader() {
             @Override
             public void onBatches(List<ByteBuffer> batches, long next, long highWatermark, long logStartOffset) {

@@ -13,14 +13,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Readers of a partition under one leader epoch. A read that finds nothing below the high watermark is parked and costs
+ * Readers of a replica in one role and leader epoch. A read that finds nothing below the high watermark is parked and costs
  * nothing until it moves. Owned by the partition's loop.
  */
-final class LeaderReads {
+final class ReplicaReads {
+    static final long FOLLOWING = -1;
+
     private final ReplicaContext context;
     private final ReplicaLog log;
     private final int leaderEpoch;
+    /** {@link #FOLLOWING} on a follower. */
     private final long epochStart;
+
     private final PartitionGauges gauges;
 
     /** Null until somebody waits for the first time. */
@@ -28,10 +32,10 @@ final class LeaderReads {
 
     private long highWatermark;
 
-    /** How reads are answered once the leadership is over; null before. */
+    /** How reads are answered once the role has ended; null before. */
     private End over;
 
-    LeaderReads(
+    ReplicaReads(
             ReplicaContext context,
             ReplicaLog log,
             int leaderEpoch,
@@ -64,7 +68,7 @@ final class LeaderReads {
                     LeaderEpochs.message(subscription.leaderEpoch(), leaderEpoch));
             return;
         }
-        if (subscription.offset() > log.endOffset() && context.mayBeFenced()) {
+        if (subscription.offset() > log.endOffset() && epochStart != FOLLOWING && context.mayBeFenced()) {
             // A new leader may have this offset. Reporting it as out of range would reset the consumer.
             end(
                     subscription,
@@ -119,7 +123,7 @@ final class LeaderReads {
         }
     }
 
-    /** The leadership is over, also for reads that a cold reader still has in hand. */
+    /** The role has ended, also for reads that a cold reader still has in hand. */
     void endAll(ErrorCode code, String message) {
         over = new End(code, message, context.hint(id()), -1);
         if (parked != null) {
@@ -161,18 +165,40 @@ final class LeaderReads {
         if (subscription.offset() <= agreedEnd) {
             return false;
         }
-        subscription.finish(new End(
-                ErrorCode.DIVERGED,
-                "offset " + subscription.offset() + " after epoch " + subscription.lastEpoch()
-                        + " is not in this log, which diverges at " + agreedEnd + "; seek to that offset",
-                context.hint(id()),
-                agreedEnd));
+        endAtWrongPosition(
+                subscription,
+                new End(
+                        ErrorCode.DIVERGED,
+                        "offset " + subscription.offset() + " after epoch " + subscription.lastEpoch()
+                                + " is not in this log, which diverges at " + agreedEnd + "; seek to that offset",
+                        context.hint(id()),
+                        agreedEnd));
         return true;
     }
 
     private void endOutOfRange(Subscription subscription, String message) {
-        subscription.finish(new End(
-                ErrorCode.OFFSET_OUT_OF_RANGE, message, context.hint(id()), -1, log.startOffset(), highWatermark));
+        endAtWrongPosition(
+                subscription,
+                new End(
+                        ErrorCode.OFFSET_OUT_OF_RANGE,
+                        message,
+                        context.hint(id()),
+                        -1,
+                        log.startOffset(),
+                        highWatermark));
+    }
+
+    /** Only the leader may make a consumer reset: its log can begin earlier and end later than a follower's. */
+    private void endAtWrongPosition(Subscription subscription, End verdict) {
+        if (epochStart == FOLLOWING) {
+            end(
+                    subscription,
+                    ErrorCode.NOT_LEADER,
+                    "this follower of " + id() + " cannot serve offset " + subscription.offset()
+                            + "; retry on the leader");
+            return;
+        }
+        subscription.finish(verdict);
     }
 
     private void end(Subscription subscription, ErrorCode code, String message) {
@@ -197,10 +223,16 @@ final class LeaderReads {
 
         @Override
         public void onBatches(List<ByteBuffer> batches, long nextOffset) {
+            if (over != null) {
+                // The log may have been truncated and rewritten while the read waited for the disk.
+                buffer.release();
+                subscription.finish(over);
+                return;
+            }
             if (batches.isEmpty()) {
                 buffer.release();
                 // The bound lies inside the batch that holds the offset: wait until it has passed the batch's end.
-                if (highWatermark > bound || over != null) {
+                if (highWatermark > bound) {
                     read(subscription);
                 } else if (subscription.isReading()) {
                     park(subscription);

@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>io.lograft</groupId>
+      <artifactId>lograft-schema</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.lograft</groupId>
       <artifactId>lograft-data-plane</artifactId>
     </dependency>
     <dependency>

@@ -19,7 +19,7 @@
     </dependency>
     <dependency>
       <groupId>io.lograft</groupId>
-      <artifactId>lograft-client</artifactId>
+      <artifactId>lograft-schema-client</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>

@@ -12,6 +12,7 @@ import { groupScreen } from './screens/group.js';
 import { groupsScreen } from './screens/groups.js';
 import { loginScreen } from './screens/login.js';
 import { overviewScreen } from './screens/overview.js';
+import { schemasScreen, subjectScreen } from './screens/schemas.js';
 import { sqlScreen } from './screens/sql.js';
 import { topicScreen } from './screens/topic.js';
 import { topicsScreen } from './screens/topics.js';
@@ -19,7 +20,7 @@ import { topicsScreen } from './screens/topics.js';
 /** @import {Session} from './common/model.js' */
 /** @import {Setup} from './common/state.js' */
 
-const SECTIONS = ['Overview', 'Topics', 'Groups', 'SQL', 'Connectors', 'Access'];
+const SECTIONS = ['Overview', 'Topics', 'Groups', 'Schemas', 'SQL', 'Connectors', 'Access'];
 
 /** @type {Map<string, [string, Setup]>} */
 const SCREENS = new Map([
@@ -28,6 +29,8 @@ const SCREENS = new Map([
   ['topic', ['Topics', topicScreen]],
   ['groups', ['Groups', groupsScreen]],
   ['group', ['Groups', groupScreen]],
+  ['schemas', ['Schemas', schemasScreen]],
+  ['subject', ['Schemas', subjectScreen]],
   ['sql', ['SQL', sqlScreen]],
   ['connectors', ['Connectors', connectorsScreen]],
   ['access', ['Access', accessScreen]],

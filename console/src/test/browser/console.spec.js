@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from '@playwright/test';
 import { click, fill, review, rows, seriousViolations, test } from './checks.js';
@@ -62,6 +62,36 @@ test('a topic is created, written, tailed, configured and deleted, and HTML stay
   await expect(page.getByRole('link', { name: 'flights' })).toBeVisible();
   await expect(page.getByRole('link', { name: 'orders' })).toHaveCount(0);
   await review(page, 'topics');
+});
+
+test('records are decoded, and two versions of their schema are compared', async ({ page }) => {
+  const fields = [{ name: 'note', type: 'string', doc: HTML }];
+  const register = async () => {
+    const file = join(cluster.home, 'note.avsc');
+    writeFileSync(file, JSON.stringify({ type: 'record', name: 'Note', fields }));
+    await cluster.run(['schema', 'register', 'notes-value', file]);
+  };
+  await cluster.run(['topic', 'create', 'notes', '--partitions', '1']);
+  await register();
+  await cluster.run(['produce', 'notes', '--schema', 'notes-value'], `{"note":"${HTML}"}\n`);
+  await cluster.run(['produce', 'notes'], Buffer.from([0, 0, 0, 0, 99, 1, 0x0a]));
+  fields.push({ name: 'stars', type: 'int', default: 0 });
+  await register();
+
+  await page.goto(`${cluster.url}#/topic?name=notes&from=earliest`);
+  await expect(rows(page, 'Messages')).toContainText([`{"note":"${HTML}"}`, '00 00 00 00 63 01']);
+  await rows(page, 'Messages').last().getByRole('button').click();
+  await expect(page.getByText(/^Not decoded: .*99/)).toBeVisible();
+  await rows(page, 'Messages').first().getByRole('button').click();
+  await expect(page.locator('pre.JSON')).toHaveText(`{\n  "note": "${HTML}"\n}`);
+  await review(page, 'decoded');
+
+  await page.getByRole('link', { name: 'Schemas' }).click();
+  await page.getByRole('link', { name: 'notes-value' }).click();
+  await page.getByRole('link', { name: 'Compare with 2' }).click();
+  await expect(page.locator('ins')).toContainText(['"stars"', '"int"', '"default": 0']);
+  await expect(page.locator('del, main img, main script')).toHaveCount(0);
+  await review(page, 'schema-diff');
 });
 
 test('a link holds a search', async ({ page }) => {

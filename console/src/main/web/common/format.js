@@ -45,7 +45,7 @@ function hexDump(bytes) {
 }
 
 /** Indents valid JSON without reading its values, so that long numbers and repeated keys stay as they are. @param {string} json */
-function indent(json) {
+export function indent(json) {
   let depth = 0;
   const line = () => `\n${'  '.repeat(Math.min(depth, 40))}`;
   return json.replace(/"(?:[^"\\]|\\.)*"|\{\s*\}|\[\s*\]|[{}[\],:]|\s+/g, (token) => {

@@ -23,6 +23,12 @@ export interface Message {
   truncated: boolean;
   record: { offset: string; timestampMs: string; key?: string; value?: string; headers: { name: string; value?: string }[] };
 }
+export interface Decoded { json: string | null; schema: string | null; problem: string | null }
+export interface SchemaVersion {
+  subject: string;
+  version: number;
+  registered: { id: number; schema?: { type: string; text: string; references: { name: string; subject: string; version: number }[] } };
+}
 export interface Progress { scanned: number; skipped: number; more: boolean }
 export type SearchLine = Message | { progress: Progress } | { done: Progress } | { warning: string };
 

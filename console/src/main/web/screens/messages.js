@@ -1,13 +1,14 @@
 // The message browser. The link holds the search; the node bounds it.
 import { h, reactive, shallowReactive, watch } from '../lib/vue.js';
 import { stream } from '../common/api.js';
+import { useDecoding } from '../common/decoding.js';
 import { form, input, select } from '../common/form.js';
-import { count, formatted, number, preview, size, time } from '../common/format.js';
+import { count, formatted, indent, number, preview, size, time } from '../common/format.js';
 import { parameter, setParameters } from '../common/route.js';
 import { useTask } from '../common/state.js';
 import { badge, button, card, empty, loading, muted, notice, problem, table } from '../common/ui.js';
 
-/** @import {Message, Progress, SearchLine} from '../common/model.js' */
+/** @import {Decoded, Message, Progress, SearchLine} from '../common/model.js' */
 
 const LIMIT = 100;
 
@@ -16,21 +17,22 @@ const STARTS = [['newest', 'Newest'], ['earliest', 'Oldest'], ['offset', 'From o
 
 const linked = () => ({ from: parameter('from') || 'newest', at: parameter('at'), partition: parameter('partition'), filter: parameter('filter') });
 
-/** @param {string | undefined} base64 */
-const line = (base64) => (base64 === undefined ? muted('null') : preview(base64));
+/** @param {string | undefined} base64 @param {Decoded | undefined} decoded */
+const line = (base64, decoded) => (base64 === undefined ? muted('null') : decoded?.json?.slice(0, 300) ?? preview(base64));
 
-/** @param {Message} message @param {() => void} close */
-function details({ partition, record, bytes, truncated }, close) {
-  /** @param {string} title @param {string | undefined} base64 */
-  const block = (title, base64) => {
+/** @param {Message} message @param {(side: 'key' | 'value') => Decoded | undefined} decodedOf @param {() => void} close */
+function details({ partition, record, bytes, truncated }, decodedOf, close) {
+  /** @param {string} title @param {string | undefined} base64 @param {Decoded} [decoded] */
+  const block = (title, base64, decoded) => {
+    if (decoded?.json) return [h('h3', [`${title} `, badge(decoded.schema ?? '', 'plain')]), h('pre', { tabindex: 0, class: 'JSON' }, indent(decoded.json))];
     const { kind, text } = base64 === undefined ? { kind: 'null', text: '' } : formatted(base64, truncated);
-    return [h('h3', [`${title} `, badge(kind, 'plain')]), text && h('pre', { tabindex: 0, class: kind }, text)];
+    return [h('h3', [`${title} `, badge(kind, 'plain')]), text && h('pre', { tabindex: 0, class: kind }, text), decoded?.problem && muted(`Not decoded: ${decoded.problem}`)];
   };
   return card(`Partition ${partition}, offset ${record.offset}`, [
     muted(`${time(Number(record.timestampMs))} · ${size(bytes)}`),
     truncated && notice('This record is shortened. `lograft consume` prints all of it.', 'warn'),
-    block('Key', record.key),
-    block('Value', record.value),
+    block('Key', record.key, decodedOf('key')),
+    block('Value', record.value, decodedOf('value')),
     record.headers.map((header) => block(`Header ${header.name}`, header.value)),
   ], [button('Close', close)]);
 }
@@ -46,6 +48,7 @@ export function messageBrowser(topic, produced) {
     stopped: false,
   });
   const task = useTask();
+  const decoding = useDecoding(() => found.messages);
   const tails = () => linked().from === 'tail';
 
   /** @param {SearchLine[]} lines */
@@ -93,8 +96,8 @@ export function messageBrowser(topic, produced) {
         { title: 'Time', cell: (message) => button(time(Number(message.record.timestampMs)), () => (found.selected = message), { class: 'link' }) },
         { title: 'Partition', class: 'number', cell: (message) => String(message.partition) },
         { title: 'Offset', class: 'number', cell: (message) => message.record.offset },
-        { title: 'Key', class: 'code key', cell: (message) => line(message.record.key) },
-        { title: 'Value', class: 'code rest', cell: (message) => line(message.record.value) },
+        { title: 'Key', class: 'code key', cell: (message) => line(message.record.key, decoding.of(message, 'key')) },
+        { title: 'Value', class: 'code rest', cell: (message) => line(message.record.value, decoding.of(message, 'value')) },
       ], (message) => `${message.partition}/${message.record.offset}`);
     }
     if (task.busy) return loading(tails() && found.progress ? 'Waiting for new records' : 'Searching');
@@ -112,11 +115,11 @@ export function messageBrowser(topic, produced) {
       h('button', { class: 'primary' }, values.from === 'tail' ? 'Start tail' : 'Search'),
       task.busy && button('Stop', stop),
     ], { class: 'toolbar' }),
-    problem(task.error),
+    problem(task.error ?? decoding.task.error),
     found.warning && notice(found.warning, 'warn'),
     h('div', { class: ['browser', { split: found.selected }] }, [
       card('Messages', results(), [muted(status()), task.busy && tails() && badge('live', 'good')]),
-      found.selected && details(found.selected, () => (found.selected = null)),
+      found.selected && details(found.selected, decoding.of.bind(null, found.selected), () => (found.selected = null)),
     ]),
   ];
 }

@@ -27,6 +27,8 @@ import io.lograft.broker.request.Request;
 import io.lograft.broker.request.RequestChain;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
+import io.lograft.broker.schema.SchemaCalls;
+import io.lograft.broker.schema.SchemaResources;
 import io.lograft.broker.transaction.TransactionApi;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.proto.v1.AclOperation;
@@ -58,6 +60,16 @@ public final class BrokerApi {
      */
     public BrokerApi(
             RequestChain chain, DataPlane dataPlane, ClusterAccess cluster, EventLoop intake, EventLoop planner) {
+        this(chain, dataPlane, cluster, intake, planner, SchemaResources.on(planner));
+    }
+
+    public BrokerApi(
+            RequestChain chain,
+            DataPlane dataPlane,
+            ClusterAccess cluster,
+            EventLoop intake,
+            EventLoop planner,
+            SchemaResources schemaResources) {
         this.chain = chain;
         this.view = cluster.view();
 
@@ -74,7 +86,9 @@ public final class BrokerApi {
         InternalTopicCreation internalTopics =
                 new InternalTopicCreation(cluster.controller(), barrier, cluster.expectedBrokers());
         this.transactions = new TransactionApi(dataPlane, view, cluster.net(), internalTopics, producerIds);
-        this.partitions = new PartitionApi(chain, dataPlane, view, barrier, transactions.traffic());
+        SchemaCalls schemas = new SchemaCalls(cluster.controller(), view, barrier, planner, schemaResources);
+        this.partitions =
+                new PartitionApi(chain, dataPlane, view, barrier, transactions.traffic(), schemas.validation());
         dataPlane.transactions().start(transactions.traffic(), cluster.transactionLimits());
         AdminCalls admin = new AdminCalls(
                 cluster.controller(),
@@ -87,6 +101,7 @@ public final class BrokerApi {
         Stream.of(
                         admin.calls(),
                         new SecurityCalls(cluster.controller(), view, barrier, chain.authorizer(), planner).calls(),
+                        schemas.calls(),
                         partitions.calls(producerIds),
                         groups.calls(internalTopics),
                         transactions.calls(planner))

@@ -45,6 +45,15 @@ public final class Main {
         try {
             Arguments arguments = Arguments.parse(args);
             options = NodeOptions.read(arguments.config, environment, arguments.overrides, home);
+            if (arguments.dryRun) {
+                options.notice().ifPresent(System.err::println);
+                if (options.ignoresOptions()) {
+                    System.err.println("a node would start, but ignore these options; correct or remove them");
+                    return USAGE;
+                }
+                System.err.println("the options are valid; the node was not started");
+                return 0;
+            }
         } catch (OptionsException mistakes) {
             System.err.println("lograft server cannot start:");
             mistakes.getMessage().lines().forEach(line -> System.err.println("  " + line));
@@ -86,12 +95,17 @@ public final class Main {
     }
 
     /** What the command line says. */
-    private record Arguments(Path config, List<String> overrides) {
+    private record Arguments(Path config, List<String> overrides, boolean dryRun) {
         static Arguments parse(String[] args) throws OptionsException {
             Path config = null;
             List<String> overrides = new ArrayList<>();
             List<String> problems = new ArrayList<>();
+            boolean dryRun = false;
             for (int i = 0; i < args.length; i++) {
+                if (args[i].equals("--dry-run")) {
+                    dryRun = true;
+                    continue;
+                }
                 String name = args[i].contains("=") ? args[i].substring(0, args[i].indexOf('=')) : args[i];
                 boolean known = name.equals("--config") || name.equals("--override");
                 if (!known) {
@@ -115,7 +129,7 @@ public final class Main {
             if (!problems.isEmpty()) {
                 throw new OptionsException(problems);
             }
-            return new Arguments(config, overrides);
+            return new Arguments(config, overrides, dryRun);
         }
     }
 }

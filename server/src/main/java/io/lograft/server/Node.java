@@ -6,6 +6,7 @@ import io.lograft.base.LograftException;
 import io.lograft.base.Peer;
 import io.lograft.base.Version;
 import io.lograft.base.real.SystemClock;
+import io.lograft.broker.BrokerApi;
 import io.lograft.broker.request.Listener;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.group.GroupCoordinator;
@@ -17,7 +18,7 @@ import io.lograft.proto.v1.AlterLogLevelsResponse;
 import io.lograft.proto.v1.DescribeConfigResponse;
 import io.lograft.proto.v1.DescribeLogLevelsResponse;
 import io.lograft.server.console.TrafficService;
-import io.lograft.server.console.WebConsole;
+import io.lograft.server.console.WebApplication;
 import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.grpc.PortName;
 import io.lograft.server.grpc.PortUnavailableException;
@@ -72,7 +73,7 @@ final class Node {
     private final NodeParts parts;
     private final Readiness readiness;
     private final LiveOptions live;
-    private final WebConsole console;
+    private final List<WebApplication> applications;
     private final CompletableFuture<NodeFailure> ended = new CompletableFuture<>();
     private final CompletableFuture<Void> inService = new CompletableFuture<>();
     private final Object stopping = new Object();
@@ -88,7 +89,9 @@ final class Node {
         this.parts = parts;
         this.readiness = new Readiness(this::obstacle);
         this.live = new LiveOptions(parts.options(), this::adjust);
-        this.console = new WebConsole(parts.options(), parts.security());
+        this.applications = List.of(
+                WebApplication.console(parts.options(), parts.security()),
+                WebApplication.registry(parts.options(), parts.security()));
         parts.failure().thenAccept(this::fail);
     }
 
@@ -143,7 +146,7 @@ final class Node {
             parts.ports().requireFree("raft.port", options.raftPort());
         }
         addPages(parts.http());
-        parts.http().mount(console);
+        applications.forEach(parts.http()::mount);
         parts.http().start();
         LOG.info("HTTP on {}:{}.", options.bindAddress(), options.httpPort());
         parts.voter().ifPresent(voter -> voter.serve(parts.nodePort()));
@@ -236,7 +239,9 @@ final class Node {
         figures.bind(dataPlane.transactions());
         figures.bind(store);
         watchLag(broker, dataPlane.groups());
-        clientServices = new ClientServices(Wiring.requests(parts, broker, dataPlane), parts);
+        BrokerApi requests = Wiring.requests(parts, broker, dataPlane);
+        figures.bind(requests.partitions().racks(), options.rack());
+        clientServices = new ClientServices(requests, parts);
         clientPort = parts.ports().clientPort(parts.threads().data());
         clientPort.limitDescriptors(
                 () -> FileHandles.forClients(dataPlane.metrics().replicas()));
@@ -257,7 +262,7 @@ final class Node {
         broker.deferred().serve(Rpc.DESCRIBE_LIMITS, (request, peer, loop, reply) -> reply.reply(limits.describe()));
         clientServices.serveGateways(broker.deferred());
         broker.deferred().serve(Rpc.TRAFFIC, new TrafficService(dataPlane.metrics()));
-        console.attach(clientServices.forConsole());
+        applications.forEach(application -> application.attach(clientServices.forConsole()));
         broker.deferred()
                 .serve(
                         Rpc.DESCRIBE_STORAGE,
@@ -439,7 +444,7 @@ final class Node {
             parts.voter().ifPresent(Voter::stop);
             stopPort(parts.nodePort());
             parts.http().stop();
-            console.close();
+            applications.forEach(WebApplication::close);
             parts.net().close();
             parts.threads().stop();
             parts.security().ifPresent(NodeSecurity::close);

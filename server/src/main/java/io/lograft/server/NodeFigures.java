@@ -2,6 +2,7 @@ package io.lograft.server;
 
 import io.lograft.base.Latencies;
 import io.lograft.base.Version;
+import io.lograft.broker.partition.Racks;
 import io.lograft.dataplane.api.DataPlaneMetrics;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.transaction.TransactionCoordinator;
@@ -51,6 +52,11 @@ final class NodeFigures {
         metrics.bind(Metric.PRODUCED_RECORDS, figures::producedRecords);
         metrics.bind(Metric.FETCHED_BYTES, figures::fetchedBytes);
         metrics.bind(Metric.FETCHED_RECORDS, figures::fetchedRecords);
+    }
+
+    void bind(Racks racks, String ownRack) {
+        metrics.bindAll(
+                Metric.RACK_SENT_BYTES, into -> racks.forEachSent((rack, bytes) -> into.value(bytes, ownRack, rack)));
     }
 
     void bind(NodeSecurity security) {

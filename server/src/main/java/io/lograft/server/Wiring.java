@@ -16,6 +16,7 @@ import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.request.Audit;
 import io.lograft.broker.request.Authorizer;
 import io.lograft.broker.request.RequestChain;
+import io.lograft.broker.schema.SchemaResources;
 import io.lograft.client.grpc.GrpcNet;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.gateway.Gateway;
@@ -42,12 +43,17 @@ import io.lograft.server.options.TopicOptions;
 import io.lograft.server.options.TransactionOptions;
 import io.lograft.server.security.NodeSecurity;
 import io.lograft.server.store.NodeStore;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -167,7 +173,30 @@ final class Wiring {
                 dataPlane,
                 cluster,
                 parts.threads().intake(),
-                parts.threads().planner());
+                parts.threads().planner(),
+                schemaResources(parts.options()));
+    }
+
+    private static SchemaResources schemaResources(NodeOptions options) {
+        int threads = Math.max(2, options.dataLoops());
+        return SchemaResources.of(
+                workers("schemas", 1),
+                workers("validation", threads),
+                threads,
+                options.machine().heapBytes());
+    }
+
+    /** Its threads end when they are idle, so it needs no shutdown. */
+    private static Executor workers(String name, int threads) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threads,
+                threads,
+                10,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                new DefaultThreadFactory(name, true));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     private static SessionSettings sessions(NodeOptions options) {

@@ -28,6 +28,7 @@ public final class Rights {
                     ALTER_QUORUM,
                     UNREGISTER_BROKER,
                     ALTER_USER,
+                    CHECK_PASSWORD,
                     CREATE_ACLS,
                     DELETE_ACLS -> AclOperation.ACL_OPERATION_ALTER;
             case ALTER_CONFIG, ALTER_LOG_LEVELS, ALTER_QUOTA -> AclOperation.ACL_OPERATION_ALTER_CONFIGS;
@@ -60,6 +61,15 @@ public final class Rights {
             case ADD_OFFSETS_TO_TRANSACTION ->
                 transaction ? AclOperation.ACL_OPERATION_WRITE : AclOperation.ACL_OPERATION_READ;
             case ABORT_TRANSACTION -> transaction ? AclOperation.ACL_OPERATION_WRITE : AclOperation.ACL_OPERATION_ALTER;
+            case LOOKUP_SCHEMA,
+                    CHECK_SCHEMA,
+                    GET_SCHEMA,
+                    GET_SCHEMA_VERSION,
+                    LIST_SCHEMA_VERSIONS,
+                    DESCRIBE_SCHEMA_SETTINGS -> AclOperation.ACL_OPERATION_DESCRIBE;
+            case REGISTER_SCHEMA -> topic ? AclOperation.ACL_OPERATION_WRITE : AclOperation.ACL_OPERATION_ALTER_CONFIGS;
+            case DELETE_SCHEMA_VERSIONS -> AclOperation.ACL_OPERATION_DELETE;
+            case ALTER_SCHEMA_SETTINGS -> AclOperation.ACL_OPERATION_ALTER_CONFIGS;
             case DESCRIBE_PRODUCERS -> topic ? AclOperation.ACL_OPERATION_READ : AclOperation.ACL_OPERATION_DESCRIBE;
         };
     }

@@ -35,6 +35,8 @@ import io.lograft.proto.v1.AlterQuotaResponse;
 import io.lograft.proto.v1.AlterUserRequest;
 import io.lograft.proto.v1.AlterUserResponse;
 import io.lograft.proto.v1.CheckAccessResponse;
+import io.lograft.proto.v1.CheckPasswordRequest;
+import io.lograft.proto.v1.CheckPasswordResponse;
 import io.lograft.proto.v1.CreateAclsRequest;
 import io.lograft.proto.v1.CreateAclsResponse;
 import io.lograft.proto.v1.CredentialInfo;
@@ -88,6 +90,12 @@ public final class SecurityCalls {
                         request -> Resource.cluster(),
                         ListUsersResponse::getError,
                         read((security, request) -> users(security))),
+                new Call<>(
+                        Rpc.CHECK_PASSWORD,
+                        RequestKind.CHECK_PASSWORD,
+                        request -> Resource.cluster(),
+                        CheckPasswordResponse::getError,
+                        read(SecurityCalls::checkPassword)),
                 new Call<>(
                         Rpc.CREATE_ACLS,
                         RequestKind.CREATE_ACLS,
@@ -250,6 +258,25 @@ public final class SecurityCalls {
                             .setMechanism(verifier.getMechanism())
                             .setIterations(verifier.getIterations())));
         }
+        return response.build();
+    }
+
+    private static CheckPasswordResponse checkPassword(SecurityImage security, CheckPasswordRequest request) {
+        CheckPasswordResponse.Builder response = CheckPasswordResponse.newBuilder();
+        UserRecord user = security.users().get(request.getName());
+        if (user == null) {
+            return response.setError(Messages.error(
+                            ErrorCode.UNKNOWN_USER,
+                            "user " + Values.shown(request.getName()) + " does not exist; "
+                                    + ErrorCode.UNKNOWN_USER.remedy()))
+                    .build();
+        }
+        response.setMatches(Verifiers.haveKeys(user.getVerifiersList(), request.getStoredKeysList()));
+        user.getVerifiersList()
+                .forEach(verifier -> response.addSaltsBuilder()
+                        .setMechanism(verifier.getMechanism())
+                        .setIterations(verifier.getIterations())
+                        .setSalt(verifier.getSalt()));
         return response.build();
     }
 

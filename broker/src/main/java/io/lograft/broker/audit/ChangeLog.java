@@ -14,6 +14,9 @@ import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.proto.v1.DeleteRecordsResponse;
 import io.lograft.proto.v1.DeleteRecordsResult;
+import io.lograft.proto.v1.RegisterSchemaRequest;
+import io.lograft.proto.v1.RegisterSchemaResponse;
+import java.util.Optional;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -54,7 +57,11 @@ public final class ChangeLog implements Audit {
                     CREATE_ACLS,
                     DELETE_ACLS,
                     ALTER_QUOTA,
+                    DELETE_SCHEMA_VERSIONS,
+                    ALTER_SCHEMA_SETTINGS,
                     UNREGISTER_BROKER -> AdminLog.onAnswered(peer, message, outcome);
+            case REGISTER_SCHEMA ->
+                audited(message, response, outcome).ifPresent(shown -> AdminLog.onAnswered(peer, shown, outcome));
             case DELETE_RECORDS ->
                 ((DeleteRecordsResponse) response).getResultsList().forEach(result -> onDeleted(peer, result));
             case DELETE_GROUP, DELETE_OFFSETS, COMMIT_OFFSETS -> {
@@ -65,6 +72,19 @@ public final class ChangeLog implements Audit {
             }
             default -> {}
         }
+    }
+
+    /** A registration with its ID and version instead of its text. Empty if it changed nothing, as whenever a producer starts. */
+    public static Optional<Message> audited(Message registration, Message response, ErrorCode outcome) {
+        RegisterSchemaResponse result = (RegisterSchemaResponse) response;
+        return result.getCreated() || outcome == ErrorCode.UNKNOWN_OUTCOME
+                ? Optional.of(((RegisterSchemaRequest) registration)
+                        .toBuilder()
+                                .clearSchema()
+                                .setId(result.getVersion().getRegistered().getId())
+                                .setVersion(result.getVersion().getVersion())
+                                .build())
+                : Optional.empty();
     }
 
     private static void onDeleted(Peer peer, DeleteRecordsResult result) {

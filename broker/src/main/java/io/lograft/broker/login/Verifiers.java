@@ -123,6 +123,16 @@ public final class Verifiers {
                         hash.saltedPassword(password, verifier.getSalt().toByteArray(), verifier.getIterations())));
     }
 
+    /** Whether these are the verifiers' stored keys, in order. */
+    public static boolean haveKeys(List<ScramVerifier> verifiers, List<ByteString> storedKeys) {
+        return MessageDigest.isEqual(
+                ByteString.copyFrom(verifiers.stream()
+                                .map(ScramVerifier::getStoredKey)
+                                .toList())
+                        .toByteArray(),
+                ByteString.copyFrom(storedKeys).toByteArray());
+    }
+
     static boolean isCurrent(ClusterImage image, String user, ScramVerifier verifier) {
         return image.security()
                 .users()

@@ -13,6 +13,7 @@ import io.lograft.broker.request.Request;
 import io.lograft.broker.request.RequestChain;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
+import io.lograft.broker.schema.SchemaValidation;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.FetchSubscription;
 import io.lograft.dataplane.api.LeaderHint;
@@ -26,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Produce, fetch and offset requests for the partitions that this node leads. Thread-safe. */
+/** Produce, fetch and offset requests for the partitions that this node leads, and fetches from its rack for those that it follows. Thread-safe. */
 public final class PartitionApi {
     private final RequestChain chain;
     private final DataPlane dataPlane;
@@ -34,15 +35,28 @@ public final class PartitionApi {
     private final Barrier barrier;
     private final ImageHints hints;
     private final TransactionPeers peers;
+    private final Racks racks;
+    private final SchemaValidation schemas;
 
     public PartitionApi(
-            RequestChain chain, DataPlane dataPlane, MetadataView view, Barrier barrier, TransactionPeers peers) {
+            RequestChain chain,
+            DataPlane dataPlane,
+            MetadataView view,
+            Barrier barrier,
+            TransactionPeers peers,
+            SchemaValidation schemas) {
+        this.schemas = schemas;
         this.view = view;
         this.barrier = barrier;
         this.peers = peers;
         this.chain = chain;
         this.dataPlane = dataPlane;
         this.hints = new ImageHints(view::image);
+        this.racks = new Racks(view::image, dataPlane::brokerId);
+    }
+
+    public Racks racks() {
+        return racks;
     }
 
     /** The rows of the table of calls. Partitions are authorized, and fail, one by one. */
@@ -70,7 +84,7 @@ public final class PartitionApi {
 
     /** A queue for one stream or connection; {@code onDrained} runs on the loop when it stops waiting for memory. */
     public ProduceQueue newProduceQueue(EventLoop loop, Runnable onDrained) {
-        return new ProduceQueue(chain, dataPlane, hints, peers, loop, onDrained);
+        return new ProduceQueue(chain, dataPlane, hints, peers, schemas, loop, onDrained);
     }
 
     /** Starts a fetch. The front end reports to it the bytes that it sends, and the outcome. */
@@ -78,14 +92,22 @@ public final class PartitionApi {
         return chain.admit(caller, RequestKind.FETCH, List.of(), 0, loop);
     }
 
-    /** As {@link DataPlane#subscribe}. A refusal is reported to the first read. */
+    /** As {@link DataPlane#subscribe}, or {@link DataPlane#subscribeInSync} for a consumer in this node's rack. A refusal is reported to the first read. */
     public FetchSubscription subscribe(
-            Request fetch, TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch, boolean readCommitted) {
+            Request fetch,
+            TopicIdPartition id,
+            int leaderEpoch,
+            long offset,
+            int lastEpoch,
+            boolean readCommitted,
+            String rack) {
         Refusal refusal = fetch.refusal(id);
         if (refusal != null) {
             return new Refused(refusal, fetch.loop());
         }
-        FetchSubscription source = dataPlane.subscribe(id, leaderEpoch, offset, lastEpoch, readCommitted);
+        FetchSubscription source = racks.isOwn(rack)
+                ? dataPlane.subscribeInSync(id, leaderEpoch, offset, lastEpoch, readCommitted)
+                : dataPlane.subscribe(id, leaderEpoch, offset, lastEpoch, readCommitted);
         // With the epoch of the last record, the data plane itself recognizes an offset from a later leader.
         return lastEpoch >= 0
                 ? source

@@ -2,6 +2,7 @@ package io.lograft.broker.partition;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
+import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.metadata.ImageHints;
@@ -11,6 +12,8 @@ import io.lograft.broker.request.Request;
 import io.lograft.broker.request.RequestChain;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
+import io.lograft.broker.schema.SchemaValidation;
+import io.lograft.broker.schema.SchemaValidation.Verdict;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.Acks;
 import io.lograft.dataplane.api.InvalidRecords;
@@ -26,6 +29,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -79,20 +83,40 @@ public final class ProduceQueue {
     private final DataPlane dataPlane;
     private final ImageHints hints;
     private final TransactionPeers peers;
+    private final SchemaValidation schemas;
     private final EventLoop loop;
     private final Runnable onDrained;
 
     /** The first one waits for memory. The front end stops reading meanwhile, so there is rarely more than one. */
     private final ArrayDeque<Pending> waiting = new ArrayDeque<>(2);
 
+    /** Batches that wait for their own or an earlier one's schema validation. They hold their memory already. */
+    private final ArrayDeque<Validating> validating = new ArrayDeque<>(2);
+
+    private static final class Validating {
+        final Pending pending;
+        final Charged charged;
+
+        @Nullable
+        Verdict verdict;
+
+        Validating(Pending pending, Charged charged, @Nullable Verdict verdict) {
+            this.pending = pending;
+            this.charged = charged;
+            this.verdict = verdict;
+        }
+    }
+
     ProduceQueue(
             RequestChain chain,
             DataPlane dataPlane,
             ImageHints hints,
             TransactionPeers peers,
+            SchemaValidation schemas,
             EventLoop loop,
             Runnable onDrained) {
         this.peers = peers;
+        this.schemas = schemas;
         this.chain = chain;
         this.dataPlane = dataPlane;
         this.hints = hints;
@@ -182,17 +206,47 @@ public final class ProduceQueue {
 
     private void append(Pending pending) {
         for (Charged charged : pending.batches()) {
-            Batch batch = charged.batch();
-            TopicIdPartition id = Objects.requireNonNull(batch.id());
-            dataPlane.produce(
-                    id,
-                    batch.leaderEpoch(),
-                    pending.acks(),
-                    pending.timeoutMs(),
-                    batch.bytes(),
-                    new Outcome(
-                            pending.request(), pending.verifications(), id, hints, charged.charge(), batch.reply()));
+            TopicId topic = Objects.requireNonNull(charged.batch().id()).topicId();
+            Verdict known = schemas.withoutCheck(topic);
+            if (known != null && validating.isEmpty()) {
+                produce(pending, charged, known);
+                continue;
+            }
+            Validating next = new Validating(pending, charged, known);
+            validating.add(next);
+            if (known == null) {
+                schemas.check(topic, charged.batch().bytes(), loop, verdict -> {
+                    next.verdict = verdict;
+                    produceValidated();
+                });
+            }
         }
+    }
+
+    private void produceValidated() {
+        while (!validating.isEmpty() && validating.element().verdict != null) {
+            Validating first = validating.remove();
+            produce(first.pending, first.charged, Objects.requireNonNull(first.verdict));
+        }
+    }
+
+    private void produce(Pending pending, Charged charged, Verdict verdict) {
+        Batch batch = charged.batch();
+        TopicIdPartition id = Objects.requireNonNull(batch.id());
+        dataPlane.produce(
+                id,
+                batch.leaderEpoch(),
+                pending.acks(),
+                pending.timeoutMs(),
+                batch.bytes(),
+                new Outcome(
+                        pending.request(),
+                        pending.verifications(),
+                        id,
+                        hints,
+                        charged.charge(),
+                        verdict,
+                        batch.reply()));
     }
 
     /** Called on the partition's loop. Does not hold the batch. */
@@ -202,6 +256,7 @@ public final class ProduceQueue {
             TopicIdPartition id,
             ImageHints hints,
             BatchCharge charge,
+            Verdict verdict,
             ProduceReply reply)
             implements TransactionalProduce {
         @Override
@@ -214,6 +269,11 @@ public final class ProduceQueue {
             } else {
                 verifications.verify(start, producerId, producerEpoch, result);
             }
+        }
+
+        @Override
+        public Optional<InvalidRecords> refusedRecords() {
+            return verdict.refusedRecords();
         }
 
         @Override

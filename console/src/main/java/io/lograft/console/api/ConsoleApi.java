@@ -17,11 +17,16 @@ import io.lograft.client.core.WaitListener;
 import io.lograft.diagnostics.lag.Diagnosis;
 import io.lograft.diagnostics.lag.LagCheck;
 import io.lograft.proto.v1.Error;
+import io.lograft.schema.SchemaSource;
+import io.lograft.serde.SchemaRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The table of routes. The caller bounds the number of requests. Futures complete on the loop. Methods throw, or fail with, a {@link LograftException} if the request was at fault. */
 public final class ConsoleApi {
@@ -35,11 +40,24 @@ public final class ConsoleApi {
     private final Map<String, Message> requests;
     private final EventLoop loop;
     private final Rng rng;
+    private final Executor worker;
+    private final Supplier<Optional<SchemaSource>> otherRegistry;
     private int diagnoses;
     private int searches;
 
-    /** @param requests an empty request of each unary gRPC method, by its full name */
-    public ConsoleApi(Map<String, Message> requests, EventLoop loop, Rng rng) {
+    /**
+     * @param requests an empty request of each unary gRPC method, by its full name
+     * @param worker runs work that blocks
+     * @param otherRegistry empty for the cluster's own
+     */
+    public ConsoleApi(
+            Map<String, Message> requests,
+            EventLoop loop,
+            Rng rng,
+            Executor worker,
+            Supplier<Optional<SchemaSource>> otherRegistry) {
+        this.worker = worker;
+        this.otherRegistry = otherRegistry;
         this.requests = requests;
         this.loop = loop;
         this.rng = rng;
@@ -66,6 +84,12 @@ public final class ConsoleApi {
             case "GET group/diagnosis" -> with(access, admin -> diagnose(admin, query));
             case "GET group/reset" -> with(access, admin -> GroupViews.previewReset(admin, query));
             case "POST group/offsets" -> with(access, admin -> GroupViews.setOffsets(admin, body));
+            case "POST records/decode" ->
+                with(
+                        access,
+                        admin -> CompletableFuture.completedFuture(
+                                        otherRegistry.get().orElseGet(() -> SchemaRegistry.of(admin)))
+                                .thenApplyAsync(registry -> Decoding.of(registry, loop.clock(), body), worker));
             default -> call(access, route, body);
         };
         return result.thenApply(ApiJson::of);

@@ -3,6 +3,7 @@ package io.lograft.diagnostics.health;
 import io.lograft.client.BrokerDescription;
 import io.lograft.client.ClusterDescription;
 import io.lograft.client.Maintenance;
+import io.lograft.client.QuorumDescription.VoterDescription;
 import io.lograft.client.TopicDescription;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,6 +34,11 @@ public record Health(List<Finding> findings) {
                 .collect(Collectors.toSet());
         new PartitionCheck(topics, resting, findings).run();
         return new Health(findings);
+    }
+
+    /** Whether the quorum's leader has stopped hearing from this voter. */
+    public static boolean isSilent(VoterDescription voter) {
+        return voter.silentMs() > NodeCheck.SILENT_MS;
     }
 
     /** This result with further findings. */

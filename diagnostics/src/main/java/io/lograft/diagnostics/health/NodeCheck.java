@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /** Looks at the controller, its quorum and the brokers. */
 final class NodeCheck {
     /** Voters hear from their leader several times a second. */
-    private static final long SILENT_MS = 2_000;
+    static final long SILENT_MS = 2_000;
 
     private final ClusterDescription cluster;
     private final List<Finding> findings;
@@ -37,9 +37,8 @@ final class NodeCheck {
     }
 
     private void voters(QuorumDescription quorum) {
-        List<VoterDescription> missing = quorum.voters().stream()
-                .filter(voter -> voter.silentMs() > SILENT_MS)
-                .toList();
+        List<VoterDescription> missing =
+                quorum.voters().stream().filter(Health::isSilent).toList();
         int spare = (quorum.voters().size() - 1) / 2 - missing.size();
         for (VoterDescription voter : missing) {
             findings.add(new Finding(

@@ -10,11 +10,14 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Keeps other web sites from using the console through a visitor's browser. Each check throws if it fails. */
+/** Keeps other web sites from using the console or the schema registry through a visitor's browser. Each check throws if it fails. */
 final class BrowserRules {
     private final Set<String> hosts;
 
-    BrowserRules(Collection<String> hosts) {
+    private final String name;
+
+    BrowserRules(String name, Collection<String> hosts) {
+        this.name = name;
         this.hosts = hosts.stream().map(host -> host.toLowerCase(Locale.ROOT)).collect(Collectors.toUnmodifiableSet());
     }
 
@@ -29,12 +32,12 @@ final class BrowserRules {
                 && !NetUtil.isValidIpV6Address(host)) {
             throw new LograftException(
                     ErrorCode.NOT_ALLOWED,
-                    "the console does not accept the host name " + Values.shown(host)
+                    "the " + name + " does not accept the host name " + Values.shown(host)
                             + "; use the node's address, or add the name to console.hosts");
         }
     }
 
-    /** Against cross-site request forgery. A form cannot send JSON, and a script of another site needs a preflight, which fails. */
+    /** Against cross-site request forgery. */
     void checkSameOrigin(ConsoleRequest request) {
         String site = request.header("sec-fetch-site");
         String origin = request.header(HttpHeaderNames.ORIGIN);
@@ -46,8 +49,12 @@ final class BrowserRules {
             throw new LograftException(
                     ErrorCode.NOT_ALLOWED,
                     "the request comes from another web site (" + Values.shown(origin.isEmpty() ? site : origin)
-                            + "); open the console itself");
+                            + "); use the " + name + " directly");
         }
+    }
+
+    /** A form cannot send JSON, and a script of another site needs a preflight, which fails. */
+    static void checkJson(ConsoleRequest request) {
         String type = request.header(HttpHeaderNames.CONTENT_TYPE);
         if (!request.method().equals("GET") && !type.matches("(?i)application/json *(;.*)?")) {
             throw new LograftException(

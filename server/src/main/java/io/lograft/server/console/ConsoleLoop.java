@@ -8,13 +8,19 @@ import io.lograft.base.real.SystemClock;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
-/** The console's thread. Unlike on the node's other loops, a task that fails is only logged: a page must not stop a broker. */
+/** The thread of the console, or of the registry's REST API. Unlike on the node's other loops, a task that fails is only logged: a page must not stop a broker. */
 final class ConsoleLoop implements EventLoop {
     private static final Logger LOG = LogManager.getLogger(ConsoleLoop.class);
     private static final long CLOSE_MS = 500;
 
-    private final LoopThread thread = new LoopThread(
-            "console", new SystemClock(), (what, why) -> LOG.error("The console has stopped: {}.", what, why));
+    private final String name;
+    private final LoopThread thread;
+
+    ConsoleLoop(String name) {
+        this.name = name;
+        this.thread = new LoopThread(
+                name, new SystemClock(), (what, why) -> LOG.error("The {} has stopped: {}.", name, what, why));
+    }
 
     @Override
     public void execute(Runnable task) {
@@ -40,12 +46,12 @@ final class ConsoleLoop implements EventLoop {
         thread.closeWithin(CLOSE_MS);
     }
 
-    private static Runnable guarded(Runnable task) {
+    private Runnable guarded(Runnable task) {
         return () -> {
             try {
                 task.run();
             } catch (RuntimeException defect) {
-                LOG.error("A task of the console failed.", defect);
+                LOG.error("A task of the {} failed.", name, defect);
             }
         };
     }

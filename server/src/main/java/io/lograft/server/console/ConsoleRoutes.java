@@ -7,6 +7,7 @@ import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
 import io.lograft.base.Version;
 import io.lograft.base.real.SystemRng;
+import io.lograft.base.real.TextFiles;
 import io.lograft.base.text.Values;
 import io.lograft.broker.login.Login;
 import io.lograft.broker.login.LoginWatch;
@@ -15,28 +16,32 @@ import io.lograft.console.api.ApiJson;
 import io.lograft.console.api.ConsoleApi;
 import io.lograft.console.api.Query;
 import io.lograft.console.web.Assets;
+import io.lograft.schema.SchemaSource;
+import io.lograft.security.Credentials;
 import io.lograft.security.tls.Certificates;
 import io.lograft.security.tls.ForwardedCertificate;
+import io.lograft.serde.RestRegistry;
 import io.lograft.server.console.ServiceProxy.Service;
 import io.lograft.server.console.Sessions.User;
 import io.lograft.server.options.ConsoleOptions;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.security.NodeSecurity;
-import io.lograft.server.security.PortTls;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.QueryStringDecoder;
-import java.util.ArrayList;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Checks a request, finds its user, and passes it to the static files, the API or a service. Owned by the console's loop. */
-final class ConsoleRoutes {
+final class ConsoleRoutes implements WebApplication.Routes {
     static final String API = "/api/v1/";
     static final String FILES = "/console/";
 
@@ -46,30 +51,49 @@ final class ConsoleRoutes {
 
     private final NodeOptions options;
     private final Optional<NodeSecurity> security;
-    private final Optional<PortTls> portTls;
-    private final Supplier<Optional<Backend>> backend;
     private final EventLoop loop;
-    private final BrowserRules rules;
-    private final Optional<Sessions> sessions;
+    private final Gate gate;
     private final ConsoleApi api;
     private final ServiceProxy services;
     private final Assets assets = new Assets();
-    private @Nullable LocalPort local;
 
-    ConsoleRoutes(
-            NodeOptions options, Optional<NodeSecurity> security, Supplier<Optional<Backend>> backend, EventLoop loop) {
-        this.options = options;
-        this.security = security;
-        this.portTls = security.map(NodeSecurity::httpPort);
-        this.backend = backend;
-        this.loop = loop;
-        List<String> hosts = new ArrayList<>(List.of(
-                "localhost", options.bindAddress(), options.clientAddress().host()));
-        options.find(ConsoleOptions.HOSTS).ifPresent(hosts::addAll);
-        this.rules = new BrowserRules(hosts);
-        this.sessions = security.map(parts -> new Sessions(parts.logins(), loop));
-        this.api = new ConsoleApi(emptyRequests(), loop, new SystemRng());
+    ConsoleRoutes(WebApplication.Parts parts) {
+        this.options = parts.options();
+        this.security = parts.security();
+        this.loop = parts.loop();
+        this.gate = new Gate("console", ConsoleOptions.ENABLED, options.find(ConsoleOptions.ENABLED), parts);
+        this.api = new ConsoleApi(emptyRequests(), loop, new SystemRng(), worker(), this::otherRegistry);
         this.services = new ServiceProxy(security.map(NodeSecurity::serviceTls), loop);
+    }
+
+    /** Its thread ends when it is idle. The limit on connections bounds its queue. */
+    private static Executor worker() {
+        return new ThreadPoolExecutor(0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), task -> {
+            Thread thread = new Thread(task, "console-decode");
+            thread.setDaemon(true);
+            return thread;
+        });
+    }
+
+    private Optional<SchemaSource> otherRegistry() {
+        return options.find(ConsoleOptions.REGISTRY_URL)
+                .<SchemaSource>map(url -> new RestRegistry(
+                        url.toString(),
+                        null,
+                        options.find(ConsoleOptions.REGISTRY_LOGIN_FILE)
+                                .map(ConsoleRoutes::login)
+                                .orElse(null)));
+    }
+
+    private static Credentials login(Path file) {
+        try {
+            String[] login = Values.strip(TextFiles.readConfig(file).text()).split(":", 2);
+            return Credentials.password(login[0], login.length > 1 ? login[1] : "");
+        } catch (IOException unreadable) {
+            throw new LograftException(
+                    ErrorCode.INVALID_CONFIG,
+                    "the node cannot read its " + ConsoleOptions.REGISTRY_LOGIN_FILE.name() + "; correct that option");
+        }
     }
 
     private static Map<String, Message> emptyRequests() {
@@ -86,8 +110,8 @@ final class ConsoleRoutes {
         return requests;
     }
 
-    /** Completes when the request has been answered, or its stream has started. */
-    CompletableFuture<Void> serve(ConsoleRequest request, Reply reply) {
+    @Override
+    public CompletableFuture<Void> serve(ConsoleRequest request, Reply reply) {
         return CompletableFuture.completedFuture(request)
                 .thenCompose(now -> route(request, reply))
                 .whenComplete((done, failure) -> {
@@ -98,30 +122,15 @@ final class ConsoleRoutes {
     }
 
     private CompletableFuture<Void> route(ConsoleRequest request, Reply reply) {
-        String plaintext = portTls.map(tls -> tls.refusal(request.transport())).orElse(null);
-        if (plaintext != null) {
-            throw new LograftException(ErrorCode.INVALID_REQUEST, plaintext);
-        }
-        if (!options.find(ConsoleOptions.ENABLED)
-                .orElse(options.isLoopback() || request.transport().encrypted())) {
-            throw new LograftException(
-                    ErrorCode.NOT_ALLOWED,
-                    options.find(ConsoleOptions.ENABLED).isPresent()
-                            ? "the console is off, because console.enabled=false; /metrics and /health/ready are still served"
-                            : "the console is off, because it would show records to anyone who reaches "
-                                    + options.bindAddress()
-                                    + " without a login; set up TLS, or set console.enabled=true if the network is trusted");
-        }
-        rules.checkHost(request);
+        gate.checkConnection(request);
         String path = ConsoleRequest.path(request.uri());
         if (!path.startsWith(API)) {
             serveFile(path.startsWith(FILES) ? path.substring(FILES.length()) : "index.html", request, reply);
             return CompletableFuture.allOf();
         }
-        rules.checkSameOrigin(request);
-        return sessions.map(open -> open.identify(request.transport(), request.header(HttpHeaderNames.AUTHORIZATION)))
-                .orElseGet(() -> CompletableFuture.completedFuture(new User(Login.ANONYMOUS, "")))
-                .thenCompose(user -> serveApi(path.substring(API.length()), request, user, reply));
+        gate.rules().checkSameOrigin(request);
+        BrowserRules.checkJson(request);
+        return gate.identify(request).thenCompose(user -> serveApi(path.substring(API.length()), request, user, reply));
     }
 
     private void serveFile(String name, ConsoleRequest request, Reply reply) {
@@ -133,18 +142,7 @@ final class ConsoleRoutes {
     }
 
     private CompletableFuture<Void> serveApi(String path, ConsoleRequest request, User user, Reply reply) {
-        boolean anonymous = user.login().equals(Login.ANONYMOUS);
-        if (anonymous && !options.find(ConsoleOptions.ENABLED).orElse(options.isLoopback())) {
-            throw new LograftException(
-                    ErrorCode.UNAUTHENTICATED,
-                    "the console requires a login; send a password or a token, or set console.enabled=true");
-        }
-        Backend broker = backend.get()
-                .orElseThrow(() -> new LograftException(
-                        ErrorCode.NOT_READY,
-                        options.isBroker()
-                                ? "the node is still starting; retry"
-                                : "this node is not a broker; open the console of one that is"));
+        Backend broker = gate.admit(user);
         security.ifPresent(parts -> {
             LoginWatch watch = new LoginWatch(
                     parts.logins(),
@@ -167,11 +165,12 @@ final class ConsoleRoutes {
                     "version",
                     Version.current())));
         } else if (route.equals("POST session")) {
-            Sessions open = sessions.orElseThrow(() -> new LograftException(
-                    ErrorCode.INVALID_REQUEST, "this node has no TLS, and so no logins; omit this request"));
+            Sessions open = gate.sessions()
+                    .orElseThrow(() -> new LograftException(
+                            ErrorCode.INVALID_REQUEST, "this node has no TLS, and so no logins; omit this request"));
             reply.json(ApiJson.of(Map.of("authorization", open.open(user, header))));
         } else if (route.equals("DELETE session")) {
-            sessions.ifPresent(open -> open.close(header));
+            gate.sessions().ifPresent(open -> open.close(header));
             reply.json("{}");
         } else if (route.equals("POST sql")) {
             services.forward(
@@ -195,7 +194,10 @@ final class ConsoleRoutes {
                             loop);
         } else {
             UserAccess access = new UserAccess(
-                    broker, local(broker), user.login().at(request.transport().address(), CLIENT_ID), loop);
+                    broker,
+                    gate.local(broker),
+                    user.login().at(request.transport().address(), CLIENT_ID),
+                    loop);
             Query query = new Query(new QueryStringDecoder(request.uri()).parameters());
             return route.equals("GET records")
                     ? api.search(access, query, reply)
@@ -208,13 +210,5 @@ final class ConsoleRoutes {
         return user.authorization().isEmpty() && !user.login().equals(Login.ANONYMOUS)
                 ? ForwardedCertificate.header(Certificates.encodeChain(request.certificates()))
                 : user.authorization();
-    }
-
-    private LocalPort local(Backend broker) {
-        if (local == null) {
-            local = new LocalPort();
-            broker.services().accept(local);
-        }
-        return local;
     }
 }

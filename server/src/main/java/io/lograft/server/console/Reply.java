@@ -54,6 +54,15 @@ final class Reply implements Lines {
         whole(head(status, JSON), body);
     }
 
+    /** For programs rather than pages. */
+    void text(int status, String contentType, String body) {
+        HttpResponse head = head(status, contentType);
+        if (status == HttpResponseStatus.UNAUTHORIZED.code()) {
+            head.headers().set(HttpHeaderNames.WWW_AUTHENTICATE, "Basic realm=\"Lograft\", charset=\"UTF-8\"");
+        }
+        whole(head, body);
+    }
+
     void asset(Asset asset, boolean cached) {
         HttpResponse head = head(cached ? 304 : 200, asset.contentType());
         head.headers()

@@ -10,7 +10,10 @@ import org.jspecify.annotations.NullMarked;
 final class ApplicationSwitch extends ChannelInboundHandlerAdapter {
     private final HttpApplication application;
 
-    ApplicationSwitch(HttpApplication application) {
+    private final Runnable onTaken;
+
+    ApplicationSwitch(HttpApplication application, Runnable onTaken) {
+        this.onTaken = onTaken;
         this.application = application;
     }
 
@@ -21,6 +24,7 @@ final class ApplicationSwitch extends ChannelInboundHandlerAdapter {
                 && application.takes(request)) {
             context.pipeline().remove(HttpExchange.class);
             application.serve(request, context.pipeline());
+            onTaken.run();
         }
         context.fireChannelRead(message);
         if (!context.isRemoved()) {

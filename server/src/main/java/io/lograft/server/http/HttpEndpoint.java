@@ -14,6 +14,8 @@ import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.netty.handler.timeout.WriteTimeoutHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -34,7 +36,7 @@ public final class HttpEndpoint {
     private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
     private HttpGuard guard;
-    private HttpApplication application;
+    private final List<HttpApplication> applications = new ArrayList<>();
 
     /** @param thread one loop, for this port alone */
     public HttpEndpoint(InetSocketAddress address, NettyLoops thread, String title) {
@@ -50,7 +52,7 @@ public final class HttpEndpoint {
 
     /** Lets an application serve its requests, before the start. */
     public void mount(HttpApplication mounted) {
-        application = mounted;
+        applications.add(mounted);
     }
 
     /** Adds a page, before the start. */
@@ -83,11 +85,10 @@ public final class HttpEndpoint {
     }
 
     private void accept(Channel channel) {
-        if (open.size() - (application == null ? 0 : application.connections()) > CONNECTIONS_MAX) {
-            channel.close();
-            return;
-        }
         open.add(channel);
+        Runnable pace = () -> pace(channel.parent());
+        var unused = channel.closeFuture().addListener(closed -> pace.run());
+        pace.run();
         ChannelPipeline pipeline = channel.pipeline();
         pipeline.addLast(new ReadTimeoutHandler(TIMEOUT_S));
         pipeline.addLast(new WriteTimeoutHandler(TIMEOUT_S));
@@ -95,10 +96,15 @@ public final class HttpEndpoint {
             pipeline.addLast(guard.tls().newHandler());
         }
         pipeline.addLast(new HttpServerCodec(LINE_BYTES_MAX, HEADER_BYTES_MAX, CHUNK_BYTES_MAX));
-        if (application != null) {
-            pipeline.addLast(new ApplicationSwitch(application));
-        }
+        applications.forEach(application -> pipeline.addLast(new ApplicationSwitch(application, pace)));
         pipeline.addLast(new HttpExchange(pages, guard, thread.current()));
+    }
+
+    /** Further connections wait in the kernel's backlog, so a burst of clients is served rather than cut off. */
+    private void pace(Channel listener) {
+        int ofPages = open.size()
+                - applications.stream().mapToInt(HttpApplication::connections).sum();
+        listener.config().setAutoRead(ofPages <= CONNECTIONS_MAX);
     }
 
     /** Ends all connections and gives the port back. */

@@ -85,6 +85,13 @@ public enum Metric {
             "lograft_received_bytes_total",
             "Bytes of record batches received from clients, including rejected batches."),
     SENT_BYTES(MetricSection.TRAFFIC, COUNTER, "lograft_sent_bytes_total", "Bytes of record batches sent to clients."),
+    RACK_SENT_BYTES(
+            MetricSection.TRAFFIC,
+            COUNTER,
+            "lograft_rack_sent_bytes_total",
+            "The same by this node's rack and the consumer's, which is (none) if unset and (other) if no broker is in it.",
+            "rack",
+            "client_rack"),
 
     TOPIC_PRODUCED_BYTES(
             MetricSection.TOPICS,

@@ -1,11 +1,12 @@
 package io.lograft.server.options;
 
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** The web console and its JSON API on the HTTP port. */
+/** The web console, its JSON API and the schema registry on the HTTP port. */
 @NullMarked
 public final class ConsoleOptions {
     public static final Option<Boolean> ENABLED = Option.derived(
@@ -13,6 +14,12 @@ public final class ConsoleOptions {
             OptionTypes.bool(),
             "on for users who log in, and for everyone if bind.address is loopback",
             "Serve the web console and its API on http.port. With true, anyone who reaches the port acts as the anonymous user, unless the node requires a login.");
+    public static final Option<Boolean> REGISTRY_ENABLED = Option.derived(
+            "schema.registry.enabled",
+            OptionTypes.bool(),
+            "on for users who log in, and for everyone if bind.address is loopback or console.enabled is true",
+            "Serve the schema registry's REST API on http.port. With true, anyone who reaches the port acts as the anonymous user, unless the node requires a login.");
+
     public static final Option<List<String>> HOSTS = Option.derived(
             "console.hosts",
             OptionTypes.of(
@@ -23,7 +30,7 @@ public final class ConsoleOptions {
                             .map(host -> OptionTypes.host().parse(host.strip()))
                             .toList()),
             "none",
-            "Further host names by which the console may be reached without TLS. IP addresses, localhost and advertised.host always are.");
+            "Further host names by which the console and the schema registry may be reached without TLS. IP addresses, localhost and advertised.host always are.");
     public static final Option<URI> SQL_URL = Option.derived(
             "console.sql.url",
             url(),
@@ -35,8 +42,21 @@ public final class ConsoleOptions {
             "none",
             "The Connect worker to which the console passes its users' requests and logins.");
 
-    static final OptionSection SECTION =
-            new OptionSection("Web console", List.of(ENABLED, HOSTS, SQL_URL, CONNECT_URL));
+    public static final Option<URI> REGISTRY_URL = Option.derived(
+            "console.schema.registry.url",
+            url(),
+            "the cluster's own registry",
+            "Another schema registry, with which the console decodes records. Every user of the console can then learn the field names of its schemas.");
+
+    public static final Option<Path> REGISTRY_LOGIN_FILE = Option.derived(
+            "console.schema.registry.login.file",
+            OptionTypes.file(),
+            "no login",
+            "A file with USER:PASSWORD for that registry.");
+
+    static final OptionSection SECTION = new OptionSection(
+            "Web console and schema registry",
+            List.of(ENABLED, REGISTRY_ENABLED, HOSTS, SQL_URL, CONNECT_URL, REGISTRY_URL, REGISTRY_LOGIN_FILE));
 
     private ConsoleOptions() {}
 

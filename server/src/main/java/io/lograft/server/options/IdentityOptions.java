@@ -32,7 +32,7 @@ public final class IdentityOptions {
             "rack",
             OptionTypes.text(128),
             "",
-            "The node's failure domain. A partition's replicas are spread across racks.");
+            "The node's failure domain. A partition's replicas are spread across racks, and consumers with the same client.rack read from this node.");
     public static final Option<Path> DATA_DIR = fixed(
             "data.dir",
             OptionTypes.directory(),

@@ -307,6 +307,10 @@ final class KafkaNames {
                 "Kafka's security setting is not supported, or the node has no certificate; use tls.certificate, tls.ca, acl.enable and the oauth options, or those of Kafka's settings that docs/operations/security.md lists");
     }
 
+    boolean ignoresKeys() {
+        return !withoutEffect.isEmpty();
+    }
+
     /** Lists the keys without effect. */
     Optional<String> notice() {
         List<String> sentences = new ArrayList<>(remarks);

@@ -191,6 +191,11 @@ public final class NodeOptions {
         return values.find(option).map(this::inHome);
     }
 
+    /** Whether the {@link #notice} names an option that a node would ignore. */
+    public boolean ignoresOptions() {
+        return values.ignoresKeys() || !ClusterOptions.problems(this).isEmpty();
+    }
+
     /** Names the keys of a Kafka configuration that have no effect, if there are any. */
     public Optional<String> notice() {
         return Stream.concat(

@@ -58,6 +58,10 @@ public final class OptionValues {
         return values;
     }
 
+    boolean ignoresKeys() {
+        return kafkaNames.ignoresKeys();
+    }
+
     private static void fromEnvironment(
             OptionTable table,
             Map<String, String> environment,

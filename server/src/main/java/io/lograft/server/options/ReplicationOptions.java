@@ -12,7 +12,7 @@ public final class ReplicationOptions {
             "session.timeout.ms",
             OptionTypes.millis(200, 60_000),
             "1000",
-            "The controller fences a broker that sends no heartbeat for this long. Use the same value on all nodes.");
+            "The controller fences a broker that sends no heartbeat for this long; after a false alarm, for up to 4 times as long. Use the same value on all nodes.");
     public static final Option<Long> HEARTBEAT_INTERVAL = fixed(
             "heartbeat.interval.ms",
             OptionTypes.millis(10, 10_000),
@@ -22,7 +22,7 @@ public final class ReplicationOptions {
             "election.timeout.ms",
             OptionTypes.millis(50, 60_000),
             "250",
-            "A voter starts an election after about this long without contact from the quorum leader.");
+            "A voter starts an election after about this long without contact from the quorum leader; after a false alarm, after up to 8 times as long.");
     public static final Option<Long> REPLICA_LAG_TIME_MAX = fixed(
             "replica.lag.time.max.ms",
             OptionTypes.millis(500, 600_000),

@@ -12,6 +12,7 @@ import io.lograft.base.Peer;
 import io.lograft.broker.access.NamedResource;
 import io.lograft.broker.access.RateBuckets;
 import io.lograft.broker.access.Rights;
+import io.lograft.broker.audit.ChangeLog;
 import io.lograft.broker.login.LoginAudit;
 import io.lograft.broker.request.Audit;
 import io.lograft.broker.request.Caller;
@@ -57,7 +58,10 @@ public final class AuditLog implements Audit, LoginAudit {
             RequestKind.ALTER_USER,
             RequestKind.CREATE_ACLS,
             RequestKind.DELETE_ACLS,
-            RequestKind.ALTER_QUOTA);
+            RequestKind.ALTER_QUOTA,
+            RequestKind.REGISTER_SCHEMA,
+            RequestKind.DELETE_SCHEMA_VERSIONS,
+            RequestKind.ALTER_SCHEMA_SETTINGS);
 
     private final AuditWriter writer;
     private final Supplier<ClusterImage> images;
@@ -144,7 +148,12 @@ public final class AuditLog implements Audit, LoginAudit {
         Message result = kind == RequestKind.DELETE_ACLS || kind == RequestKind.DELETE_RECORDS ? response : null;
         Message shown = message instanceof AlterUserRequest user
                 ? user.toBuilder().clearPassword().clearSaltedPasswords().build()
-                : message;
+                : kind == RequestKind.REGISTER_SCHEMA
+                        ? ChangeLog.audited(message, response, outcome).orElse(null)
+                        : message;
+        if (shown == null) {
+            return;
+        }
         writer.writeChange(
                 peer, shown.getSerializedSize() + (result == null ? 0 : result.getSerializedSize()), line -> {
                     line.addProperty("request", kind.name());

@@ -50,6 +50,10 @@ final class FetchPosition {
         return request.getSubscriptionId();
     }
 
+    String rack() {
+        return request.getClientRack();
+    }
+
     Request fetch() {
         return fetch;
     }
@@ -66,7 +70,7 @@ final class FetchPosition {
             // Nothing was consumed under another epoch since the client asked: only its own word can have diverged.
             int lastEpoch = nextOffset == request.getOffset() ? request.getLastEpoch() : -1;
             source = partitions.subscribe(
-                    fetch, id, request.getLeaderEpoch(), nextOffset, lastEpoch, request.getReadCommitted());
+                    fetch, id, request.getLeaderEpoch(), nextOffset, lastEpoch, request.getReadCommitted(), rack());
         }
         // A read that waited must not ask for more than it waited for.
         int bytes = neededBytes == 0 ? bytesMax : Math.min(bytesMax, neededBytes);

@@ -33,6 +33,7 @@ import java.util.Map;
  */
 final class FetchStream implements LinkHandler<FetchRequest> {
     private static final int SUBSCRIPTIONS_MAX = 10_000;
+    private static final int RACK_CHARS_MAX = 249;
     private static final long CREDIT_MAX = 1L << 30;
     private static final int RESPONSE_BYTES_MAX = 1 << 20;
     private static final int READ_BYTES_MAX = 512 << 10;
@@ -151,6 +152,13 @@ final class FetchStream implements LinkHandler<FetchRequest> {
             end(ErrorCode.INVALID_REQUEST, "a subscription needs a topic_id of 16 bytes and an offset of 0 or more");
             return;
         }
+        if (subscribe.getClientRack().length() > RACK_CHARS_MAX) {
+            end(
+                    ErrorCode.INVALID_REQUEST,
+                    "client_rack has " + subscribe.getClientRack().length() + " characters; allowed: "
+                            + RACK_CHARS_MAX);
+            return;
+        }
         if (positions.size() == SUBSCRIPTIONS_MAX) {
             end(
                     ErrorCode.INVALID_REQUEST,
@@ -199,6 +207,7 @@ final class FetchStream implements LinkHandler<FetchRequest> {
         credit -= bytes;
         resizeWindow();
         position.fetch().transferred(bytes);
+        partitions.racks().onSent(position.rack(), bytes);
         if (data.hasError()) {
             unsubscribe(position.subscriptionId());
             position.fetch().answered(Messages.code(data.getError()));

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,13 +102,22 @@ class HttpEndpointTest {
     }
 
     @Test
-    void connectionsAreBounded() throws IOException {
+    void connectionsBeyondTheBoundWaitTheirTurn() throws IOException {
         List<Socket> idle = new ArrayList<>();
         try {
             for (int i = 0; i < 100; i++) {
                 idle.add(connect());
             }
-            await().until(() -> idle.stream().anyMatch(HttpEndpointTest::isCut));
+            Socket last = idle.get(99);
+            last.getOutputStream().write("GET /hello HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            last.setSoTimeout(200);
+            assertThrows(SocketTimeoutException.class, last.getInputStream()::read);
+            for (Socket socket : idle.subList(0, 50)) {
+                socket.close();
+            }
+            last.setSoTimeout(0);
+            assertTrue(
+                    new String(last.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).contains("good day"));
         } finally {
             for (Socket socket : idle) {
                 socket.close();
@@ -124,17 +134,6 @@ class HttpEndpointTest {
         assertTrue(message.contains("127.0.0.1:" + port) || message.contains("localhost:" + port), message);
         assertTrue(message.contains("set http.port (now " + port + ") to a free one"), message);
         assertEquals(-1, message.indexOf('\n'));
-    }
-
-    private static boolean isCut(Socket socket) {
-        try {
-            socket.setSoTimeout(1);
-            return socket.getInputStream().read() < 0;
-        } catch (java.net.SocketTimeoutException open) {
-            return false;
-        } catch (IOException reset) {
-            return true;
-        }
     }
 
     private String get(String path) throws IOException {

@@ -92,6 +92,17 @@ public final class FakeDataPlane implements DataPlane {
     }
 
     @Override
+    public FetchSubscription subscribeInSync(
+            TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch, boolean readCommitted) {
+        return subscribe(id, leaderEpoch, offset, lastEpoch, readCommitted);
+    }
+
+    @Override
+    public int brokerId() {
+        return 1;
+    }
+
+    @Override
     public void listOffset(TopicIdPartition id, int leaderEpoch, OffsetQuery query, OffsetReply reply) {
         asked.add(new Asked(id, query, reply));
     }

@@ -1,0 +1,71 @@
+package io.lograft.broker.schema;
+
+import io.lograft.dataplane.api.InvalidRecords;
+import io.lograft.metadata.op.SchemaConfigs;
+import io.lograft.proto.batch.RecordBatch;
+import io.lograft.proto.batch.RecordDecompressor;
+import io.lograft.proto.batch.RecordPart;
+import io.lograft.proto.batch.RecordScanner;
+import io.lograft.schema.model.RecordMismatch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the checks of keys and values over one batch. Used by one thread at a time. */
+final class BatchSchemas {
+    private final List<PartCheck> checks;
+    private final Runnable deadline;
+    private final List<Integer> invalid = new ArrayList<>();
+    private String firstProblem = "";
+
+    /** @param deadline throws when the time for parsing is up */
+    BatchSchemas(List<PartCheck> checks, Runnable deadline) {
+        this.checks = checks;
+        this.deadline = parses() ? deadline : () -> {};
+    }
+
+    /** Whether it is too slow for a data loop. */
+    boolean parses() {
+        return checks.stream().anyMatch(PartCheck::parses);
+    }
+
+    boolean hasUnknownSchema() {
+        return checks.stream().anyMatch(PartCheck::hasUnknownSchema);
+    }
+
+    Optional<InvalidRecords> scan(RecordScanner scanner, RecordBatch batch) {
+        scanner.scan(
+                batch,
+                RecordDecompressor.DEFAULT_LIMIT_BYTES,
+                part(SchemaConfigs.KEY),
+                part(SchemaConfigs.VALUE),
+                (offset, timestampMs, hasKey) -> visit((int) (offset - batch.baseOffset())));
+        return invalid.isEmpty() ? Optional.empty() : Optional.of(new InvalidRecords(firstProblem, false, invalid));
+    }
+
+    private @Nullable RecordPart part(SchemaConfigs.Side side) {
+        return checks.stream()
+                .filter(check -> check.side().equals(side))
+                .map(PartCheck::part)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private boolean visit(int index) {
+        deadline.run();
+        for (PartCheck check : checks) {
+            try {
+                check.run();
+            } catch (RecordMismatch mismatch) {
+                if (invalid.isEmpty()) {
+                    firstProblem = "the " + check.side().name() + " of record " + index
+                            + " of the batch fails the topic's schema validation: " + mismatch.getMessage();
+                }
+                invalid.add(index);
+                break;
+            }
+        }
+        return invalid.size() <= InvalidRecords.INDEXES_MAX;
+    }
+}

@@ -1,0 +1,262 @@
+package io.lograft.broker.schema;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.lograft.base.CallType;
+import io.lograft.base.ErrorCode;
+import io.lograft.base.EventLoop;
+import io.lograft.base.LograftException;
+import io.lograft.base.text.Values;
+import io.lograft.broker.metadata.Barrier;
+import io.lograft.broker.metadata.ControllerAccess;
+import io.lograft.broker.metadata.MetadataView;
+import io.lograft.broker.request.Call;
+import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.Request;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.Resource;
+import io.lograft.metadata.image.FeatureLevel;
+import io.lograft.metadata.schema.SchemaChanges;
+import io.lograft.metadata.schema.Subjects;
+import io.lograft.metadata.session.ControlHandler;
+import io.lograft.proto.Rpc;
+import io.lograft.proto.internal.v1.ControlRequest;
+import io.lograft.proto.internal.v1.ControlResponse;
+import io.lograft.proto.v1.AlterSchemaSettingsResponse;
+import io.lograft.proto.v1.CheckSchemaResponse;
+import io.lograft.proto.v1.DeleteSchemaVersionsResponse;
+import io.lograft.proto.v1.DescribeSchemaSettingsResponse;
+import io.lograft.proto.v1.Error;
+import io.lograft.proto.v1.GetSchemaRequest;
+import io.lograft.proto.v1.GetSchemaResponse;
+import io.lograft.proto.v1.GetSchemaVersionResponse;
+import io.lograft.proto.v1.ListSchemaVersionsResponse;
+import io.lograft.proto.v1.LookupSchemaResponse;
+import io.lograft.proto.v1.RegisterSchemaRequest;
+import io.lograft.proto.v1.RegisterSchemaResponse;
+import io.lograft.schema.ParsedSchemas;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The table of the schema registry's calls. */
+public final class SchemaCalls {
+    private static final long CHANGE_LIMIT_MS = 20_000;
+    private static final Set<RequestKind> PARSING =
+            Set.of(RequestKind.REGISTER_SCHEMA, RequestKind.LOOKUP_SCHEMA, RequestKind.CHECK_SCHEMA);
+
+    private final ControllerAccess controller;
+    private final MetadataView view;
+    private final Barrier barrier;
+    private final RegistryWork work;
+    private final Executor worker;
+    private final EventLoop planner;
+    private final ParsedSchemas parsed;
+    private final SchemaValidation validation;
+
+    /** {@code planner} builds lists. */
+    public SchemaCalls(
+            ControllerAccess controller,
+            MetadataView view,
+            Barrier barrier,
+            EventLoop planner,
+            SchemaResources resources) {
+        this.controller = controller;
+        this.view = view;
+        this.barrier = barrier;
+        this.work = new RegistryWork(view, barrier);
+        this.worker = resources.registry();
+        this.planner = planner;
+        this.parsed =
+                new ParsedSchemas(new ImageSource(() -> view.image().schemas(), subject -> {}), resources.cacheBytes());
+        this.validation = new SchemaValidation(view, barrier, parsed, resources);
+    }
+
+    public SchemaValidation validation() {
+        return validation;
+    }
+
+    public List<Call<?, ?>> calls() {
+        return List.of(
+                row(
+                        Rpc.REGISTER_SCHEMA,
+                        RequestKind.REGISTER_SCHEMA,
+                        SchemaCalls::registered,
+                        RegisterSchemaResponse.getDefaultInstance(),
+                        (message, request) -> register(
+                                message, request, request.loop().clock().monotonicMs() + CHANGE_LIMIT_MS)),
+                row(
+                        Rpc.LOOKUP_SCHEMA,
+                        RequestKind.LOOKUP_SCHEMA,
+                        message -> subject(message.getSubject()),
+                        LookupSchemaResponse.getDefaultInstance(),
+                        read(worker, SchemaReads::lookup)),
+                row(
+                        Rpc.CHECK_SCHEMA,
+                        RequestKind.CHECK_SCHEMA,
+                        message -> subject(message.getSubject()),
+                        CheckSchemaResponse.getDefaultInstance(),
+                        read(worker, true, SchemaReads::check)),
+                row(
+                        Rpc.GET_SCHEMA,
+                        RequestKind.GET_SCHEMA,
+                        message -> List.of(),
+                        GetSchemaResponse.getDefaultInstance(),
+                        this::get),
+                row(
+                        Rpc.GET_SCHEMA_VERSION,
+                        RequestKind.GET_SCHEMA_VERSION,
+                        message -> subject(message.getSubject()),
+                        GetSchemaVersionResponse.getDefaultInstance(),
+                        (message, request) -> read(
+                                        message.getSerialized() ? worker : Runnable::run, SchemaReads::version)
+                                .apply(message, request)),
+                row(
+                        Rpc.LIST_SCHEMA_VERSIONS,
+                        RequestKind.LIST_SCHEMA_VERSIONS,
+                        message -> message.hasSubject() ? subject(message.getSubject()) : List.of(),
+                        ListSchemaVersionsResponse.getDefaultInstance(),
+                        read(planner, SchemaReads::list)),
+                row(
+                        Rpc.DELETE_SCHEMA_VERSIONS,
+                        RequestKind.DELETE_SCHEMA_VERSIONS,
+                        message -> subject(message.getSubject()),
+                        DeleteSchemaVersionsResponse.getDefaultInstance(),
+                        (message, request) -> change(
+                                        ControlRequest.newBuilder().setDeleteSchemaVersions(message), request)
+                                .thenApply(ControlResponse::getDeleteSchemaVersions)),
+                row(
+                        Rpc.DESCRIBE_SCHEMA_SETTINGS,
+                        RequestKind.DESCRIBE_SCHEMA_SETTINGS,
+                        message -> message.getSubject().isEmpty() ? List.of() : subject(message.getSubject()),
+                        DescribeSchemaSettingsResponse.getDefaultInstance(),
+                        read(Runnable::run, true, SchemaReads::settings)),
+                row(
+                        Rpc.ALTER_SCHEMA_SETTINGS,
+                        RequestKind.ALTER_SCHEMA_SETTINGS,
+                        message -> message.getSubject().isEmpty() ? Resource.cluster() : subject(message.getSubject()),
+                        AlterSchemaSettingsResponse.getDefaultInstance(),
+                        (message, request) -> change(
+                                        ControlRequest.newBuilder().setAlterSchemaSettings(message), request)
+                                .thenApply(ControlResponse::getAlterSchemaSettings)));
+    }
+
+    private <Q extends Message, P extends Message> Call<Q, P> row(
+            CallType<Q, P> type,
+            RequestKind kind,
+            Function<Q, List<Resource>> resources,
+            P empty,
+            BiFunction<Q, Request, CompletableFuture<P>> call) {
+        FieldDescriptor field = empty.getDescriptorForType().findFieldByName("error");
+        @SuppressWarnings("unchecked") // A message's builder builds its own type.
+        Function<Error, P> refusal =
+                error -> (P) empty.toBuilder().setField(field, error).build();
+        return new Call<>(
+                type,
+                kind,
+                resources,
+                response -> (Error) response.getField(field),
+                work.handler(call, refusal, PARSING.contains(kind)));
+    }
+
+    private static List<Resource> subject(String name) {
+        return Resource.topic(Subjects.topic(name));
+    }
+
+    /** IDs belong to the whole cluster. */
+    private static List<Resource> registered(RegisterSchemaRequest message) {
+        return Stream.concat(
+                        subject(message.getSubject()).stream(),
+                        Resource.cluster().stream().filter(cluster -> message.getId() > 0))
+                .toList();
+    }
+
+    private <Q, P> BiFunction<Q, Request, CompletableFuture<P>> read(
+            Executor executor, BiFunction<SchemaReads, Q, P> answer) {
+        return read(executor, false, answer);
+    }
+
+    private <Q, P> BiFunction<Q, Request, CompletableFuture<P>> read(
+            Executor executor, boolean onlyCurrent, BiFunction<SchemaReads, Q, P> answer) {
+        return (message, request) -> work.run(
+                executor,
+                request.loop(),
+                onlyCurrent,
+                image -> answer.apply(new SchemaReads(image.schemas(), request, parsed), message));
+    }
+
+    /** An ID never changes its meaning, so one that is found needs no barrier. */
+    private CompletableFuture<GetSchemaResponse> get(GetSchemaRequest message, Request request) {
+        Executor executor = message.getSerialized() ? worker : Runnable::run;
+        return CompletableFuture.completedFuture(message)
+                .thenApplyAsync(asked -> new SchemaReads(view.image().schemas(), request, parsed).get(asked), executor)
+                .exceptionallyComposeAsync(
+                        missing -> read(executor, SchemaReads::get).apply(message, request), request.loop());
+    }
+
+    private CompletableFuture<RegisterSchemaResponse> register(
+            RegisterSchemaRequest message, Request request, long deadlineMs) {
+        return work.run(
+                        worker,
+                        request.loop(),
+                        image -> Registration.check(image, message, new SchemaReads(image.schemas(), request, parsed)))
+                .thenCompose(checked -> checked.known()
+                        .map(CompletableFuture::completedFuture)
+                        .orElseGet(() -> change(
+                                        ControlRequest.newBuilder().setRegisterSchema(checked.request()), request)
+                                .thenCompose(answer -> answer.hasRegisterSchema()
+                                        // The controller may have seen this request twice; it must still be audited.
+                                        ? CompletableFuture.completedFuture(answer.getRegisterSchema().toBuilder()
+                                                .setCreated(true)
+                                                .build())
+                                        : registerAgain(message, request, deadlineMs))));
+    }
+
+    private CompletableFuture<RegisterSchemaResponse> registerAgain(
+            RegisterSchemaRequest message, Request request, long deadlineMs) {
+        if (request.loop().clock().monotonicMs() >= deadlineMs) {
+            throw new LograftException(
+                    ErrorCode.THROTTLED,
+                    "subject " + Values.shown(message.getSubject())
+                            + " keeps changing while the schema is checked; retry");
+        }
+        return register(message, request, deadlineMs);
+    }
+
+    /** Completes on the request's loop, once this node has the change. */
+    private CompletableFuture<ControlResponse> change(ControlRequest.Builder change, Request request) {
+        CompletableFuture<ControlResponse> result = new CompletableFuture<>();
+        EventLoop loop = request.loop();
+        ControlHandler handler = new ControlHandler() {
+            @Override
+            public void onReply(ControlResponse answer) {
+                if (answer.hasError()) {
+                    onFailure(
+                            Messages.code(answer.getError()), answer.getError().getMessage());
+                } else {
+                    barrier.await(answer.getMetadataVersion(), loop, () -> result.complete(answer));
+                }
+            }
+
+            @Override
+            public void onFailure(ErrorCode code, String text) {
+                result.completeExceptionally(new LograftException(code, text));
+            }
+        };
+        // An older controller would call the request invalid.
+        CompletableFuture<?> allowed = view.image().level().number() >= FeatureLevel.SCHEMAS
+                ? CompletableFuture.allOf()
+                : work.run(Runnable::run, loop, image -> {
+                    SchemaChanges.requireLevel(image);
+                    return image;
+                });
+        return allowed.thenCompose(level -> {
+            controller.ask(change.build(), CHANGE_LIMIT_MS, loop, handler);
+            return result;
+        });
+    }
+}

@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>io.lograft</groupId>
+      <artifactId>lograft-schema-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.lograft</groupId>
       <artifactId>lograft-service</artifactId>
     </dependency>
     <dependency>
@@ -72,6 +76,10 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
     </dependency>
     <dependency>
       <groupId>org.hdrhistogram</groupId>

@@ -14,9 +14,9 @@ import java.util.Collection;
 import java.util.Locale;
 
 /** ACLs as sentences, tables and JSON. */
-final class AclText {
-    static final String USER_PREFIX = "User:";
-    static final String ANY_HOST = "*";
+public final class AclText {
+    public static final String USER_PREFIX = "User:";
+    public static final String ANY_HOST = "*";
 
     private AclText() {}
 
@@ -44,7 +44,7 @@ final class AclText {
         return type(acl) + (isPrefix ? " prefix " : " ") + Values.shown(acl.getResourceName());
     }
 
-    static String sentence(Acl acl) {
+    public static String sentence(Acl acl) {
         return permission(acl) + " " + Terminal.printable(acl.getPrincipal()) + " "
                 + Operations.name(acl.getOperation()) + " on " + resource(acl)
                 + (acl.getHost().equals(ANY_HOST) ? "" : " from " + acl.getHost());
@@ -79,7 +79,7 @@ final class AclText {
         }
     }
 
-    static void warnNotEnforced() {
+    public static void warnNotEnforced() {
         Terminal.standard()
                 .say("WARN: the cluster does not enforce ACLs, so every caller may do everything; set up TLS and"
                         + " acl.enable=true on all nodes (docs/operations/security.md)");

@@ -10,7 +10,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** The names of operations on the command line, and the resources that have them. */
-final class Operations implements ITypeConverter<AclOperation>, Iterable<String> {
+public final class Operations implements ITypeConverter<AclOperation>, Iterable<String> {
     private static final List<String> NAMES = List.of(
             "read",
             "write",
@@ -40,7 +40,7 @@ final class Operations implements ITypeConverter<AclOperation>, Iterable<String>
         return NAMES.iterator();
     }
 
-    static String name(AclOperation operation) {
+    public static String name(AclOperation operation) {
         return AclText.word(operation, "ACL_OPERATION_");
     }
 

@@ -47,15 +47,15 @@ final class QuorumAction {
                 connection.admin().validateQuorum(change).join();
                 terminal.say(dryRun.told(done, would));
             } else {
-                await(connection.admin(), change, done, terminal);
+                await(connection.admin(), change, done, terminal, timeoutSeconds * MS_PER_SECOND);
             }
         }
         return ExitCode.DONE;
     }
 
-    private void await(Admin admin, QuorumChange change, String done, Terminal terminal) throws CommandFailure {
+    static void await(Admin admin, QuorumChange change, String done, Terminal terminal, long limitMs)
+            throws CommandFailure {
         Clock clock = new SystemClock();
-        long limitMs = timeoutSeconds * MS_PER_SECOND;
         long beganMs = clock.monotonicMs();
         String told = "";
         while (true) {

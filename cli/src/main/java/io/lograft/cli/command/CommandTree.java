@@ -5,6 +5,8 @@ import io.lograft.cli.acl.AclCommand;
 import io.lograft.cli.acl.AclGrant;
 import io.lograft.cli.acl.AclList;
 import io.lograft.cli.acl.AclRevoke;
+import io.lograft.cli.apply.Apply;
+import io.lograft.cli.apply.Export;
 import io.lograft.cli.broker.BrokerCommand;
 import io.lograft.cli.broker.BrokerDecommission;
 import io.lograft.cli.broker.BrokerDisks;
@@ -23,6 +25,7 @@ import io.lograft.cli.cluster.QuorumAdd;
 import io.lograft.cli.cluster.QuorumCommand;
 import io.lograft.cli.cluster.QuorumDescribe;
 import io.lograft.cli.cluster.QuorumRemove;
+import io.lograft.cli.cluster.QuorumReplace;
 import io.lograft.cli.cluster.QuorumTransfer;
 import io.lograft.cli.common.Failures;
 import io.lograft.cli.config.ConfigCommand;
@@ -61,11 +64,16 @@ import io.lograft.cli.group.GroupDiagnose;
 import io.lograft.cli.group.GroupLag;
 import io.lograft.cli.group.GroupList;
 import io.lograft.cli.group.GroupReset;
+import io.lograft.cli.kubernetes.Await;
+import io.lograft.cli.kubernetes.FillSecrets;
+import io.lograft.cli.kubernetes.KubernetesCommand;
+import io.lograft.cli.kubernetes.Supervise;
 import io.lograft.cli.log.LogCommand;
 import io.lograft.cli.log.LogDiffCommand;
 import io.lograft.cli.log.LogDumpCommand;
 import io.lograft.cli.log.LogVerifyCommand;
 import io.lograft.cli.node.Demo;
+import io.lograft.cli.node.Dev;
 import io.lograft.cli.node.Down;
 import io.lograft.cli.node.Server;
 import io.lograft.cli.node.Status;
@@ -80,6 +88,14 @@ import io.lograft.cli.quota.QuotaDelete;
 import io.lograft.cli.quota.QuotaList;
 import io.lograft.cli.quota.QuotaSet;
 import io.lograft.cli.reassign.TopicReassign;
+import io.lograft.cli.schema.SchemaCheck;
+import io.lograft.cli.schema.SchemaCommand;
+import io.lograft.cli.schema.SchemaConfig;
+import io.lograft.cli.schema.SchemaDelete;
+import io.lograft.cli.schema.SchemaGet;
+import io.lograft.cli.schema.SchemaImport;
+import io.lograft.cli.schema.SchemaList;
+import io.lograft.cli.schema.SchemaRegister;
 import io.lograft.cli.shell.ShellCommand;
 import io.lograft.cli.sql.SqlCommand;
 import io.lograft.cli.sql.SqlServer;
@@ -173,6 +189,7 @@ public final class CommandTree {
                         "topic",
                         "produce",
                         "consume",
+                        "schema",
                         "group",
                         "transaction",
                         "connect",
@@ -183,6 +200,8 @@ public final class CommandTree {
                         "user",
                         "acl",
                         "quota",
+                        "apply",
+                        "export",
                         "tls",
                         "cluster",
                         "feature",
@@ -195,6 +214,8 @@ public final class CommandTree {
                         "debug",
                         "errors",
                         "server",
+                        "dev",
+                        "kubernetes",
                         "completion",
                         "help");
             case "topic" ->
@@ -230,11 +251,13 @@ public final class CommandTree {
             case "perf" -> List.of("produce", "consume", "e2e");
             case "user" -> List.of("create", "password", "list", "delete");
             case "acl" -> List.of("grant", "revoke", "list", "check");
+            case "schema" -> List.of("register", "list", "get", "check", "delete", "config", "import");
             case "quota" -> List.of("set", "list", "delete");
             case "tls" -> List.of("init", "issue");
             case "cluster" -> List.of("describe", "health", "balance");
             case "feature" -> List.of("describe", "upgrade");
-            case "quorum" -> List.of("describe", "add", "remove", "transfer");
+            case "quorum" -> List.of("describe", "add", "remove", "replace", "transfer");
+            case "kubernetes" -> List.of("supervise", "await", "certificates");
             case "broker" -> List.of("list", "disks", "drain", "resume", "decommission", "unregister");
             case "profile" -> List.of("list", "set", "delete");
             case "log" -> List.of("dump", "verify", "diff");
@@ -246,6 +269,8 @@ public final class CommandTree {
 
     private static Object make(String path) {
         return switch (path) {
+            case "apply" -> new Apply();
+            case "export" -> new Export();
             case "demo" -> new Demo();
             case "up" -> new Up();
             case "status" -> new Status();
@@ -313,6 +338,14 @@ public final class CommandTree {
             case "acl revoke" -> new AclRevoke();
             case "acl list" -> new AclList();
             case "acl check" -> new AclCheck();
+            case "schema" -> new SchemaCommand();
+            case "schema register" -> new SchemaRegister();
+            case "schema list" -> new SchemaList();
+            case "schema get" -> new SchemaGet();
+            case "schema check" -> new SchemaCheck();
+            case "schema delete" -> new SchemaDelete();
+            case "schema config" -> new SchemaConfig();
+            case "schema import" -> new SchemaImport();
             case "quota" -> new QuotaCommand();
             case "quota set" -> new QuotaSet();
             case "quota list" -> new QuotaList();
@@ -331,6 +364,7 @@ public final class CommandTree {
             case "quorum describe" -> new QuorumDescribe();
             case "quorum add" -> new QuorumAdd();
             case "quorum remove" -> new QuorumRemove();
+            case "quorum replace" -> new QuorumReplace();
             case "quorum transfer" -> new QuorumTransfer();
             case "broker" -> new BrokerCommand();
             case "broker list" -> new BrokerList();
@@ -355,6 +389,11 @@ public final class CommandTree {
             case "errors lookup" -> new ErrorsLookup();
             case "errors list" -> new ErrorsList();
             case "server" -> new Server();
+            case "dev" -> new Dev();
+            case "kubernetes" -> new KubernetesCommand();
+            case "kubernetes supervise" -> new Supervise();
+            case "kubernetes await" -> new Await();
+            case "kubernetes certificates" -> new FillSecrets();
             case "completion" -> new Completion();
             case "help" -> new Help();
             default -> throw new IllegalArgumentException("no command '" + path + "'");

@@ -11,22 +11,25 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
-/** Reads the services' configuration files and scripts. */
+/** Reads configuration files and scripts. */
 @NullMarked
 public final class InputFile {
-    private static final int FILE_BYTES_MAX = 1 << 20;
-
     private InputFile() {}
 
     /** Reads a file, or standard input for {@code -}. */
     public static TextFile read(Path file) throws IOException {
+        return read(file, 1);
+    }
+
+    public static TextFile read(Path file, int mebibytesMax) throws IOException {
+        int bytesMax = mebibytesMax << 20;
         if (Files.isDirectory(file)) {
             throw new IOException(file + " is a directory; give a file");
         }
         try (InputStream in = file.toString().equals("-") ? System.in : Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(FILE_BYTES_MAX + 1);
-            if (bytes.length > FILE_BYTES_MAX) {
-                throw new IOException(file + " is larger than 1 MiB; check its name, or split it");
+            byte[] bytes = in.readNBytes(bytesMax + 1);
+            if (bytes.length > bytesMax) {
+                throw new IOException(file + " is larger than " + mebibytesMax + " MiB; check its name, or split it");
             }
             return TextFile.decode(file.toString(), bytes);
         }

@@ -13,8 +13,10 @@ import io.lograft.cli.group.GroupEnd;
 import io.lograft.cli.output.Progress;
 import io.lograft.cli.output.RecordOutput;
 import io.lograft.cli.records.Position;
+import io.lograft.cli.schema.RegistryOptions;
 import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
+import io.lograft.serde.RecordDecoder;
 import io.lograft.service.command.ExitCode;
 import io.lograft.service.command.Terminal;
 import java.io.FileDescriptor;
@@ -48,6 +50,7 @@ import picocli.CommandLine.Spec;
             "  lograft consume flights --from-beginning --exit-at-end > flights.jsonl",
             "  lograft consume flights --offset -10 --exit-at-end --print-key",
             "  lograft consume flights --offset @-15m --filter 'value:\"to\":\"LHR\"'",
+            "  lograft consume orders --from-beginning --decode",
             "  lograft consume flights --partition 2 --offset 1000 --max-messages 10",
             "  lograft consume flights orders --group radar --from-beginning",
             "  lograft consume flights --from-beginning --format '%%p %%o %%d %%k=%%v\\n'"
@@ -63,6 +66,15 @@ public final class Consume implements Callable<Integer> {
 
     @Mixin
     private ConsumeFormat format;
+
+    @Option(
+            names = "--decode",
+            description =
+                    "Print keys and values that name a registered schema as JSON. Filters and formats see the JSON.")
+    private boolean decode;
+
+    @Mixin
+    private RegistryOptions registry;
 
     @Parameters(
             paramLabel = "TOPIC",
@@ -139,6 +151,9 @@ public final class Consume implements Callable<Integer> {
             terminal.leave();
         });
         try (Connection connection = Connection.open(target.resolved(), terminal)) {
+            if (decode) {
+                writing.convertWith(new RecordDecoder(registry.open(connection.admin()), terminal::say)::decode);
+            }
             if (group == null) {
                 read(connection, writing, start);
             } else {
@@ -186,6 +201,9 @@ public final class Consume implements Callable<Integer> {
     private Position start() {
         if (!isolationLevel.matches("(?i)read_(un)?committed")) {
             throw usage("--isolation-level must be read_uncommitted or read_committed, got " + isolationLevel);
+        }
+        if (registry.isSet() && !decode) {
+            throw usage("--schema-registry needs --decode");
         }
         refuseNegative("--max-messages", maxMessages);
         refuseNegative("--timeout-ms", timeoutMs);

@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Writes the records that are wanted to an output, and counts them. Used by one thread. */
 public final class Writing {
@@ -16,6 +17,7 @@ public final class Writing {
     private final RecordOutput out;
     private final Progress progress;
     private final ByteArrayOutputStream record = new ByteArrayOutputStream();
+    private UnaryOperator<ConsumerRecord> conversion = UnaryOperator.identity();
     private long written;
 
     /** @param progress null to show none */
@@ -26,7 +28,13 @@ public final class Writing {
         this.progress = progress;
     }
 
-    void write(ConsumerRecord next) {
+    /** Applies to each record before the filter. */
+    void convertWith(UnaryOperator<ConsumerRecord> given) {
+        conversion = given;
+    }
+
+    void write(ConsumerRecord read) {
+        ConsumerRecord next = conversion.apply(read);
         if (!filter.test(next)) {
             return;
         }

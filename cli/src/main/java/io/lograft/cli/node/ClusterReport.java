@@ -73,6 +73,9 @@ final class ClusterReport {
         json.writeStartObject();
         json.writeStringField(
                 "bootstrapServer", cluster.map(LocalCluster::bootstrapServer).orElse(null));
+        json.writeStringField(
+                "schemaRegistryUrl",
+                cluster.map(ClusterReport::schemaRegistryUrl).orElse(null));
         json.writeArrayFieldStart("nodes");
         for (LocalNode node : cluster.map(LocalCluster::nodes).orElse(List.of())) {
             writeNode(json, node);
@@ -95,6 +98,15 @@ final class ClusterReport {
             json.writeEndObject();
         }
         json.writeEndObject();
+    }
+
+    /** That of a running node, if there is one. */
+    private static String schemaRegistryUrl(LocalCluster cluster) {
+        LocalNode node = cluster.nodes().stream()
+                .filter(each -> NodeProcess.of(each).isPresent())
+                .findFirst()
+                .orElse(cluster.nodes().get(0));
+        return (cluster.isSecure() ? "https://" : "http://") + node.httpAddress();
     }
 
     private static void writeNode(JsonGenerator json, LocalNode node) throws IOException {

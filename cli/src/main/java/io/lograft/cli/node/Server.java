@@ -42,6 +42,12 @@ public final class Server implements Callable<Integer> {
             description = "Set an option, overriding the file and the environment. May be repeated.")
     private List<String> overrides = new ArrayList<>();
 
+    @Option(
+            names = "--dry-run",
+            description =
+                    "Validate the options, and exit without starting the node. Also fails for options that a node would ignore.")
+    private boolean dryRun;
+
     @Override
     public Integer call() throws Exception {
         List<String> arguments = new ArrayList<>();
@@ -55,7 +61,9 @@ public final class Server implements Callable<Integer> {
             arguments.add("--override");
             arguments.add(override);
         }
-        if (stoppable) {
+        if (dryRun) {
+            arguments.add("--dry-run");
+        } else if (stoppable) {
             ForegroundNodes.remember();
         }
         NodeClasses.run(arguments.toArray(String[]::new));

@@ -48,6 +48,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  lograft produce flights --file flights.jsonl",
+            "  lograft produce orders --schema orders-value --file orders.jsonl",
             "  tail -f app.log | lograft produce logs --compression zstd",
             "  printf 'LHR:delayed\\n' | lograft produce board --key-separator : --header source=tower",
             "  lograft consume flights --from-beginning --exit-at-end --format json-each-row |",
@@ -76,6 +77,9 @@ public final class Produce implements Callable<Integer> {
     @Mixin
     private ProduceOptions options;
 
+    @Mixin
+    private SchemaOptions schemas;
+
     @Parameters(paramLabel = "TOPIC", completionCandidates = TopicNames.class, description = "The topic.")
     private String topic;
 
@@ -95,7 +99,10 @@ public final class Produce implements Callable<Integer> {
             Progress progress = new Progress(terminal, clock, "acknowledged");
             try {
                 sender.send(
-                        rows(counted, recordBytes), records(), recordBytes, () -> report(progress, sender, counted));
+                        schemas.encoding(rows(counted, recordBytes), connection.admin()),
+                        records(),
+                        recordBytes,
+                        () -> report(progress, sender, counted));
             } finally {
                 progress.end();
                 onSignal.disarm();

@@ -12,7 +12,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Whom a quota applies to: a user, a client ID, or both. */
-final class EntityOptions {
+public final class EntityOptions {
     @Option(names = "--user", paramLabel = "NAME", converter = Users.NameConverter.class, description = "A user.")
     private @Nullable String user;
 
@@ -66,7 +66,7 @@ final class EntityOptions {
         return name;
     }
 
-    static String text(QuotaEntity entity) {
+    public static String text(QuotaEntity entity) {
         List<String> parts = new ArrayList<>();
         if (entity.hasUser()) {
             parts.add(entity.getUser().isEmpty() ? "the default user" : "user " + entity.getUser());

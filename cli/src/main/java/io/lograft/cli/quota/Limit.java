@@ -4,7 +4,7 @@ import io.lograft.base.ByteCount;
 import java.math.BigDecimal;
 
 /** The limits of a quota. */
-enum Limit {
+public enum Limit {
     PRODUCE("producer_byte_rate", "produceRate"),
     FETCH("consumer_byte_rate", "fetchRate"),
     REQUESTS("request_rate", "requestRate"),
@@ -22,20 +22,20 @@ enum Limit {
     }
 
     /** Its name in the API. */
-    String key() {
+    public String key() {
         return key;
     }
 
-    /** Its name in JSON. */
-    String field() {
+    /** Its name in JSON and in cluster files. */
+    public String field() {
         return field;
     }
 
-    static String number(double value) {
+    public static String number(double value) {
         return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
     }
 
-    String text(double value) {
+    public String text(double value) {
         return switch (this) {
             case PRODUCE, FETCH -> ByteCount.text((long) value) + "/s";
             case REQUESTS -> number(value) + "/s";

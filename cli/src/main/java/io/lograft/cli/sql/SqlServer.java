@@ -49,6 +49,9 @@ public final class SqlServer implements Callable<Integer> {
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Override a setting.")
     private Map<String, String> overrides = new TreeMap<>();
 
+    @Option(names = "--dry-run", description = "Validate the settings and exit.")
+    private boolean dryRun;
+
     @Override
     public Integer call() throws Exception {
         Map<String, String> settings = file == null ? new TreeMap<>() : InputFile.properties(InputFile.read(file));
@@ -60,7 +63,13 @@ public final class SqlServer implements Callable<Integer> {
         Optional<LocalService> local = LocalService.of(Service.SQL, settings);
         local.ifPresent(service -> service.addCertificate(settings));
         defaults(local).forEach(settings::putIfAbsent);
-        Launcher.load(Service.SQL, SqlRuntime.class).runServer(settings);
+        SqlRuntime runtime = Launcher.load(Service.SQL, SqlRuntime.class);
+        if (dryRun) {
+            runtime.validate(settings);
+            System.out.println("the settings are valid");
+        } else {
+            runtime.runServer(settings);
+        }
         return ExitCode.DONE;
     }
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Reads a new password from standard input or a prompt. It is never an argument, which other users could see. */
-final class PasswordOption {
+public final class PasswordOption {
     private static final int BYTES_MAX = 1_024;
 
     @Option(
@@ -34,7 +34,7 @@ final class PasswordOption {
                 throw new IllegalArgumentException(
                         "there is no terminal to ask for the password; pipe it in, and add --password-stdin");
             }
-            return line(System.in);
+            return line("standard input", System.in);
         } catch (IllegalArgumentException invalid) {
             throw new ParameterException(command.commandLine(), invalid.getMessage());
         }
@@ -52,13 +52,13 @@ final class PasswordOption {
     }
 
     /** The input without its line ends and byte order mark. Blanks are part of a password. */
-    static String line(InputStream in) throws IOException {
+    public static String line(String source, InputStream in) throws IOException {
         byte[] bytes = in.readNBytes(BYTES_MAX + 1);
         if (bytes.length > BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "standard input has more than " + BYTES_MAX + " bytes; give only the password");
+                    source + " has more than " + BYTES_MAX + " bytes; give only the password");
         }
-        List<String> lines = TextFile.decode("standard input", bytes)
+        List<String> lines = TextFile.decode(source, bytes)
                 .text()
                 .lines()
                 .filter(line -> !line.isEmpty())
@@ -66,8 +66,8 @@ final class PasswordOption {
         if (lines.size() != 1) {
             throw new IllegalArgumentException(
                     lines.isEmpty()
-                            ? "the password on standard input is empty; give a long random one"
-                            : "standard input has " + lines.size() + " lines; give only the password");
+                            ? "the password in " + source + " is empty; give a long random one"
+                            : source + " has " + lines.size() + " lines; give only the password");
         }
         return lines.get(0);
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class PasswordOptionTest {
     private static String line(String input) throws IOException {
-        return PasswordOption.line(new ByteArrayInputStream(input.getBytes(UTF_8)));
+        return PasswordOption.line("standard input", new ByteArrayInputStream(input.getBytes(UTF_8)));
     }
 
     @ParameterizedTest

@@ -1,0 +1,76 @@
+package io.lograft.cli.apply;
+
+import io.lograft.cli.common.Connection;
+import io.lograft.cli.common.ConnectionOptions;
+import io.lograft.client.SecurityAdmin;
+import io.lograft.proto.v1.SchemaVersion;
+import io.lograft.service.command.ExitCode;
+import io.lograft.service.command.Terminal;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code lograft export}. */
+@Command(
+        name = "export",
+        description =
+                "Print the topics, users, ACLs, quotas and schemas as a file for `lograft apply`. It has no passwords.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  lograft export > cluster.yaml", "  lograft export --only topics,quotas"})
+public final class Export implements Callable<Integer> {
+    @Mixin
+    private ConnectionOptions target;
+
+    @Option(
+            names = "--only",
+            split = ",",
+            paramLabel = "SECTION",
+            description = "Only these sections: ${COMPLETION-CANDIDATES}. Default: all.")
+    private List<Section> only = new ArrayList<>();
+
+    @Override
+    public Integer call() throws IOException {
+        Set<Section> sections = only.isEmpty() ? EnumSet.allOf(Section.class) : EnumSet.copyOf(only);
+        Terminal terminal = Terminal.standard();
+        ClusterContents cluster;
+        boolean partial;
+        try (Connection connection = Connection.open(target.resolved(), terminal)) {
+            cluster = ClusterContents.read(connection.admin(), sections, List.of());
+            // With an empty list, pruning would delete every schema that producers register later.
+            if (only.isEmpty() && cluster.registry().versions().stream().allMatch(SchemaVersion::getDeleted)) {
+                sections.remove(Section.schemas);
+            }
+            SecurityAdmin security = connection.admin().security();
+            Caller caller = Caller.of(security);
+            caller.requireSettingsOf(
+                    cluster.topics().keySet().stream()
+                            .filter(Predicate.not(cluster::isOwnTopic))
+                            .toList(),
+                    security);
+            partial =
+                    caller.isRestricted() && (sections.contains(Section.topics) || sections.contains(Section.schemas));
+        }
+        if (partial) {
+            System.out.print(
+                    "# Only the topics that the exporting user may describe are listed, so no others are pruned.\nkeepTopics: ['*']\n");
+        }
+        System.out.print(ClusterFileWriter.text(cluster, sections));
+        // Pruning with a truncated file would delete what is missing from it.
+        if (System.out.checkError()) {
+            throw new IOException("the output could not be written completely; discard it, and check the disk's space");
+        }
+        List<String> omitted =
+                cluster.topics().keySet().stream().filter(cluster::isOwnTopic).toList();
+        if (!omitted.isEmpty()) {
+            terminal.say("omitted the topics of the cluster and its services: " + String.join(", ", omitted));
+        }
+        return ExitCode.DONE;
+    }
+}

@@ -1,0 +1,10 @@
+package io.lograft.cli.apply;
+
+/** The kinds of things that a cluster file lists. The constants are its keys. */
+enum Section {
+    topics,
+    users,
+    acls,
+    quotas,
+    schemas
+}

@@ -15,7 +15,7 @@
   <dependencies>
     <dependency>
       <groupId>io.lograft</groupId>
-      <artifactId>lograft-client</artifactId>
+      <artifactId>lograft-schema-client</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

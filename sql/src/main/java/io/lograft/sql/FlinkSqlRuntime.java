@@ -58,13 +58,21 @@ public final class FlinkSqlRuntime implements SqlRuntime {
     private final CountDownLatch stopped = new CountDownLatch(1);
 
     @Override
-    public void runServer(Map<String, String> given) throws Exception {
-        Settings settings;
+    public void validate(Map<String, String> given) throws CommandFailure {
+        settings(given);
+    }
+
+    private static Settings settings(Map<String, String> given) throws CommandFailure {
         try {
-            settings = Settings.of(given);
+            return Settings.of(given);
         } catch (IllegalArgumentException invalid) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));
         }
+    }
+
+    @Override
+    public void runServer(Map<String, String> given) throws Exception {
+        Settings settings = settings(given);
         Path state = Files.createDirectories(settings.stateDirectory());
         try (FileChannel lock =
                 FileChannel.open(state.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

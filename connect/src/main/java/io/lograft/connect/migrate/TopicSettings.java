@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
@@ -83,6 +84,10 @@ final class TopicSettings {
     private static Map<String, String> relaxations(Config original, Map<String, String> given) {
         Map<String, String> settings =
                 new TreeMap<>(Map.of("message.timestamp.type", "CreateTime", BEFORE, UNLIMITED, AFTER, UNLIMITED));
+        // Old records may name schemas that have been deleted, or that have not been imported yet.
+        Stream.of("confluent.key.schema.validation", "confluent.value.schema.validation")
+                .filter(key -> "true".equals(value(original, key)))
+                .forEach(key -> settings.put(key, "false"));
         String policy = given.getOrDefault(POLICY, Objects.requireNonNullElse(value(original, POLICY), "delete"));
         // Compaction refuses records without a key. Without it the copy outgrows the original, and a size limit would
         // delete live keys.

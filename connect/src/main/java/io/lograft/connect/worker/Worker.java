@@ -1,5 +1,6 @@
 package io.lograft.connect.worker;
 
+import io.lograft.connect.converter.RegistryConverter;
 import io.lograft.connect.security.SecureWorker;
 import io.lograft.security.SecretMask;
 import java.io.IOException;
@@ -26,6 +27,7 @@ public final class Worker {
         Connect<?> connect;
         try {
             SecureWorker.configure(properties);
+            RegistryConverter.useCluster(properties);
             connect = new ConnectDistributed().startConnect(properties);
         } catch (KafkaException failure) {
             String cause = new SecretMask(settings, Set.of())

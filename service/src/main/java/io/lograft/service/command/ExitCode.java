@@ -24,7 +24,10 @@ public final class ExitCode {
                     UNKNOWN_BROKER,
                     UNKNOWN_GROUP,
                     UNKNOWN_TRANSACTIONAL_ID,
-                    UNKNOWN_USER -> NOT_FOUND;
+                    UNKNOWN_USER,
+                    UNKNOWN_SUBJECT,
+                    UNKNOWN_SCHEMA_VERSION,
+                    UNKNOWN_SCHEMA -> NOT_FOUND;
             default -> FAILED;
         };
     }

@@ -128,15 +128,23 @@ public final class Relations {
                 : List.of();
     }
 
+    public TopicSubject subject(String topic, boolean key) {
+        return new TopicSubject(topics.registry(), topic, key);
+    }
+
     private Relation inferred(String topic) {
-        List<Column> columns = sampledColumns(topic);
+        List<Column> sampled = sampledColumns(topic);
+        Encoding value = sampled.isEmpty()
+                ? subject(topic, false).latest().orElse(Encoding.of(Format.KAFKA))
+                : Encoding.of(Format.JSON);
+        List<Column> columns = sampled.isEmpty() ? subject(topic, false).columns(value) : sampled;
         return new Relation(
                 topic,
                 Relation.Kind.TOPIC,
                 topic,
                 columns.isEmpty() ? List.of(Column.of("value", VarCharType.STRING_TYPE, Column.Role.VALUE)) : columns,
                 Encoding.of(Format.KAFKA),
-                Encoding.of(columns.isEmpty() ? Format.KAFKA : Format.JSON),
+                value,
                 null,
                 false,
                 "",

@@ -2,6 +2,7 @@ package io.lograft.sql.catalog;
 
 import static io.lograft.sql.connector.Clients.await;
 
+import io.lograft.serde.SchemaRegistry;
 import io.lograft.sql.connector.Clients;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,16 +40,22 @@ public final class Topics implements AutoCloseable {
     private final Semaphore samplers = new Semaphore(4, true);
     private final Clients clients;
     private final Admin admin;
+    private final SchemaRegistry registry;
     private final KafkaProducer<byte[], byte[]> producer;
 
     public Topics(Clients clients) {
         this.clients = clients;
+        registry = clients.registry();
         admin = clients.admin();
         producer = clients.producer();
     }
 
     public Clients clients() {
         return clients;
+    }
+
+    public SchemaRegistry registry() {
+        return registry;
     }
 
     public Admin admin() {

@@ -1,5 +1,7 @@
 package io.lograft.sql.connector;
 
+import io.lograft.serde.SchemaRegistry;
+import io.lograft.service.schema.ServiceRegistry;
 import java.io.Serializable;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +20,8 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -31,6 +35,11 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 public record Clients(Map<String, String> settings) implements Serializable {
     public Clients {
         settings = Map.copyOf(settings);
+    }
+
+    public SchemaRegistry registry() {
+        // With the references to config providers resolved.
+        return ServiceRegistry.of(new AbstractConfig(new ConfigDef(), settings, false).originalsStrings());
     }
 
     public Admin admin() {

@@ -26,7 +26,8 @@ public final class CredentialsFile extends FileConfigProvider {
         Properties secrets = new Properties();
         client.forEach((name, value) -> {
             // Kafka does not resolve a reference to another reference.
-            if (name.matches("(ssl|sasl)\\..*") && !REFERENCE.matcher(value).find()) {
+            if (name.matches("(ssl|sasl|schema\\.registry|basic\\.auth)\\..*")
+                    && !REFERENCE.matcher(value).find()) {
                 secrets.setProperty(name, value);
                 referring.put(name, "${" + NAME + ":" + name + "}");
             }

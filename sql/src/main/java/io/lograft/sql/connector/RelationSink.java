@@ -1,7 +1,9 @@
 package io.lograft.sql.connector;
 
+import io.grpc.Context;
 import io.lograft.sql.format.RecordEncoder;
 import io.lograft.sql.schema.Relation;
+import io.lograft.sql.syntax.SqlError;
 import java.util.List;
 import java.util.Optional;
 import org.apache.flink.api.common.functions.OpenContext;
@@ -45,7 +47,7 @@ record RelationSink(Relation relation, Clients clients, String group, int fields
     private DataStreamSink<RowData> write(ProviderContext ids, DataStream<RowData> rows) {
         var sink = KafkaSink.<RowData>builder()
                 .setKafkaProducerConfig(clients.sinkProperties())
-                .setRecordSerializer(new Encoding(relation, fields))
+                .setRecordSerializer(new Encoding(relation, fields, clients))
                 .setDeliveryGuarantee(DeliveryGuarantee.AT_LEAST_ONCE);
         if (!group.isEmpty()) {
             // The default naming would leave one transactional ID per checkpoint on the brokers.
@@ -54,8 +56,10 @@ record RelationSink(Relation relation, Clients clients, String group, int fields
                     .setTransactionNamingStrategy(TransactionNamingStrategy.POOLING);
         }
         // Another parallelism would redistribute the rows, and reorder the updates of a key.
-        var counted = rows.filter(new Counting()).name("count").setParallelism(rows.getParallelism());
-        var written = counted.sinkTo(sink.build()).name(relation.topic()).setParallelism(rows.getParallelism());
+        var counted = rows.filter(new Counting(relation, clients)).name("count").setParallelism(rows.getParallelism());
+        var written = counted.sinkTo(group.isEmpty() ? sink.build() : new LeaklessSink(sink.build()))
+                .name(relation.topic())
+                .setParallelism(rows.getParallelism());
         ids.generateUid("count").ifPresent(counted::uid);
         ids.generateUid("kafka").ifPresent(written::uid);
         return written;
@@ -77,9 +81,11 @@ record RelationSink(Relation relation, Clients clients, String group, int fields
 
         private final Relation relation;
         private final int fields;
+        private final Clients clients;
         private transient @Nullable RecordEncoder encoder;
 
-        Encoding(Relation relation, int fields) {
+        Encoding(Relation relation, int fields, Clients clients) {
+            this.clients = clients;
             this.relation = relation;
             this.fields = fields;
         }
@@ -87,7 +93,7 @@ record RelationSink(Relation relation, Clients clients, String group, int fields
         @Override
         public ProducerRecord<byte[], byte[]> serialize(RowData row, KafkaSinkContext context, Long timestamp) {
             if (encoder == null) {
-                encoder = new RecordEncoder(relation);
+                encoder = new RecordEncoder(relation, clients.registry());
             }
             int time = relation.columns().size();
             int key = time + 1;
@@ -107,11 +113,24 @@ record RelationSink(Relation relation, Clients clients, String group, int fields
     private static final class Counting extends RichFilterFunction<RowData> {
         private static final long serialVersionUID = 1L;
 
+        private final Relation relation;
+        private final Clients clients;
         private Progress progress = new Progress();
+
+        /** For a schema that refuses some values, such as a NULL in an array. Failing would replay the row for ever. */
+        private transient @Nullable RecordEncoder trial;
+
+        Counting(Relation relation, Clients clients) {
+            this.relation = relation;
+            this.clients = clients;
+        }
 
         @Override
         public void open(OpenContext context) {
             progress = Progress.of(getRuntimeContext());
+            trial = relation.key().takesEveryValue() && relation.value().takesEveryValue()
+                    ? null
+                    : new RecordEncoder(relation, clients.registry());
         }
 
         @Override
@@ -119,6 +138,14 @@ record RelationSink(Relation relation, Clients clients, String group, int fields
             // Flink still sends the old row of an update if it cannot derive the table's key.
             if (row.getRowKind() == RowKind.UPDATE_BEFORE) {
                 row.setRowKind(RowKind.DELETE);
+            }
+            try {
+                if (trial != null) {
+                    trial.encode(row, null, null);
+                }
+            } catch (SqlError misfit) {
+                progress.countSkipped("topic " + relation.topic() + ": " + misfit.getMessage());
+                return false;
             }
             progress.countWritten();
             return true;

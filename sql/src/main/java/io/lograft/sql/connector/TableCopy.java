@@ -65,7 +65,7 @@ public final class TableCopy implements AutoCloseable {
         stored.add(Pseudocolumn.ROWTIME);
         this.relation = relation;
         this.versioned = versioned;
-        decoder = new RecordDecoder(relation, stored);
+        decoder = new RecordDecoder(relation, stored, clients.registry());
         timeField = relation.columns().size() + pseudocolumns.size();
         TopicDescription topic = Clients.describe(admin, relation.topic());
         topicId = topic.topicId();

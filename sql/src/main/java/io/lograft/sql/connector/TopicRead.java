@@ -51,7 +51,7 @@ record TopicRead(
             Projection projection,
             TypeInformation<RowData> type) {
         ReadPositions positions = new ReadPositions(relation.topic());
-        Decoding decoding = new Decoding(projection, type, positions);
+        Decoding decoding = new Decoding(projection, type, positions, clients);
         // A bounded read has no watermark before its end, so none of its records is late.
         int timeField = bounded() || relation.table() ? -1 : projection.indexOf(Pseudocolumn.ROWTIMESTAMP);
         var records = environment.fromSource(
@@ -107,10 +107,12 @@ record TopicRead(
         private final int[] fields;
         private final TypeInformation<RowData> type;
         private final ReadPositions positions;
+        private final Clients clients;
         private transient @Nullable RecordDecoder decoder;
 
-        Decoding(Projection projection, TypeInformation<RowData> type, ReadPositions positions) {
+        Decoding(Projection projection, TypeInformation<RowData> type, ReadPositions positions, Clients clients) {
             this.positions = positions;
+            this.clients = clients;
             this.projection = projection;
             fields = projection.fields();
             this.type = type;
@@ -119,7 +121,7 @@ record TopicRead(
         @Override
         public void deserialize(ConsumerRecord<byte[], byte[]> record, Collector<Either<RowData, String>> out) {
             if (decoder == null) {
-                decoder = new RecordDecoder(projection.relation(), projection.pseudocolumns());
+                decoder = new RecordDecoder(projection.relation(), projection.pseudocolumns(), clients.registry());
             }
             positions.set(record.partition(), record.offset() + 1);
             GenericRowData row;

@@ -46,7 +46,8 @@ public final class FlinkCluster implements AutoCloseable {
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(10);
     /** The jars that jobs need and Flink's distribution lacks. */
     private static final String SHIPPED =
-            "(lograft-(sql|base)|flink-connector-kafka|flink-avro|avro|kafka-clients|zstd-jni"
+            "(lograft-[a-z-]+|flink-connector-kafka|flink-avro|avro|kafka-clients|zstd-jni"
+                    + "|(grpc|netty|perfmark|proto|protobuf|wire|okio|kotlin)-[a-z0-9-]+|guava|failureaccess|gson|re2j|json-schema-validator|itu"
                     + "|jackson-(core|databind|annotations))-[0-9].*\\.jar";
 
     private final ClusterClient<?> client;

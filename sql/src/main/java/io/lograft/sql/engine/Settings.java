@@ -1,8 +1,11 @@
 package io.lograft.sql.engine;
 
+import io.lograft.base.LograftException;
 import io.lograft.base.text.Values;
 import io.lograft.service.access.Logins;
 import io.lograft.service.access.ServiceTls;
+import io.lograft.service.schema.ServiceRegistry;
+import io.lograft.sql.connector.Clients;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -13,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.apache.kafka.common.KafkaException;
 
 /**
  * The server's settings; docs/sql/server.md describes them.
@@ -52,6 +56,16 @@ public record Settings(
         }
         Map<String, String> client = in.section("kafka.");
         client.put("bootstrap.servers", in.get("bootstrap.servers", "localhost:9092", Function.identity()));
+        in.section(ServiceRegistry.TLS).forEach((name, value) -> client.put(ServiceRegistry.TLS + name, value));
+        in.get(ServiceRegistry.URL, Optional.<String>empty(), Optional::of)
+                .ifPresent(url -> client.put(ServiceRegistry.URL, url));
+        in.get("schema.registry." + ServiceRegistry.LOGIN, Optional.<String>empty(), Optional::of)
+                .ifPresent(login -> client.put(ServiceRegistry.LOGIN, login));
+        try {
+            var unused = client.containsKey(ServiceRegistry.URL) ? new Clients(client).registry() : null;
+        } catch (LograftException | KafkaException invalid) {
+            in.problems.add("the schema registry's settings: " + invalid.getMessage());
+        }
         Map<String, String> tls = new TreeMap<>();
         for (String name : List.of(
                 ServiceTls.CERTIFICATE, ServiceTls.KEY, ServiceTls.PASSWORD_FILE, ServiceTls.KEY_PASSWORD_FILE)) {

@@ -77,7 +77,7 @@ public final class AvroCodec implements Codec {
         // Skipping allocates nothing, so a corrupt length is found before it is believed.
         if (!isExactlyOneDatum(bytes)) {
             throw new BadRecord("it does not match the Avro schema"
-                    + (bytes.length > 0 && bytes[0] == 0 ? "; a schema registry's prefix is not supported" : ""));
+                    + (bytes.length > 0 && bytes[0] == 0 ? "; if it has a schema ID, declare the format AVRO_SR" : ""));
         }
         return (RowData) toRow.convert(reader.read(null, DecoderFactory.get().binaryDecoder(bytes, null)));
     }

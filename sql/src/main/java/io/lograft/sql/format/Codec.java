@@ -30,8 +30,10 @@ interface Codec {
             case JSON -> new JsonCodec(type, key && type.getFieldCount() == 1);
             case DEBEZIUM_JSON -> new DebeziumCodec(type);
             case AVRO -> new AvroCodec(type, encoding.avroSchema());
-            case DELIMITED -> delimited(type, encoding.delimiter());
+            case DELIMITED -> new DelimitedCodec(type, columns -> delimited(columns, encoding.delimiter()));
             case KAFKA -> raw(type);
+            case AVRO_SR, PROTOBUF, JSON_SR, DEBEZIUM_AVRO ->
+                throw new IllegalArgumentException(encoding.format() + " needs a registry");
         };
     }
 

@@ -10,6 +10,7 @@ import io.lograft.sql.schema.Types;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -32,6 +33,7 @@ import org.apache.flink.table.types.logical.DecimalType;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.LogicalTypeRoot;
 import org.apache.flink.table.types.logical.RowType;
+import org.apache.flink.table.types.logical.utils.LogicalTypeUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -225,7 +227,9 @@ public final class JsonReader {
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             elements.add(children[0].read(parser));
         }
-        return new GenericArrayData(elements.toArray());
+        // Flink casts it to an array of the element's class.
+        Class<?> element = LogicalTypeUtils.toInternalConversionClass(children[0].type);
+        return new GenericArrayData(elements.toArray((Object[]) Array.newInstance(element, elements.size())));
     }
 
     private static String copy(JsonParser parser) throws IOException {

@@ -3,10 +3,11 @@ package io.lograft.sql.format;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.lograft.base.LograftException;
 import io.lograft.base.text.Values;
+import io.lograft.schema.SchemaSource;
 import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Column.Role;
-import io.lograft.sql.schema.Encoding.Format;
 import io.lograft.sql.schema.Pseudocolumn;
 import io.lograft.sql.schema.Relation;
 import java.io.IOException;
@@ -39,28 +40,30 @@ public final class RecordDecoder {
     private final int[] keyIndexes;
     private final int[] valueIndexes;
     private final int[] headerIndexes;
-    private final @Nullable Codec keyCodec;
-    private final @Nullable Codec valueCodec;
+    private final @Nullable ColumnReader keyCodec;
+    private final @Nullable ColumnReader valueCodec;
     private final int timeIndex;
     private final @Nullable DateTimeFormatter timePattern;
 
     /** Throws {@code SqlError} if the relation's formats cannot hold its columns. */
-    public static void check(Relation relation) {
-        var unused = new RecordDecoder(relation, List.of());
+    public static void check(Relation relation, SchemaSource registry) {
+        var unused = new RecordDecoder(relation, List.of(), registry);
     }
 
-    public RecordDecoder(Relation relation, List<Pseudocolumn> pseudocolumns) {
+    public RecordDecoder(Relation relation, List<Pseudocolumn> pseudocolumns, SchemaSource registry) {
+        RegisteredRecords records = new RegisteredRecords(registry);
         this.relation = relation;
         this.pseudocolumns = pseudocolumns;
-        debezium = relation.value().format() == Format.DEBEZIUM_JSON;
+        debezium = relation.value().format().isDebezium();
         keyIndexes = relation.indexes(Role.KEY);
         valueIndexes = debezium ? relation.indexes(Role.KEY, Role.VALUE) : relation.indexes(Role.VALUE);
         headerIndexes = relation.indexes(Role.HEADER, Role.HEADERS);
         keyCodec = debezium || keyIndexes.length == 0
                 ? null
-                : Codec.of(relation.key(), relation.rowType(keyIndexes), true);
-        valueCodec =
-                valueIndexes.length == 0 ? null : Codec.of(relation.value(), relation.rowType(valueIndexes), false);
+                : ColumnReader.of(relation.key(), relation.rowType(keyIndexes), true, records);
+        valueCodec = valueIndexes.length == 0
+                ? null
+                : ColumnReader.of(relation.value(), relation.rowType(valueIndexes), false, records);
         Relation.EventTime time = relation.time();
         timeIndex = time == null ? -1 : relation.indexOf(time.column());
         timePattern = time == null || time.pattern() == null ? null : TimeParser.formatter(time.pattern());
@@ -70,6 +73,7 @@ public final class RecordDecoder {
      * A table's rows are of kind UPDATE_AFTER or DELETE. Null for a tombstone in a stream.
      *
      * @throws BadRecord naming the record's offset
+     * @throws LograftException if the schema registry fails
      */
     public @Nullable GenericRowData decode(ConsumerRecord<byte[], byte[]> record) {
         if (record.value() == null && (debezium || !relation.table())) {
@@ -96,12 +100,12 @@ public final class RecordDecoder {
         GenericRowData row = new GenericRowData(relation.columns().size() + pseudocolumns.size());
         row.setRowKind(relation.table() ? RowKind.UPDATE_AFTER : RowKind.INSERT);
         if (keyCodec != null && record.key() != null) {
-            read("key", keyCodec, record.key(), keyIndexes, row);
+            read("key", keyCodec, record.key(), record, keyIndexes, row);
         }
         if (record.value() == null) {
             row.setRowKind(RowKind.DELETE);
         } else if (valueCodec != null) {
-            read("value", valueCodec, record.value(), valueIndexes, row);
+            read("value", valueCodec, record.value(), record, valueIndexes, row);
         }
         if (relation.table() && IntStream.of(keyIndexes).anyMatch(row::isNullAt)) {
             throw new BadRecord("it has no key, which a table needs for its PRIMARY KEY");
@@ -112,10 +116,18 @@ public final class RecordDecoder {
         return row;
     }
 
-    private static void read(String part, Codec codec, byte[] bytes, int[] indexes, GenericRowData row) {
+    private static void read(
+            String part,
+            ColumnReader codec,
+            byte[] bytes,
+            ConsumerRecord<byte[], byte[]> record,
+            int[] indexes,
+            GenericRowData row) {
         RowData parsed;
         try {
-            parsed = codec.read(bytes);
+            parsed = codec.read(record);
+        } catch (LograftException registryFailed) {
+            throw registryFailed;
         } catch (JsonProcessingException malformed) {
             throw new BadRecord("the " + part + " is not JSON: " + Values.shown(new String(bytes, UTF_8)));
         } catch (IOException | RuntimeException malformed) {

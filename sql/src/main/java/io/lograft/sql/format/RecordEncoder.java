@@ -1,10 +1,13 @@
 package io.lograft.sql.format;
 
+import io.lograft.serde.SchemaRegistry;
 import io.lograft.sql.schema.Column.Role;
+import io.lograft.sql.schema.Encoding;
 import io.lograft.sql.schema.Encoding.Format;
 import io.lograft.sql.schema.Relation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.flink.table.data.RowData;
@@ -19,23 +22,47 @@ import org.jspecify.annotations.Nullable;
 public final class RecordEncoder {
     private final String topic;
     private final int[] keyIndexes;
-    private final ProjectedRowData key;
-    private final ProjectedRowData value;
-    private final @Nullable Codec keyCodec;
-    private final Codec valueCodec;
+    private final List<RegistryWriter> registered = new ArrayList<>();
+    private final @Nullable Writer keyWriter;
+    private final Writer valueWriter;
 
-    /** Throws {@code SqlError} if the relation's formats cannot hold its columns. */
-    public RecordEncoder(Relation relation) {
+    private interface Writer {
+        byte @Nullable [] write(RowData row) throws IOException;
+    }
+
+    /** Throws {@code SqlError} or {@code LograftException} if the relation's formats cannot hold its columns. */
+    public RecordEncoder(Relation relation, SchemaRegistry registry) {
         topic = relation.topic();
         keyIndexes = relation.indexes(Role.KEY);
+        keyWriter = keyIndexes.length == 0 ? null : writer(relation, true, registry);
+        valueWriter = writer(relation, false, registry);
+    }
+
+    private Writer writer(Relation relation, boolean key, SchemaRegistry registry) {
+        Encoding encoding = key ? relation.key() : relation.value();
+        if (encoding.format().usesRegistry()) {
+            RegistryWriter writer = new RegistryWriter(relation, key, registry);
+            registered.add(writer);
+            return writer::write;
+        }
         // A JSON value repeats the key columns, for consumers that look only at values.
-        int[] valueIndexes = relation.value().format() == Format.JSON
+        int[] values = encoding.format() == Format.JSON
                 ? relation.indexes(Role.KEY, Role.VALUE)
                 : relation.indexes(Role.VALUE);
-        key = ProjectedRowData.from(keyIndexes);
-        value = ProjectedRowData.from(valueIndexes);
-        keyCodec = keyIndexes.length == 0 ? null : Codec.of(relation.key(), relation.rowType(keyIndexes), true);
-        valueCodec = Codec.of(relation.value(), relation.rowType(valueIndexes), false);
+        int[] indexes = key ? keyIndexes : values;
+        ProjectedRowData part = ProjectedRowData.from(indexes);
+        Codec codec = Codec.of(encoding, relation.rowType(indexes), key);
+        return row -> codec.write(part.replaceRow(row));
+    }
+
+    /** Throws {@code SqlError} if a registered schema cannot hold every row. */
+    public void requireAnyRowFits() {
+        registered.forEach(RegistryWriter::requireAnyRowFits);
+    }
+
+    /** Registers the schemas that are made from the columns, which otherwise the first row does. */
+    public void register() {
+        registered.forEach(RegistryWriter::register);
     }
 
     /** Whether Kafka's own serializers can write these columns. */
@@ -59,11 +86,10 @@ public final class RecordEncoder {
     public ProducerRecord<byte[], byte[]> encode(RowData row, @Nullable Long timeMs, byte @Nullable [] rawKey) {
         try {
             byte[] keyBytes = rawKey;
-            if (keyCodec != null) {
-                keyBytes =
-                        IntStream.of(keyIndexes).allMatch(row::isNullAt) ? null : keyCodec.write(key.replaceRow(row));
+            if (keyWriter != null) {
+                keyBytes = IntStream.of(keyIndexes).allMatch(row::isNullAt) ? null : keyWriter.write(row);
             }
-            byte[] valueBytes = row.getRowKind() == RowKind.DELETE ? null : valueCodec.write(value.replaceRow(row));
+            byte[] valueBytes = row.getRowKind() == RowKind.DELETE ? null : valueWriter.write(row);
             return new ProducerRecord<>(topic, null, timeMs, keyBytes, valueBytes);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

@@ -1,25 +1,73 @@
 package io.lograft.sql.schema;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.lograft.proto.v1.SchemaType;
 import java.io.Serializable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How a key or a value is encoded. Stored as JSON.
  *
  * @param delimiter for {@link Format#DELIMITED}
- * @param avroSchema the writer's schema; without it, the schema follows from the columns
+ * @param avroSchema the writer's schema for {@link Format#AVRO}; without it, the schema follows from the columns
+ * @param schemaId the registered schema with which rows are written; without it, one is made from the columns
+ * @param schemaName the name of that schema's Protobuf message, or of the record in a schema that is made
  */
 public record Encoding(
-        Format format, char delimiter, @Nullable String avroSchema) implements Serializable {
+        Format format,
+        char delimiter,
+        @Nullable String avroSchema,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer schemaId,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String schemaName)
+        implements Serializable {
     public enum Format {
         JSON,
         DELIMITED,
         KAFKA,
+        /** Without a registry. */
         AVRO,
-        DEBEZIUM_JSON
+        DEBEZIUM_JSON,
+        AVRO_SR,
+        PROTOBUF,
+        JSON_SR,
+        DEBEZIUM_AVRO;
+
+        /** Whether each record names a schema of the registry. */
+        public boolean usesRegistry() {
+            return this == AVRO_SR || this == PROTOBUF || this == JSON_SR || this == DEBEZIUM_AVRO;
+        }
+
+        public boolean isDebezium() {
+            return this == DEBEZIUM_JSON || this == DEBEZIUM_AVRO;
+        }
+
+        public SchemaType language() {
+            return switch (this) {
+                case PROTOBUF -> SchemaType.SCHEMA_TYPE_PROTOBUF;
+                case JSON_SR -> SchemaType.SCHEMA_TYPE_JSON;
+                default -> SchemaType.SCHEMA_TYPE_AVRO;
+            };
+        }
+
+        public static Format of(SchemaType language) {
+            return Stream.of(PROTOBUF, JSON_SR)
+                    .filter(format -> format.language() == language)
+                    .findFirst()
+                    .orElse(AVRO_SR);
+        }
     }
 
     public static Encoding of(Format format) {
-        return new Encoding(format, ',', null);
+        return new Encoding(format, ',', null, null, null);
+    }
+
+    /** False if its registered schema may refuse a value of a column's type. */
+    public boolean takesEveryValue() {
+        return !format.usesRegistry() || (format == Format.AVRO_SR && schemaId == null);
+    }
+
+    public Encoding registered(Format other, @Nullable Integer id) {
+        return new Encoding(other, delimiter, null, id, schemaName);
     }
 }

@@ -3,10 +3,9 @@ package io.lograft.sql.statement;
 import io.lograft.base.text.Values;
 import io.lograft.service.access.Right;
 import io.lograft.sql.catalog.Metastore;
+import io.lograft.sql.catalog.TopicSubject;
 import io.lograft.sql.catalog.Topics;
-import io.lograft.sql.format.AvroCodec;
 import io.lograft.sql.format.RecordDecoder;
-import io.lograft.sql.format.RecordEncoder;
 import io.lograft.sql.grammar.DialectParser;
 import io.lograft.sql.grammar.DialectParser.CreateContext;
 import io.lograft.sql.schema.Column;
@@ -62,7 +61,7 @@ final class Create {
             if (isTaken()) {
                 message = name + " already exists";
             } else {
-                message = create.topQuery() == null ? declare() : derive(warnings);
+                message = create.topQuery() == null ? declare(warnings) : derive(warnings);
             }
         }
         for (String warning : warnings) {
@@ -94,7 +93,7 @@ final class Create {
         return false;
     }
 
-    private String declare() {
+    private String declare(List<String> warnings) {
         String topic = with.topic(name);
         if (!call.access().has(Right.Operation.WRITE.on(topic))) {
             call.access().require(Right.Operation.READ.on(topic));
@@ -106,15 +105,9 @@ final class Create {
                     "the topic " + Values.shown(topic)
                             + " does not exist; see SHOW TOPICS, or add partitions = N to create it");
         }
-        Encoding value = with.value(Encoding.of(Format.JSON));
-        List<Column> columns = new ArrayList<>(DeclaredColumns.of(create, table));
-        if (columns.stream().noneMatch(column -> column.role() == Role.VALUE)) {
-            inferred(topic, exists, value).stream()
-                    .filter(column -> columns.stream()
-                            .noneMatch(declared -> declared.name().equalsIgnoreCase(column.name())))
-                    .toList()
-                    .forEach(columns::add);
-        }
+        SourceColumns source =
+                new SourceColumns(call.relations(), with, topic, exists, DeclaredColumns.of(create, table), table);
+        List<Column> columns = source.columns();
         if (columns.stream().noneMatch(column -> column.role() == Role.VALUE)) {
             throw new SqlError(
                     create.identifier(), "no value column is declared, and none can be inferred; list the columns");
@@ -123,7 +116,8 @@ final class Create {
             throw new SqlError(
                     create.identifier(), "a table needs a PRIMARY KEY column; add one, or use CREATE STREAM");
         }
-        Relation relation = relation(topic, columns, value, create.SOURCE() != null);
+        Relation relation = relation(topic, columns, source.key(), source.value(), create.SOURCE() != null);
+        warnOfBareAvro(relation, warnings);
         if (!exists) {
             requireCreatable(topic);
             createTopic(relation, with.partitions().orElseThrow(), with.retentionMs());
@@ -132,13 +126,12 @@ final class Create {
         return "created " + kind() + " " + name;
     }
 
-    private List<Column> inferred(String topic, boolean exists, Encoding value) {
-        if (value.avroSchema() != null) {
-            return AvroCodec.columns(value.avroSchema()).getFields().stream()
-                    .map(field -> Column.of(field.getName(), field.getType(), Role.VALUE))
-                    .toList();
+    private static void warnOfBareAvro(Relation relation, List<String> warnings) {
+        if (relation.value().format() == Format.AVRO && relation.value().avroSchema() == null) {
+            warnings.add(
+                    "the values of " + relation.topic()
+                            + " have no registered schema, so AVRO means records without a schema ID; for the schema registry, use AVRO_SR");
         }
-        return exists && value.format() == Format.JSON ? call.relations().sampledColumns(topic) : List.of();
     }
 
     private String derive(List<String> warnings) throws IOException {
@@ -152,11 +145,20 @@ final class Create {
                         create.topQuery(), table ? Target.TABLE : Target.STREAM, call.relations()::find));
         List<Column> columns = plan.columns();
         Optional<Relation> source = call.relations().used().stream().findFirst();
-        Encoding inherited = source.filter(first -> first.kind() != Relation.Kind.TOPIC)
+        Encoding inherited = source.filter(first -> first.kind() != Relation.Kind.TOPIC
+                        || first.value().format().usesRegistry())
                 .map(Relation::value)
-                .filter(value -> value.format() != Format.DEBEZIUM_JSON && value.format() != Format.KAFKA)
+                .filter(value -> !value.format().isDebezium() && value.format() != Format.KAFKA)
                 .orElse(Encoding.of(Format.JSON));
-        Relation relation = relation(with.topic(name), columns, with.value(inherited), false);
+        String topic = with.topic(name);
+        call.access().use(Right.Operation.WRITE.on(topic));
+        Relation relation = relation(
+                topic,
+                columns,
+                ofResult(with.key(SourceColumns.keyFormat(columns)), topic, true),
+                ofResult(with.value(inherited), topic, false),
+                false);
+        warnOfBareAvro(relation, warnings);
         if (columns.stream().noneMatch(column -> column.role() == Role.VALUE)
                 && relation.value().format() != Format.JSON) {
             throw new SqlError(create.topQuery(), "the result has only key columns; add another, or use JSON");
@@ -169,6 +171,7 @@ final class Create {
         if (!exists) {
             requireCreatable(relation.topic());
         }
+        plan.register();
         String id = call.services().persistent().reserve(table ? "CTAS" : "CSAS", name);
         if (!exists) {
             int partitions = with.partitions()
@@ -183,12 +186,26 @@ final class Create {
         return "created " + kind() + " " + name + " and query " + id;
     }
 
+    /** A result has a schema of its own unless it names one. AVRO uses the registry if a source or the topic does. */
+    private Encoding ofResult(Encoding declared, String topic, boolean key) {
+        TopicSubject subject = call.relations().subject(topic, key);
+        if (declared.schemaId() != null) {
+            return subject.bind(declared);
+        }
+        boolean registered = declared.format() == Format.AVRO
+                && declared.avroSchema() == null
+                && (call.relations().used().stream()
+                                .anyMatch(source -> source.value().format().usesRegistry())
+                        || subject.latest().isPresent());
+        return registered ? declared.registered(Format.AVRO_SR, null) : declared;
+    }
+
     /** Records keep their ROWTIME, by which retention would delete old events at once. */
     private String retentionMs(Relation source) {
         return source.time() == null ? topics.retentionMs(source.topic()) : "-1";
     }
 
-    private Relation relation(String topic, List<Column> columns, Encoding value, boolean readOnly) {
+    private Relation relation(String topic, List<Column> columns, Encoding key, Encoding value, boolean readOnly) {
         if (call.relations().wouldHide(name, topic)) {
             // Other users' statements would read and write this topic instead.
             call.access().requireAdministrator("giving a stream or table the name of another topic");
@@ -201,22 +218,18 @@ final class Create {
                 }
             }
         }
-        boolean primitiveKey = RecordEncoder.fitsKafkaFormat(columns.stream()
-                .filter(column -> column.role() == Role.KEY)
-                .map(Column::logicalType)
-                .toList());
         Relation relation = new Relation(
                 name,
                 table ? Relation.Kind.TABLE : Relation.Kind.STREAM,
                 topic,
                 columns,
-                with.key(primitiveKey ? Format.KAFKA : Format.JSON),
+                key,
                 value,
                 with.time(columns),
-                readOnly || value.format() == Format.DEBEZIUM_JSON,
+                readOnly || value.format().isDebezium(),
                 call.statement().text(),
                 call.access().principal());
-        RecordDecoder.check(relation);
+        RecordDecoder.check(relation, topics.registry());
         return relation;
     }
 

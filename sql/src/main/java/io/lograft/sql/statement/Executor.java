@@ -1,5 +1,7 @@
 package io.lograft.sql.statement;
 
+import io.lograft.base.LograftException;
+import io.lograft.schema.model.RecordMismatch;
 import io.lograft.service.access.AccessFailure;
 import io.lograft.service.access.Right;
 import io.lograft.service.command.CommandFailure;
@@ -58,6 +60,8 @@ public final class Executor {
         } catch (TimeoutException timeout) {
             throw new SqlError("the cluster at " + services.settings().client().get("bootstrap.servers")
                     + " does not respond: " + timeout.getMessage() + "; see `lograft cluster health`");
+        } catch (LograftException | RecordMismatch registry) {
+            throw new SqlError(String.valueOf(registry.getMessage()));
         } catch (KafkaException failure) {
             throw new SqlError(FlinkErrors.cause(failure));
         }
@@ -154,12 +158,14 @@ public final class Executor {
 
     private static String columnsOf(Relation relation) {
         boolean opaque =
-                relation.kind() == Relation.Kind.TOPIC && relation.value().format() != Encoding.Format.JSON;
+                relation.kind() == Relation.Kind.TOPIC && relation.value().format() == Encoding.Format.KAFKA;
         return "; " + relation.name() + " has "
                 + relation.columns().stream()
                         .limit(COLUMNS_SHOWN_MAX)
                         .map(Column::name)
                         .collect(Collectors.joining(", "))
-                + (opaque ? ", because it is empty or not JSON; declare its columns with CREATE STREAM" : "");
+                + (opaque
+                        ? ", because it is empty or not JSON, and has no schema; declare its columns with CREATE STREAM"
+                        : "");
     }
 }

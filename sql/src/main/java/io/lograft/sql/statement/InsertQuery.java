@@ -80,6 +80,7 @@ record InsertQuery(Call call) {
                         "PARTITION BY must give the key columns of " + sink.name() + "; see DESCRIBE");
             }
             String compiled = plan.into(sink);
+            plan.register();
             id = call.services().persistent().reserve("INSERT", sink.name());
             warnings = plan.start(id, sink.name(), null, compiled);
         }
@@ -101,6 +102,7 @@ record InsertQuery(Call call) {
             } else {
                 String name = sink.getIdentifier().getObjectName();
                 String compiled = plan.compile(insert, operation);
+                plan.register();
                 id = call.services().persistent().reserve("INSERT", name);
                 warnings = plan.start(id, name, null, compiled);
             }

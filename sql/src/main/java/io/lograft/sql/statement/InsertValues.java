@@ -43,7 +43,7 @@ final class InsertValues {
         access.use(Right.Operation.WRITE.on(relation.topic()));
         if (relation.readOnly() || relation.topic().startsWith("_lograft-sql-")) {
             throw new SqlError(
-                    relation.name() + " is read-only: it is a SOURCE, internal, or in the format DEBEZIUM_JSON");
+                    relation.name() + " is read-only: it is a SOURCE, internal, or in one of Debezium's formats");
         }
         if (relation.indexes(Role.HEADER, Role.HEADERS).length > 0) {
             throw new SqlError(
@@ -64,7 +64,8 @@ final class InsertValues {
         }
         Relation relation = found.get();
         requireWritable(relation, call.access());
-        ValueRows encoder = new ValueRows(relation, insert.columnList());
+        ValueRows encoder = new ValueRows(
+                relation, insert.columnList(), call.services().topics().registry());
         evaluate();
         call.services()
                 .topics()

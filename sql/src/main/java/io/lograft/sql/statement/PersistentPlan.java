@@ -6,6 +6,7 @@ import io.lograft.sql.catalog.TopicCatalog;
 import io.lograft.sql.connector.RelationFactory;
 import io.lograft.sql.engine.FlinkErrors;
 import io.lograft.sql.format.AvroCodec;
+import io.lograft.sql.format.RecordEncoder;
 import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Json;
 import io.lograft.sql.schema.Relation;
@@ -43,6 +44,7 @@ final class PersistentPlan {
     private final TableEnvironmentInternal flink;
     private final List<Relation> sources = new ArrayList<>();
     private @Nullable Table result;
+    private @Nullable RecordEncoder encoder;
 
     PersistentPlan(Call call, Translation translation) {
         this.call = call;
@@ -112,6 +114,8 @@ final class PersistentPlan {
             throw new SqlError(
                     "one NULL would stop this query; make every field of value_avro_schema a union with null, or omit it");
         }
+        encoder = new RecordEncoder(sink, call.services().topics().registry());
+        encoder.requireAnyRowFits();
         if (sink.table()) {
             // As in KSQL, a row whose key is NULL is not stored.
             options.put("table.exec.sink.not-null-enforcer", "DROP");
@@ -120,6 +124,13 @@ final class PersistentPlan {
         if (sources.stream().anyMatch(source -> source.topic().equals(sink.topic()))) {
             throw new SqlError(
                     "the query would read its own results from the topic " + sink.topic() + "; write to another");
+        }
+    }
+
+    /** Registers the sink's schemas, so that an incompatible one fails the statement and not the query. */
+    void register() {
+        if (encoder != null) {
+            encoder.register();
         }
     }
 

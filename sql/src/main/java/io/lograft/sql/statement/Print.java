@@ -2,9 +2,13 @@ package io.lograft.sql.statement;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.lograft.base.LograftException;
 import io.lograft.base.text.Values;
 import io.lograft.service.access.Right;
+import io.lograft.sql.catalog.TopicSubject;
 import io.lograft.sql.engine.TransientQueries;
+import io.lograft.sql.format.BadRecord;
+import io.lograft.sql.format.RegisteredRecords;
 import io.lograft.sql.grammar.DialectParser.PrintContext;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
@@ -25,7 +29,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** PRINT: a topic's records as they are, through a consumer. */
+/** PRINT: a topic's records through a consumer, as they are unless they name a schema. */
 record Print(Call call) {
     private static final Duration POLL = Duration.ofMillis(250);
     private static final List<String> COLUMNS = List.of("rowtime", "partition", "offset", "key", "value");
@@ -54,27 +58,61 @@ record Print(Call call) {
             LogicalType text = VarCharType.STRING_TYPE;
             LogicalType[] types = {text, new IntType(), new BigIntType(), text, text};
             call.out().columns(query.id(), true, RowType.of(types, COLUMNS.toArray(String[]::new)));
+            Shown keys = new Shown(topic, true);
+            Shown values = new Shown(topic, false);
             long seen = 0;
             for (long sent = 0; sent < limit; call.out().flush()) {
                 query.requireRunning();
                 for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
+                    query.requireRunning();
                     if (seen++ % every == 0 && sent++ < limit) {
-                        send(record);
+                        send(record, keys, values);
                     }
                 }
             }
         }
     }
 
-    private void send(ConsumerRecord<byte[], byte[]> record) throws IOException {
+    /** Decodes the keys or the values of a topic that has a subject for them, until the registry fails. */
+    private final class Shown {
+        private final TopicSubject subject;
+        private final RegisteredRecords records;
+        private @Nullable Boolean decodes;
+
+        Shown(String topic, boolean key) {
+            subject = call.relations().subject(topic, key);
+            records = new RegisteredRecords(call.access().isAdministrator() ? subject.registry() : subject);
+        }
+
+        @Nullable
+        String of(ConsumerRecord<byte[], byte[]> record) throws IOException {
+            byte[] bytes = subject.key() ? record.key() : record.value();
+            try {
+                if (decodes == null && bytes != null) {
+                    decodes = subject.latest().isPresent();
+                }
+                return bytes != null && Boolean.TRUE.equals(decodes)
+                        ? records.read(record, subject.key()).json().toString()
+                        : text(bytes);
+            } catch (LograftException failure) {
+                decodes = false;
+                call.out().warning("records are not decoded: " + failure.getMessage());
+                return text(bytes);
+            } catch (BadRecord plain) {
+                return text(bytes);
+            }
+        }
+    }
+
+    private void send(ConsumerRecord<byte[], byte[]> record, Shown keys, Shown values) throws IOException {
         call.send(
                 COLUMNS,
                 Call.row(
                         Instant.ofEpochMilli(record.timestamp()).toString(),
                         record.partition(),
                         record.offset(),
-                        text(record.key()),
-                        text(record.value())));
+                        keys.of(record),
+                        values.of(record)));
     }
 
     /** Hexadecimal unless the bytes are text. */

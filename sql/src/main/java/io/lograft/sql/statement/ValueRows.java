@@ -2,6 +2,7 @@ package io.lograft.sql.statement;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lograft.base.text.Values;
+import io.lograft.serde.SchemaRegistry;
 import io.lograft.sql.format.BadRecord;
 import io.lograft.sql.format.JsonReader;
 import io.lograft.sql.format.RecordEncoder;
@@ -24,7 +25,7 @@ import org.apache.flink.table.data.GenericRowData;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the rows of INSERT INTO ... VALUES into records, or throws {@code SqlError}. It sends nothing. Not thread-safe. */
+/** Turns the rows of INSERT INTO ... VALUES into records, or throws {@code SqlError}. It sends none. Not thread-safe. */
 final class ValueRows {
     private final Relation relation;
     private final List<Column> fields;
@@ -32,11 +33,11 @@ final class ValueRows {
     private final RecordEncoder encoder;
 
     /** @param columns null if the statement lists none */
-    ValueRows(Relation relation, @Nullable ColumnListContext columns) {
+    ValueRows(Relation relation, @Nullable ColumnListContext columns, SchemaRegistry registry) {
         this.relation = relation;
         fields = fields(relation);
         targets = targets(columns);
-        encoder = new RecordEncoder(relation);
+        encoder = new RecordEncoder(relation, registry);
     }
 
     /** The relation's columns, ROWTIME and ROWKEY. */

@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,10 @@ final class WithClause {
             "key_delimiter",
             "value_delimiter",
             "value_avro_schema",
+            "key_schema_id",
+            "value_schema_id",
+            "key_schema_full_name",
+            "value_schema_full_name",
             "timestamp",
             "timestamp_format");
 
@@ -84,6 +89,10 @@ final class WithClause {
         return number("retention_ms", -1, Long.MAX_VALUE).map(String::valueOf);
     }
 
+    boolean namesFormat(String part) {
+        return Stream.of("format", part + "_format", part + "_avro_schema").anyMatch(properties::containsKey);
+    }
+
     Encoding key(Format absent) {
         return encoding("key", Encoding.of(absent));
     }
@@ -99,10 +108,23 @@ final class WithClause {
         Format format = declared.orElse(schema.isPresent() ? Format.AVRO : absent.format());
         requireFormat(part + "_delimiter", format, Format.DELIMITED);
         requireFormat(part + "_avro_schema", format, Format.AVRO);
+        for (String name : List.of(part + "_schema_id", part + "_schema_full_name")) {
+            PropertyContext property = properties.get(name);
+            if (property != null && (schema.isPresent() || !(format.usesRegistry() || format == Format.AVRO))) {
+                throw new SqlError(
+                        property,
+                        name + " needs the format AVRO, PROTOBUF or JSON_SR, without " + part + "_avro_schema");
+            }
+        }
+        Optional<String> schemaName = get(part + "_schema_full_name", Function.identity());
         return new Encoding(
-                format,
+                format == Format.AVRO && schemaName.isPresent() ? Format.AVRO_SR : format,
                 get(part + "_delimiter", WithClause::delimiter).orElse(declared.isPresent() ? ',' : absent.delimiter()),
-                schema.orElse(null));
+                schema.orElse(null),
+                number(part + "_schema_id", 1, Integer.MAX_VALUE)
+                        .map(Long::intValue)
+                        .orElse(null),
+                schemaName.orElse(null));
     }
 
     private void requireFormat(String name, Format actual, Format required) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.sql.Fixtures;
+import io.lograft.sql.MemoryRegistry;
 import io.lograft.sql.schema.Encoding;
 import io.lograft.sql.schema.Encoding.Format;
 import io.lograft.sql.schema.Relation;
@@ -61,6 +62,38 @@ final class RecordDecoderTest {
         assertTrue(message.startsWith("topic s, partition 2, offset 7: ") && message.contains(reason), message);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+    TIMESTAMP(3)  | 1700000000000          | "2023-11-14T22:13:20"
+    TIMESTAMP(3)  | 2024-03-04T10:00:00    | "2024-03-04T10:00:00"
+    TIMESTAMP(3)  | 2024-03-04 10:00:00.5  | "2024-03-04T10:00:00.5"
+    TIMESTAMP(3)  | 2024-02-30 10:00:00    | x is '2024-02-30 10:00:00', which is not TIMESTAMP; use ISO 8601, or milliseconds
+    DATE          | ~ 2024-3-4~            | "2024-03-04"
+    DATE          | 1                      | "1970-01-02"
+    DATE          | 2024-02-30             | x is '2024-02-30', which is not DATE; use ISO 8601, or days
+    TIME(3)       | 10:00:00.25            | "10:00:00.25"
+    BOOLEAN       | TRUE                   | true
+    BOOLEAN       | n/a                    | x is 'n/a', which is not BOOLEAN; use true or false
+    INT           | 12.0                   | 12
+    INT           | ~ ~                    | null
+    DECIMAL(4, 2) | 1.5                    | 1.50
+    BYTES         | AP8=                   | "AP8="
+    STRING        | "b\\nc"                | "b\\nc"
+    STRING        | b\\n                   | "b"
+    STRING        | b\\r2,c                | it has several lines; send each row as a record
+    """)
+    void csvIsStrictAboutMeaningAndTolerantAboutSpelling(String type, String text, String expected) {
+        Relation relation = Fixtures.relation("s", Kind.STREAM, Encoding.of(Format.DELIMITED), "n INT", "x " + type);
+        String outcome;
+        try {
+            GenericRowData row = decode(relation, null, ("1," + text.translateEscapes()).getBytes(UTF_8));
+            outcome = new String(new JsonWriter(relation.rowType().getTypeAt(1)).write(row.getField(1)), UTF_8);
+        } catch (BadRecord bad) {
+            outcome = bad.getMessage().replace("topic s, partition 2, offset 7: cannot read the value: ", "");
+        }
+        assertEquals(expected, outcome);
+    }
+
     @Test
     void aTombstoneDeletesFromATableAndIsNotInAStream() {
         Relation table = Fixtures.json("t", Kind.TABLE, "*k INT", "v INT");
@@ -73,14 +106,17 @@ final class RecordDecoderTest {
     void avroFollowsTheDeclaredSchema() {
         String schema = """
         {"type":"record","name":"r","fields":[{"name":"a","type":"long"},{"name":"b","type":"string"}]}""";
-        Relation relation =
-                Fixtures.relation("s", Kind.STREAM, new Encoding(Format.AVRO, ',', schema), "a BIGINT", "b STRING");
+        Relation relation = Fixtures.relation(
+                "s", Kind.STREAM, new Encoding(Format.AVRO, ',', schema, null, null), "a BIGINT", "b STRING");
         // The example of Avro's specification.
         byte[] bytes = {0x36, 0x06, 'f', 'o', 'o'};
         GenericRowData row = GenericRowData.of(27L, StringData.fromString("foo"));
         assertEquals(row, decode(relation, null, bytes));
         assertArrayEquals(
-                bytes, new RecordEncoder(relation).encode(row, null, null).value());
+                bytes,
+                new RecordEncoder(relation, new MemoryRegistry())
+                        .encode(row, null, null)
+                        .value());
         assertThrows(BadRecord.class, () -> decode(relation, null, new byte[] {0, 0, 0, 0, 1, 0x36, 0}));
         assertThrows(BadRecord.class, () -> decode(relation, null, new byte[] {0, -2, -1, -1, -1, 0x07}));
     }
@@ -89,8 +125,8 @@ final class RecordDecoderTest {
     @EnumSource(Format.class)
     void randomBytesGiveARowOrABadRecordAndNothingElse(Format format) {
         String[] columns = format == Format.KAFKA ? new String[] {"a BIGINT"} : new String[] {"a BIGINT", "b STRING"};
-        RecordDecoder decoder =
-                new RecordDecoder(Fixtures.relation("s", Kind.STREAM, Encoding.of(format), columns), List.of());
+        RecordDecoder decoder = new RecordDecoder(
+                Fixtures.relation("s", Kind.STREAM, Encoding.of(format), columns), List.of(), new MemoryRegistry());
         Random random = new Random(format.name().hashCode());
         int refused = 0;
         for (int i = 0; i < 2_000; i++) {
@@ -106,6 +142,7 @@ final class RecordDecoderTest {
     }
 
     private static GenericRowData decode(Relation relation, byte[] key, byte[] value) {
-        return new RecordDecoder(relation, List.of()).decode(new ConsumerRecord<>(relation.topic(), 2, 7, key, value));
+        return new RecordDecoder(relation, List.of(), new MemoryRegistry())
+                .decode(new ConsumerRecord<>(relation.topic(), 2, 7, key, value));
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lograft.sql.Fixtures;
+import io.lograft.sql.MemoryRegistry;
 import io.lograft.sql.access.Access;
 import io.lograft.sql.grammar.DialectParser.ExpressionContext;
 import io.lograft.sql.grammar.DialectParser.InsertValuesContext;
@@ -37,7 +38,7 @@ final class InsertValuesTest {
         ValueRowContext row = insert.valueRow(0);
         Map<ExpressionContext, JsonNode> values = new HashMap<>();
         row.expression().forEach(value -> values.put(value, Literals.json(value).orElseThrow()));
-        return new ValueRows(relation, insert.columnList()).record(row, values);
+        return new ValueRows(relation, insert.columnList(), new MemoryRegistry()).record(row, values);
     }
 
     @ParameterizedTest

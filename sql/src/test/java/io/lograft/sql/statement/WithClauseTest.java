@@ -59,7 +59,7 @@ final class WithClauseTest {
 
     @Test
     void aDerivedStreamKeepsItsSourcesDelimiterUnlessItNamesOne() {
-        Encoding source = new Encoding(Format.DELIMITED, ';', null);
+        Encoding source = new Encoding(Format.DELIMITED, ';', null, null, null);
         assertEquals(source, with("partitions = 1").value(source));
         assertEquals('\t', with("value_delimiter = 'TAB'").value(source).delimiter());
         assertEquals(' ', with("value_delimiter = 'SPACE'").value(source).delimiter());
@@ -69,7 +69,7 @@ final class WithClauseTest {
     @Test
     void anAvroSchemaImpliesItsFormatAndIsNotInherited() {
         Encoding declared = with("value_avro_schema = '{}'").value(JSON);
-        assertEquals(new Encoding(Format.AVRO, ',', "{}"), declared);
+        assertEquals(new Encoding(Format.AVRO, ',', "{}", null, null), declared);
         assertEquals(Encoding.of(Format.AVRO), new WithClause(null).value(declared));
     }
 
@@ -98,8 +98,9 @@ final class WithClauseTest {
         replicas = 1.5                                     | whole number
         retention_ms = -2                                  | whole number
         retention_ms = 9223372036854775808                 | whole number
-        value_format = 'PROTOBUF'                          | format is not supported
-        key_format = 'JSON_SR'                             | format is not supported
+        value_schema_id = 7                                | needs the format AVRO, PROTOBUF or JSON_SR
+        value_format = 'THRIFT'                            | format is not supported
+        key_format = 'XML'                                 | format is not supported
         value_delimiter = ';'                              | needs the format DELIMITED, not JSON
         key_delimiter = ';', value_format = 'DELIMITED'    | needs the format DELIMITED, not KAFKA
         value_delimiter = ';;', format = 'DELIMITED'       | one character

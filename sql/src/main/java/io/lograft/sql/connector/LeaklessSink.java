@@ -1,0 +1,87 @@
+package io.lograft.sql.connector;
+
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import org.apache.flink.api.connector.sink2.Committer;
+import org.apache.flink.api.connector.sink2.CommitterInitContext;
+import org.apache.flink.api.connector.sink2.Sink;
+import org.apache.flink.api.connector.sink2.SinkWriter;
+import org.apache.flink.api.connector.sink2.StatefulSinkWriter;
+import org.apache.flink.api.connector.sink2.SupportsCommitter;
+import org.apache.flink.api.connector.sink2.SupportsWriterState;
+import org.apache.flink.api.connector.sink2.WriterInitContext;
+import org.apache.flink.connector.kafka.sink.KafkaCommittable;
+import org.apache.flink.connector.kafka.sink.KafkaSink;
+import org.apache.flink.connector.kafka.sink.KafkaWriterState;
+import org.apache.flink.core.io.SimpleVersionedSerializer;
+import org.apache.flink.streaming.api.connector.sink2.CommittableMessage;
+import org.apache.flink.streaming.api.connector.sink2.SupportsPostCommitTopology;
+import org.apache.flink.streaming.api.datastream.DataStream;
+import org.apache.flink.table.data.RowData;
+import org.apache.kafka.clients.admin.Admin;
+
+/**
+ * Flink's Kafka sink, with the same state. Its transactional writer opens an admin client to abort old transactions, and never closes it,
+ * so each start of a query would leave a thread and its connections behind.
+ */
+final class LeaklessSink
+        implements Sink<RowData>,
+                SupportsWriterState<RowData, KafkaWriterState>,
+                SupportsCommitter<KafkaCommittable>,
+                SupportsPostCommitTopology<KafkaCommittable> {
+    private static final long serialVersionUID = 1L;
+
+    private final KafkaSink<RowData> kafka;
+
+    /** The sink must be exactly-once. */
+    LeaklessSink(KafkaSink<RowData> kafka) {
+        this.kafka = kafka;
+    }
+
+    @Override
+    public SinkWriter<RowData> createWriter(WriterInitContext context) throws IOException {
+        return restoreWriter(context, List.of());
+    }
+
+    @Override
+    public StatefulSinkWriter<RowData, KafkaWriterState> restoreWriter(
+            WriterInitContext context, Collection<KafkaWriterState> state) throws IOException {
+        SupportsWriterState<RowData, KafkaWriterState> writers = kafka;
+        StatefulSinkWriter<RowData, KafkaWriterState> writer = writers.restoreWriter(context, state);
+        try {
+            Field field = writer.getClass().getDeclaredField("adminClient");
+            field.setAccessible(true);
+            if (field.get(writer) instanceof Admin admin) {
+                field.set(writer, null);
+                admin.close(Duration.ZERO);
+            }
+        } catch (ReflectiveOperationException changed) {
+            throw new IllegalStateException(
+                    "Flink's Kafka writer has changed; check whether it closes its admin client now", changed);
+        }
+        return writer;
+    }
+
+    @Override
+    public SimpleVersionedSerializer<KafkaWriterState> getWriterStateSerializer() {
+        return kafka.getWriterStateSerializer();
+    }
+
+    @Override
+    public Committer<KafkaCommittable> createCommitter(CommitterInitContext context) {
+        return kafka.createCommitter(context);
+    }
+
+    @Override
+    public SimpleVersionedSerializer<KafkaCommittable> getCommittableSerializer() {
+        return kafka.getCommittableSerializer();
+    }
+
+    @Override
+    public void addPostCommitTopology(DataStream<CommittableMessage<KafkaCommittable>> committables) {
+        kafka.addPostCommitTopology(committables);
+    }
+}

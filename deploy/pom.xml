@@ -47,16 +47,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.kubernetes</groupId>
-      <artifactId>client-java-api</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
       <scope>test</scope>
@@ -75,7 +65,7 @@
             <configuration>
               <!-- Each JVM reserves its own ports (FreePorts). -->
               <forkCount>2</forkCount>
-              <excludedGroups>exclusive</excludedGroups>
+              <excludedGroups>exclusive,${it.excluded.tags}</excludedGroups>
             </configuration>
           </execution>
           <execution>

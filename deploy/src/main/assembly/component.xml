@@ -30,6 +30,12 @@
       </excludes>
     </fileSet>
     <fileSet>
+      <!-- A chart can read only files in its own directory. -->
+      <directory>src/main/dist/monitoring</directory>
+      <outputDirectory>helm/lograft/monitoring</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
       <!-- Messages and alerts name pages by this path. -->
       <directory>${maven.multiModuleProjectDirectory}/docs</directory>
       <outputDirectory>docs</outputDirectory>

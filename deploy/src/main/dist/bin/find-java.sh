@@ -47,6 +47,14 @@ use_utf8_locale() {
   esac
 }
 
+# export_class_path LIB: the JVM lists lib/* in the file system's order, and ignores a class archive that was made with another
+# one, as in an image on another host. A variable keeps the command line short.
+export_class_path() {
+  local LC_ALL=C IFS=:
+  local jars=("$1"/*.jar)
+  export CLASSPATH="${jars[*]}"
+}
+
 # jars_fingerprint LIB: Java 25 does not always notice that its ahead-of-time cache was made for other jars.
 jars_fingerprint() {
   { echo "$1"/*.jar && cat "$1"/lograft-*.jar; } | cksum

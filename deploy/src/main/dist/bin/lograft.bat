@@ -45,6 +45,8 @@ shift /1
 goto scan
 :scanned
 
+if "%command%"=="dev" set "command=server"
+
 rem A service has its own class path. Where it is missing, the command says so.
 set "service="
 if "%command%"=="migrate" set "service=connect"

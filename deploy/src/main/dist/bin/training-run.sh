@@ -4,7 +4,7 @@
 
 # With its own home directory and none of the caller's variables, no command can reach a real cluster.
 in_training() {
-  env -i PATH="$PATH" JAVA_HOME="${JAVA_HOME:-}" HOME="${work:?}" LOGRAFT_JVM_OPTS="${training_options:-}" "${home:?}/bin/lograft" "$@"
+  env -i PATH="$PATH" JAVA_HOME="${JAVA_HOME:-}" HOME="${work:?}" LOGRAFT_JVM_OPTS="${training_options:--XX:TieredStopAtLevel=1 -XX:ThreadPriorityPolicy=0}" "${home:?}/bin/lograft" "$@"
 }
 
 end_training() {
@@ -19,24 +19,49 @@ number_after() {
   sed -n "s/.*\"$1\" *: *\([0-9][0-9]*\).*/\1/p" | sed -n "$2p"
 }
 
-# train JVM_OPTIONS: the options go to the nodes, which have shut down gracefully when this returns.
+# node_pid N: the process of the Nth running node.
+node_pid() {
+  in_training status --output json | number_after pid "$1"
+}
+
+# kill_node ID
+kill_node() {
+  kill -9 "$(node_pid "$1")"
+}
+
+# The JVM writes its recording while it exits, which can take longer than `down` waits.
+stop_recording_node() {
+  local pid deadline=$((SECONDS + 600))
+  pid=$(node_pid 1) && kill "$pid" || return 1
+  while [ "$(node_pid 1)" = "$pid" ]; do
+    [ "$SECONDS" -lt "$deadline" ] || return 1
+    sleep 2
+  done
+}
+
+# train JVM_OPTIONS: the options go to node 1 alone, because recording makes a node several times slower. It restarts, follows, and takes
+# over from the controller. All nodes have shut down gracefully when this returns.
 train() {
-  local port controller started=
+  local port started=
   for port in 27092 28092 29092; do
-    if training_options=$1 in_training up --secure --base-port "$port"; then
+    if in_training up --secure --base-port "$port"; then
       started=yes
       break
     fi
     end_training || return 1
   done
   [ -n "$started" ] || return 1
-  in_training topic create training --partitions 6 &&
-    in_training perf produce training --num-records 20000 &&
-    in_training consume training --from-beginning --exit-at-end --group training >/dev/null || return 1
-  controller=$(in_training cluster describe --output json | number_after id 1)
-  kill -9 "$(in_training status --output json | number_after pid "$controller")" &&
-    in_training perf produce training --num-records 4000 --throughput 2000 --linger-ms 0 &&
+  kill_node 1 &&
     training_options=$1 in_training up &&
+    in_training topic create training --partitions 6 &&
+    in_training perf produce training --num-records 20000 &&
+    in_training consume training --from-beginning --exit-at-end --group training >/dev/null &&
+    in_training quorum transfer 3 &&
+    kill_node 3 &&
+    in_training perf produce training --num-records 4000 --throughput 2000 --linger-ms 0 &&
+    in_training quorum transfer 1 &&
+    in_training up &&
     in_training cluster balance >/dev/null &&
+    stop_recording_node &&
     in_training down
 }

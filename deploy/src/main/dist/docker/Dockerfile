@@ -1,8 +1,9 @@
-# The image of a Lograft node, or of the lograft command. Built from an unpacked distribution:
-#   docker build -f docker/Dockerfile -t lograft:0.2.0 .
+# The image of Lograft's nodes, Connect, SQL and commands. Built from an unpacked distribution:
+#   docker build -f docker/Dockerfile -t lograft:0.2.0 -t lograft .
+#   docker run -p 9092:9092 lograft dev
 # Runs without root and with a read-only file system; data go to the volume, and /tmp must allow programs (native libraries are
 # unpacked there).
-ARG JAVA=eclipse-temurin:17.0.20.1_1-jre-noble@sha256:900322f4cc1b9da9d730ae4bb56d8a1dabbaa9cfa32809fc8b542b600370a045
+ARG JAVA=eclipse-temurin:25.0.5_8-jre-noble@sha256:23481dc33a759b79d62814ceb1ec27a0d1a84da9d7aab0609577427176fbb1b7
 
 FROM ${JAVA} AS prepared
 # Only what was shipped: the build context may also hold the keys of `lograft tls init`.
@@ -18,8 +19,11 @@ COPY monitoring monitoring/
 COPY sample sample/
 COPY services services/
 COPY share share/
-# Nodes and commands start in half the time.
-RUN /opt/lograft/bin/class-archive
+# Connect's plugins, if there are any. COPY needs one source that exists.
+COPY NOTICE plugin[s] plugins/
+RUN rm plugins/NOTICE
+# Shortens start-up and failover. The training runs a temporary cluster, and needs 1 GB of memory.
+RUN /opt/lograft/bin/class-archive --train
 
 FROM ${JAVA}
 RUN groupadd --gid 10001 lograft \
@@ -28,6 +32,7 @@ RUN groupadd --gid 10001 lograft \
 COPY --from=prepared /opt/lograft /opt/lograft
 
 ENV HOME=/var/lib/lograft \
+    PATH=/opt/lograft/bin:$PATH \
     LOGRAFT_DATA_DIR=/var/lib/lograft \
     LOGRAFT_BIND_ADDRESS=0.0.0.0
 # allow.plaintext is not set here: a container's traffic leaves it unencrypted, and whoever runs it has to say that this is all right.

@@ -1,6 +1,33 @@
-# Two Kafka Connect workers for the cluster of lograft.yaml: kubectl apply -f kubernetes/connect.yaml
-# Reach them with: kubectl port-forward service/lograft-connect 8083
-# To add a plugin, run this in the distribution before building the image: bin/lograft connect plugin install --plugin-dir plugins PLUGIN
+# Generated from helm/lograft with tls.enabled=false,connect.enabled=true. See docs/how-to/kubernetes.md.
+---
+# On a plaintext cluster the API has no login, so only Lograft's own pods and Prometheus may reach it.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: lograft-connect
+  labels: {app.kubernetes.io/name: lograft-connect}
+spec:
+  podSelector:
+    matchLabels: {app.kubernetes.io/name: lograft-connect}
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions: [{key: app.kubernetes.io/name, operator: In, values: ["lograft","lograft-connect","lograft-sql","lograft-admin"]}]
+        - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: "monitoring"}}
+          podSelector:
+            matchLabels: {"app.kubernetes.io/name":"prometheus"}
+      ports: [{port: rest}]
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: lograft-connect
+  labels: {app.kubernetes.io/name: lograft-connect}
+spec:
+  selector: {app.kubernetes.io/name: lograft-connect}
+  ports: [{name: rest, port: 8083, targetPort: rest}]
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -14,18 +41,27 @@ spec:
     metadata:
       labels: {app.kubernetes.io/name: lograft-connect}
     spec:
-      automountServiceAccountToken: false
+      # A Service's variables would begin with LOGRAFT_, like those of options.
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 60
       securityContext:
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 10001
         runAsNonRoot: true
         runAsUser: 10001
-        runAsGroup: 10001
         seccompProfile:
           type: RuntimeDefault
+      automountServiceAccountToken: false
+      terminationGracePeriodSeconds: 60
       containers:
         - name: connect
-          image: lograft:0.2.0
+          image: "lograft:0.2.0"
+          imagePullPolicy: IfNotPresent
+          terminationMessagePolicy: FallbackToLogsOnError
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
           args:
             - connect
             - worker
@@ -38,60 +74,21 @@ spec:
             - --set=offset.storage.replication.factor=3
             - --set=status.storage.replication.factor=3
           env:
-            - {name: LOGRAFT_HEAP_OPTS, value: -Xmx512m}
             - name: POD_IP
-              valueFrom:
-                fieldRef:
-                  fieldPath: status.podIP
-          ports:
-            - {name: rest, containerPort: 8083}
+              valueFrom: {fieldRef: {fieldPath: status.podIP}}
+            - name: LOGRAFT_HEAP_OPTS
+              value: -Xmx512m
+          ports: [{name: rest, containerPort: 8083}]
           readinessProbe:
-            httpGet: {path: /health, port: rest}
+            httpGet: {path: /health, port: rest, scheme: HTTP}
             timeoutSeconds: 15
           resources:
-            requests: {cpu: 500m, memory: 1Gi}
-            limits: {memory: 1Gi}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 500m
+              memory: 1Gi
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
       volumes:
-        - name: tmp
-          emptyDir:
-            sizeLimit: 64Mi
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: lograft-connect
-  labels: {app.kubernetes.io/name: lograft-connect}
-spec:
-  selector: {app.kubernetes.io/name: lograft-connect}
-  ports:
-    - {name: rest, port: 8083, targetPort: rest}
----
-# On a plaintext cluster the API has no login, so only the workers, the SQL server and Prometheus in the namespace monitoring may reach it.
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: lograft-connect
-  labels: {app.kubernetes.io/name: lograft-connect}
-spec:
-  podSelector:
-    matchLabels: {app.kubernetes.io/name: lograft-connect}
-  policyTypes: [Ingress]
-  ingress:
-    - from:
-        - podSelector:
-            matchLabels: {app.kubernetes.io/name: lograft-connect}
-        - podSelector:
-            matchLabels: {app.kubernetes.io/name: lograft-sql}
-        - namespaceSelector:
-            matchLabels: {kubernetes.io/metadata.name: monitoring}
-          podSelector:
-            matchLabels: {app.kubernetes.io/name: prometheus}
-      ports:
-        - {port: rest}
+        - {name: tmp, emptyDir: {sizeLimit: 64Mi}}

@@ -1,5 +1,5 @@
-# servicemonitor.yaml for the nodes of kustomization.yaml. The user prometheus needs describe on the cluster.
-# For a cluster with the Prometheus operator. Its Prometheus may look for a label on this object: see its serviceMonitorSelector.
+# Generated from helm/lograft with tls.source=existing,monitoring.serviceMonitor=true. See docs/how-to/kubernetes.md.
+---
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
@@ -8,8 +8,7 @@ metadata:
     app.kubernetes.io/name: lograft
 spec:
   selector:
-    matchLabels:
-      app.kubernetes.io/name: lograft
+    matchLabels: {app.kubernetes.io/name: lograft}
   endpoints:
     - port: http
       path: /metrics
@@ -18,13 +17,9 @@ spec:
       tlsConfig:
         # Pods are scraped by IP address, which the certificate does not name.
         serverName: lograft
-        ca:
-          secret: {name: lograft-prometheus, key: ca.pem}
-        cert:
-          secret: {name: lograft-prometheus, key: prometheus.pem}
+        ca: {secret: {name: lograft-prometheus, key: ca.pem}}
+        cert: {secret: {name: lograft-prometheus, key: prometheus.pem}}
         keySecret: {name: lograft-prometheus, key: prometheus.pem}
-      # One job, whose name contains lograft, is one cluster: the alerts count on it. Here it is NAMESPACE/lograft-nodes.
+      # The broker alerts take each job whose name contains lograft for one cluster.
       relabelings:
-        - sourceLabels: [namespace, service]
-          separator: /
-          targetLabel: job
+        - {sourceLabels: [namespace, service], separator: /, targetLabel: job}

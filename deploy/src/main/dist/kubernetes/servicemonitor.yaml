@@ -1,4 +1,5 @@
-# For a cluster with the Prometheus operator. Its Prometheus may look for a label on this object: see its serviceMonitorSelector.
+# Generated from helm/lograft with tls.enabled=false,monitoring.serviceMonitor=true. See docs/how-to/kubernetes.md.
+---
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
@@ -7,14 +8,11 @@ metadata:
     app.kubernetes.io/name: lograft
 spec:
   selector:
-    matchLabels:
-      app.kubernetes.io/name: lograft
+    matchLabels: {app.kubernetes.io/name: lograft}
   endpoints:
     - port: http
       path: /metrics
       interval: 15s
-      # One job, whose name contains lograft, is one cluster: the alerts count on it. Here it is NAMESPACE/lograft-nodes.
+      # The broker alerts take each job whose name contains lograft for one cluster.
       relabelings:
-        - sourceLabels: [namespace, service]
-          separator: /
-          targetLabel: job
+        - {sourceLabels: [namespace, service], separator: /, targetLabel: job}

@@ -1,19 +1,18 @@
-# Scrapes the server of sql.yaml with the Prometheus operator.
+# Generated from helm/lograft with tls.enabled=false,sql.enabled=true,monitoring.serviceMonitor=true. See docs/how-to/kubernetes.md.
+---
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
   name: lograft-sql
-  labels: {app.kubernetes.io/name: lograft-sql}
+  labels:
+    app.kubernetes.io/name: lograft-sql
 spec:
   selector:
     matchLabels: {app.kubernetes.io/name: lograft-sql}
   endpoints:
     - port: http
+      path: /metrics
       interval: 15s
-      # On a secure cluster, with the password of a user who may describe the cluster:
-      # scheme: https
-      # tlsConfig: {serverName: lograft-sql, ca: {secret: {name: lograft-prometheus, key: ca.pem}}}
-      # basicAuth: {username: {name: lograft-prometheus, key: user}, password: {name: lograft-prometheus, key: password}}
-      # The broker alerts select every job whose name contains lograft.
+      # The broker alerts take each job whose name contains lograft for one cluster.
       relabelings:
         - {targetLabel: job, replacement: sql}

@@ -1,5 +1,33 @@
-# The SQL server for the cluster of lograft.yaml: kubectl apply -f kubernetes/sql.yaml
-# Reach it with: kubectl port-forward service/lograft-sql 8088
+# Generated from helm/lograft with tls.enabled=false,sql.enabled=true. See docs/how-to/kubernetes.md.
+---
+# On a plaintext cluster the API has no login, so only Lograft's own pods and Prometheus may reach it.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: lograft-sql
+  labels: {app.kubernetes.io/name: lograft-sql}
+spec:
+  podSelector:
+    matchLabels: {app.kubernetes.io/name: lograft-sql}
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions: [{key: app.kubernetes.io/name, operator: In, values: ["lograft","lograft-sql","lograft-admin"]}]
+        - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: "monitoring"}}
+          podSelector:
+            matchLabels: {"app.kubernetes.io/name":"prometheus"}
+      ports: [{port: http}]
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: lograft-sql
+  labels: {app.kubernetes.io/name: lograft-sql}
+spec:
+  selector: {app.kubernetes.io/name: lograft-sql}
+  ports: [{name: http, port: 8088, targetPort: http}]
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -15,85 +43,58 @@ spec:
     metadata:
       labels: {app.kubernetes.io/name: lograft-sql}
     spec:
-      automountServiceAccountToken: false
+      # A Service's variables would begin with LOGRAFT_, like those of options.
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 60
       securityContext:
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 10001
         runAsNonRoot: true
         runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
         seccompProfile:
           type: RuntimeDefault
+      automountServiceAccountToken: false
+      terminationGracePeriodSeconds: 60
       containers:
         - name: sql
-          image: lograft:0.2.0
+          image: "lograft:0.2.0"
+          imagePullPolicy: IfNotPresent
+          terminationMessagePolicy: FallbackToLogsOnError
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
           args:
             - sql
             - server
             - --bootstrap-server=lograft:9092
             - --set=bind.address=0.0.0.0
-            - --set=allow.plaintext=true
             - --set=state.dir=/var/lib/lograft/sql
             - --set=connect.url=http://lograft-connect:8083
-            - --set=transient.queries.max=4
-            - --set=persistent.queries.max=8
+            - --set=allow.plaintext=true
+            - "--set=parallelism=1"
+            - "--set=persistent.queries.max=8"
+            - "--set=transient.queries.max=4"
           env:
-            - {name: LOGRAFT_HEAP_OPTS, value: -Xmx1g}
-          ports:
-            - {name: http, containerPort: 8088}
+            - name: LOGRAFT_HEAP_OPTS
+              value: -Xmx1g
+          ports: [{name: http, containerPort: 8088}]
           readinessProbe:
-            httpGet: {path: /health, port: http}
+            httpGet: {path: /health, port: http, scheme: HTTP}
             timeoutSeconds: 15
           resources:
-            # The heap, 128 MiB for each query, and the JVM's own memory.
-            requests: {cpu: "1", memory: 3584Mi}
-            limits: {memory: 3584Mi}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
+            limits:
+              memory: 3584Mi
+            requests:
+              cpu: "1"
+              memory: 3584Mi
           volumeMounts:
-            - {name: tmp, mountPath: /tmp}
             - {name: state, mountPath: /var/lib/lograft}
+            - {name: tmp, mountPath: /tmp}
       volumes:
-        - name: tmp
-          emptyDir:
-            sizeLimit: 64Mi
+        - {name: tmp, emptyDir: {sizeLimit: 64Mi}}
   volumeClaimTemplates:
-    - metadata:
-        name: state
+    - metadata: {name: state}
       spec:
         accessModes: [ReadWriteOnce]
-        resources:
-          requests: {storage: 20Gi}
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: lograft-sql
-  labels: {app.kubernetes.io/name: lograft-sql}
-spec:
-  selector: {app.kubernetes.io/name: lograft-sql}
-  ports:
-    - {name: http, port: 8088, targetPort: http}
----
-# On a plaintext cluster the API has no login, so only Prometheus in the namespace monitoring may reach it.
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: lograft-sql
-  labels: {app.kubernetes.io/name: lograft-sql}
-spec:
-  podSelector:
-    matchLabels: {app.kubernetes.io/name: lograft-sql}
-  policyTypes: [Ingress]
-  ingress:
-    - from:
-        - namespaceSelector:
-            matchLabels: {kubernetes.io/metadata.name: monitoring}
-          podSelector:
-            matchLabels: {app.kubernetes.io/name: prometheus}
-      ports:
-        - {port: http}
+        resources: {requests: {storage: 20Gi}}

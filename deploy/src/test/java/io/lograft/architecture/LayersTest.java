@@ -19,6 +19,7 @@ import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.transaction.TransactionCoordinator;
 import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.store.StoredFiles;
+import io.lograft.metadata.image.AclFilters;
 import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.MetadataFormatException;
@@ -30,6 +31,7 @@ import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.InternalTopics;
 import io.lograft.metadata.op.Maintenance;
 import io.lograft.metadata.op.Outcome;
+import io.lograft.metadata.op.SchemaConfigs;
 import io.lograft.metadata.op.TopicNames;
 import io.lograft.metadata.op.TopicSettings;
 import io.lograft.server.service.LogLevels;
@@ -42,8 +44,9 @@ class LayersTest {
     private static final DescribedPredicate<JavaClass> INSPECTION =
             resideInAPackage("io.lograft.dataplane.inspect..").or(belongToAnyOf(StoredFiles.class));
 
-    /** What it may know of the metadata: it reads snapshots, and never writes them. */
+    /** What it may know of the metadata: it reads snapshots, never writes them, and spells ACLs as they are stored. */
     private static final DescribedPredicate<JavaClass> SNAPSHOTS = belongToAnyOf(
+            AclFilters.class,
             SnapshotReader.class,
             MetadataFormatException.class,
             ClusterImage.class,
@@ -55,8 +58,13 @@ class LayersTest {
             Maintenance.class);
 
     /** Pure rules about names and settings, which front ends may apply early. */
-    private static final DescribedPredicate<JavaClass> RULES =
-            belongToAnyOf(TopicSettings.class, TopicNames.class, InternalTopics.class, Outcome.class, LogConfig.class);
+    private static final DescribedPredicate<JavaClass> RULES = belongToAnyOf(
+            SchemaConfigs.class,
+            TopicSettings.class,
+            TopicNames.class,
+            InternalTopics.class,
+            Outcome.class,
+            LogConfig.class);
 
     private static JavaClasses classes;
 
@@ -85,6 +93,10 @@ class LayersTest {
                 .definedBy(INSPECTION)
                 .layer("client")
                 .definedBy("io.lograft.client..")
+                .layer("schema")
+                .definedBy("io.lograft.schema..")
+                .layer("schema-client")
+                .definedBy("io.lograft.serde..")
                 .layer("broker")
                 .definedBy("io.lograft.broker..")
                 .layer("kafka")
@@ -117,21 +129,28 @@ class LayersTest {
                 .mayOnlyAccessLayers("data-plane", "proto", "base")
                 .whereLayer("client")
                 .mayOnlyAccessLayers("security", "proto", "base")
+                .whereLayer("schema")
+                .mayOnlyAccessLayers("proto", "base")
+                .whereLayer("schema-client")
+                .mayOnlyAccessLayers("schema", "client", "security", "proto", "base")
                 .whereLayer("broker")
-                .mayOnlyAccessLayers("security", "raft-metadata", "metadata for a look", "data-plane", "proto", "base")
+                .mayOnlyAccessLayers(
+                        "schema", "security", "raft-metadata", "metadata for a look", "data-plane", "proto", "base")
                 .whereLayer("kafka")
                 .mayOnlyAccessLayers(
                         "security", "broker", "raft-metadata", "metadata for a look", "data-plane", "proto", "base")
                 .whereLayer("console")
-                .mayOnlyAccessLayers("diagnostics", "client", "proto", "base")
+                .mayOnlyAccessLayers("schema", "schema-client", "diagnostics", "client", "proto", "base")
                 .whereLayer("diagnostics")
                 .mayOnlyAccessLayers("client", "proto", "base")
                 .whereLayer("gateway")
                 .mayOnlyAccessLayers("broker", "client", "raft-metadata", "data-plane", "proto", "base")
                 .whereLayer("service")
-                .mayOnlyAccessLayers("security", "client", "proto", "base")
+                .mayOnlyAccessLayers("schema", "schema-client", "security", "client", "proto", "base")
                 .whereLayer("server")
                 .mayOnlyAccessLayers(
+                        "schema",
+                        "schema-client",
                         "security",
                         "console",
                         "gateway",
@@ -145,6 +164,8 @@ class LayersTest {
                         "base")
                 .whereLayer("cli")
                 .mayOnlyAccessLayers(
+                        "schema",
+                        "schema-client",
                         "security",
                         "client",
                         "diagnostics",

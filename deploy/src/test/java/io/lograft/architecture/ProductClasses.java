@@ -24,6 +24,7 @@ final class ProductClasses {
         "io.lograft.client.grpc..",
         "io.lograft.server..",
         "io.lograft.service..",
+        "io.lograft.serde",
     };
 
     private static JavaClasses imported;

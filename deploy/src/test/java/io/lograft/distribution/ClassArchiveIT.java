@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,6 +82,7 @@ final class ClassArchiveIT {
     }
 
     @Test
+    @Tag("long")
     void afterTrainingANodeGeneratesFewLambdasAndNothingIsLeftBehind() throws IOException, InterruptedException {
         Shell shell = new Shell(directory);
         shell.bash("""

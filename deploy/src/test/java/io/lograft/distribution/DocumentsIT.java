@@ -36,6 +36,9 @@ final class DocumentsIT {
     /** For hosts of their own: HostsIT runs it. */
     private static final Path DEPLOY = HOW_TO.resolve("deploy.md");
 
+    /** For a Kubernetes cluster: deploy/src/test/containers/kubernetes-test runs its procedures. */
+    private static final Path KUBERNETES = HOW_TO.resolve("kubernetes.md");
+
     private static final Path TUTORIAL = ROOT.resolve("docs/tutorial.md");
     private static final String DEMO = "./lograft demo";
     private static final String BUILD = "./mvnw verify";
@@ -72,7 +75,7 @@ final class DocumentsIT {
     static List<Path> pages() throws IOException {
         List<Path> pages = new ArrayList<>(List.of(README));
         try (Stream<Path> howTos = Files.list(HOW_TO)) {
-            howTos.filter(page -> !List.of(BACKUP, DEPLOY).contains(page))
+            howTos.filter(page -> !List.of(BACKUP, DEPLOY, KUBERNETES).contains(page))
                     .sorted()
                     .forEach(pages::add);
         }

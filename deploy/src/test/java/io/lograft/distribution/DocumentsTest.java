@@ -48,7 +48,7 @@ final class DocumentsTest {
             "sql");
 
     private static final Pattern SETTING = Pattern.compile("[a-z]+(\\.[a-z]+)+(=.*)?");
-    private static final Pattern FILE = Pattern.compile(".*\\.(properties|bat|sh|reserve|md|json|yml|log|org|pem)");
+    private static final Pattern FILE = Pattern.compile(".*\\.(properties|bat|sh|reserve|md|json|ya?ml|log|org|pem)");
     private static final Pattern CODE = Pattern.compile("[A-Z]+(_[A-Z]+)+");
     private static final Pattern ENVIRONMENT = Pattern.compile("(LOGRAFT|JAVA|SASL)_.*");
     private static final Pattern TORTURE = Pattern.compile("torture/run [^-].*");

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -119,6 +120,23 @@ final class MonitoringIT {
         // This cluster has no TLS; SecureNodesTest finds it on a node's page.
         wanted.remove("lograft_tls_certificate_expiry_timestamp_seconds");
         awaitAll(wanted, prometheus::names);
+    }
+
+    @Test
+    @Order(2)
+    void everyDashboardQueryReturnsData() throws IOException {
+        Set<String> queries = new TreeSet<>();
+        for (Path dashboard : WatchedMetrics.dashboards(monitoring)) {
+            WatchedMetrics.queries(dashboard).forEach(query -> queries.add(asGrafanaSends(query)));
+        }
+        awaitAll(queries, () -> queries.stream().filter(prometheus::hasData).collect(Collectors.toSet()));
+    }
+
+    private static String asGrafanaSends(String query) {
+        return query.replaceFirst("^label_values\\((.*), (\\w+)\\)$", "count by ($2) ($1)")
+                .replace("$job", "lograft")
+                .replace("$__rate_interval", "1m")
+                .replaceAll("\\$(instance|group|topic)", ".*");
     }
 
     @Test

@@ -3,13 +3,10 @@ package io.lograft.distribution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.gson.Gson;
-import com.google.gson.JsonElement;
 import io.lograft.server.options.NamedListener;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.OptionsException;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,6 +33,8 @@ final class PackagesTest {
 
     @TempDir
     private Path directory;
+
+    private Path manifests = MANIFESTS;
 
     /** What a node makes of these; fails with all its complaints. */
     private static NodeOptions options(Path file, Map<String, String> environment) throws OptionsException {
@@ -107,35 +106,6 @@ final class PackagesTest {
     }
 
     @Test
-    void aSecurePodStartsWithItsSecretAndIsProbedOverHttps()
-            throws IOException, OptionsException, ReflectiveOperationException {
-        List<Map<?, ?>> patches =
-                at(new Yaml().load(Files.readString(MANIFESTS.resolveSibling("kustomization.yaml"))), "patches");
-        Map<?, ?> patch = new Yaml().load((String) patches.get(0).get("patch"));
-        assertEquals("lograft", at(patch, "metadata", "name"));
-        Map<?, ?> pod = at(patch, "spec", "template", "spec");
-        validate("PodSpec", Map.of("containers", List.of(), "volumes", pod.get("volumes")));
-        Map<?, ?> patched = PackagesTest.<List<Map<?, ?>>>at(pod, "containers").get(0);
-        assertEquals(container().get("name"), patched.get("name"));
-        for (Object field : container().keySet()) {
-            if (field.toString().endsWith("Probe")) {
-                assertEquals("HTTPS", at(patched, field.toString(), "httpGet", "scheme"));
-            }
-        }
-        Map<String, String> environment = ofImage();
-        environment.putAll(ofPod(0));
-        PackagesTest.<List<Map<String, String>>>at(patched, "env")
-                .forEach(variable -> environment.put(variable.get("name"), variable.get("value")));
-        Path config = directory.resolve("node.properties");
-        Files.writeString(config, at(manifest("ConfigMap", "lograft"), "data", "node.properties"));
-        assertEquals(containerPorts(), ports(options(config, environment)));
-        Object mount =
-                PackagesTest.<List<Map<?, ?>>>at(patched, "volumeMounts").get(0).get("mountPath");
-        assertEquals(mount + "/node.pem", environment.get("LOGRAFT_TLS_CERTIFICATE"));
-        assertEquals(mount + "/ca.pem", environment.get("LOGRAFT_TLS_CA"));
-    }
-
-    @Test
     void theSampleConfigurationsStart() throws OptionsException {
         for (String sample : List.of("node", "server-0", "server-1")) {
             options(DISTRIBUTION.resolve("conf").resolve(sample + ".properties"), Map.of());
@@ -190,34 +160,16 @@ final class PackagesTest {
                         + options.httpPort()));
     }
 
-    @Test
-    void kubernetesKnowsEveryFieldOfTheManifests() throws IOException, ReflectiveOperationException {
-        for (Map<?, ?> manifest : manifests()) {
-            validate((String) manifest.get("kind"), manifest);
-        }
-    }
-
-    private static void validate(String kind, Map<?, ?> object) throws ReflectiveOperationException {
-        try {
-            Class.forName("io.kubernetes.client.openapi.models.V1" + kind)
-                    .getMethod("validateJsonElement", JsonElement.class)
-                    .invoke(null, new Gson().toJsonTree(object));
-        } catch (InvocationTargetException refused) {
-            throw new AssertionError(kind + ": " + refused.getCause(), refused);
-        }
-    }
-
-    private static List<Map<?, ?>> manifests() throws IOException {
+    private static List<Map<?, ?>> manifests(Path file) throws IOException {
         List<Map<?, ?>> manifests = new ArrayList<>();
-        for (Path file :
-                List.of(MANIFESTS, MANIFESTS.resolveSibling("connect.yaml"), MANIFESTS.resolveSibling("sql.yaml"))) {
-            new Yaml().loadAll(Files.readString(file)).forEach(manifest -> manifests.add((Map<?, ?>) manifest));
-        }
+        new Yaml().loadAll(Files.readString(file)).forEach(manifest -> manifests.add((Map<?, ?>) manifest));
         return manifests;
     }
 
-    @Test
-    void everyPodStartsAsANodeThatTheOthersExpect() throws IOException, OptionsException {
+    @ParameterizedTest
+    @ValueSource(strings = {"lograft.yaml", "lograft-secure.yaml"})
+    void everyPodStartsAsANodeThatTheOthersExpect(String file) throws IOException, OptionsException {
+        manifests = MANIFESTS.resolveSibling(file);
         Path config = directory.resolve("node.properties");
         Files.writeString(config, at(manifest("ConfigMap", "lograft"), "data", "node.properties"));
         for (int ordinal = 0; ordinal < 3; ordinal++) {
@@ -236,10 +188,10 @@ final class PackagesTest {
     }
 
     /** The container's environment as Kubernetes makes it for this pod, in a namespace called shop. */
-    private static Map<String, String> ofPod(int ordinal) throws IOException {
+    private Map<String, String> ofPod(int ordinal) throws IOException {
         Map<String, String> fields = Map.of(
                 "metadata.labels['apps.kubernetes.io/pod-index']", "" + ordinal,
-                "metadata.name", "lograft-" + ordinal,
+                "metadata.labels['topology.kubernetes.io/zone']", "",
                 "metadata.namespace", "shop");
         Map<String, String> all = new HashMap<>();
         List<Map<?, ?>> variables = at(container(), "env");
@@ -263,7 +215,7 @@ final class PackagesTest {
                 "http", options.httpPort());
     }
 
-    private static Map<String, Integer> containerPorts() throws IOException {
+    private Map<String, Integer> containerPorts() throws IOException {
         Map<String, Integer> ports = new HashMap<>();
         List<Map<?, ?>> declared = at(container(), "ports");
         declared.forEach(port -> ports.put((String) port.get("name"), (Integer) port.get("containerPort")));
@@ -284,7 +236,7 @@ final class PackagesTest {
             opened.add(open.stream().map(port -> port.get("port")).toList());
         }
         assertEquals(
-                List.of(List.of("client"), List.of("node", "raft", "http"), List.of("http")),
+                List.of(List.of("client"), List.of("node", "raft"), List.of("http")),
                 opened,
                 "for clients, for nodes, for Prometheus");
     }
@@ -302,13 +254,13 @@ final class PackagesTest {
                 endpoints.stream().map(endpoint -> endpoint.get("port")).toList());
     }
 
-    private static Map<?, ?> container() throws IOException {
+    private Map<?, ?> container() throws IOException {
         List<Map<?, ?>> containers = at(manifest("StatefulSet", "lograft"), "spec", "template", "spec", "containers");
         return containers.get(0);
     }
 
-    private static Map<?, ?> manifest(String kind, String name) throws IOException {
-        return manifests().stream()
+    private Map<?, ?> manifest(String kind, String name) throws IOException {
+        return manifests(manifests).stream()
                 .filter(each -> kind.equals(each.get("kind")) && name.equals(at(each, "metadata", "name")))
                 .findFirst()
                 .orElseThrow();

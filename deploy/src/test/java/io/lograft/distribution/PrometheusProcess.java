@@ -94,6 +94,14 @@ final class PrometheusProcess {
         return names;
     }
 
+    /** Whether the query is valid and returns a series. */
+    boolean hasData(String query) {
+        return get("query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8))
+                                .get("data")
+                        instanceof Map<?, ?> data
+                && !((List<?>) data.get("result")).isEmpty();
+    }
+
     private static List<String> strings(Map<String, Object> answer) {
         return answer.get("data") instanceof List<?> data
                 ? data.stream().map(String.class::cast).toList()

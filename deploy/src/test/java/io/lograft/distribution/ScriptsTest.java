@@ -31,6 +31,12 @@ final class ScriptsTest {
             "deploy/src/main/dist/docker/health.sh",
             "deploy/src/test/hosts/hosts",
             "deploy/src/build/reproducible",
+            "deploy/src/build/manifests",
+            "deploy/src/test/containers/install",
+            "deploy/src/test/containers/image",
+            "deploy/src/test/containers/compose-test",
+            "deploy/src/test/containers/chart-test",
+            "deploy/src/test/containers/kubernetes-test",
             "deploy/src/build/class-list.sh");
 
     /** What bash 3.2 or the tools of a BSD do not have, and how to spot it. */
@@ -150,7 +156,7 @@ final class ScriptsTest {
             String option = matcher.group().replace("\"", "");
             if (!option.matches(
                     "-Dlograft.*|-Duser.home.*|-XX:SharedArchiveFile.*|-XX:.UnlockDiagnostic.*|-XX:ArchiveReloc.*"
-                            + "|-XX:[A-Za-z]*ThreadPriority.*|-XX:-PrintWarnings|-XX:AOT.*")) {
+                            + "|-XX:[A-Za-z]*ThreadPriority.*|-XX:-PrintWarnings|-XX:-?AOT.*")) {
                 options.add(option);
             }
         }

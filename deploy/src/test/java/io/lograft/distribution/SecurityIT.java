@@ -115,6 +115,44 @@ final class SecurityIT {
 
     @Test
     @Order(3)
+    void filesManageTopicsUsersAclsAndQuotas() throws IOException, InterruptedException {
+        String page = String.join(
+                "",
+                MarkdownPage.read(shell.root().resolve("docs/how-to/cluster-as-files.md"))
+                        .blocks("yaml"));
+        Path file = shell.home().resolve("cluster.yaml");
+        String example = page.replace("replicationFactor: 3", "replicationFactor: 1");
+        Files.writeString(file, example.replace("7d", "soon"));
+        assertSays(
+                run("echo first > billing.password; lograft apply -f cluster.yaml", 1),
+                "nothing was changed",
+                "cluster.yaml, line 6: ",
+                "soon");
+
+        Files.writeString(file, example);
+        String planned = run("lograft apply -f cluster.yaml --dry-run", 0).out();
+        assertTrue(planned.contains("+ user billing\n"), planned);
+        assertEquals(planned, run("lograft apply -f cluster.yaml", 0).out());
+        assertEquals(
+                "~ user billing: new password, which ends its sessions\n",
+                run("""
+                lograft apply -f cluster.yaml
+                lograft export > all.yaml
+                lograft apply -f all.yaml --prune
+                echo second > billing.password
+                lograft apply -f cluster.yaml
+                sed 's/alice/billing/; s/%s/second/' alice.properties > billing.properties
+                echo paid | lograft produce invoices --command-config billing.properties
+                """.formatted(PASSWORD), 0).out());
+        assertSays(run("lograft export --only topics --command-config billing.properties", 4), "describe-configs");
+        assertEquals(
+                "- topic invoices: with all its records\n",
+                run("echo 'topics: [{name: orders}]' | lograft apply -f - --prune", 0)
+                        .out());
+    }
+
+    @Test
+    @Order(3)
     void doctorNamesWhatIsWrong() throws IOException, InterruptedException {
         assertSays(run("lograft doctor -b 127.0.0.1:" + port, 1), "FAIL  login", "TLS");
         assertSays(
@@ -182,6 +220,7 @@ final class SecurityIT {
         assertSays(run("""
                 echo changed | lograft user password admin --password-stdin
                 lograft user delete alice
+                lograft user delete billing
                 lograft down
                 lograft up
                 lograft user list

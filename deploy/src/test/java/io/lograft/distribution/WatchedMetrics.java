@@ -45,22 +45,29 @@ final class WatchedMetrics {
 
     /** What one dashboard asks for, in its panels and its variables. */
     static Set<String> ofDashboard(Path dashboard) throws IOException {
-        Set<String> series = new TreeSet<>();
-        collect(JsonDocument.object(Files.readString(dashboard)), series);
-        return series;
+        return in(String.join(" ", queries(dashboard)));
     }
 
-    private static void collect(Object part, Set<String> series) {
+    /** The queries of one dashboard's panels and variables. */
+    static Set<String> queries(Path dashboard) throws IOException {
+        Set<String> queries = new TreeSet<>();
+        collect(JsonDocument.object(Files.readString(dashboard)), queries);
+        // The variable that selects the data source.
+        queries.remove("prometheus");
+        return queries;
+    }
+
+    private static void collect(Object part, Set<String> queries) {
         if (part instanceof Map<?, ?> fields) {
             fields.forEach((name, value) -> {
                 if (List.of("expr", "query").contains(name) && value instanceof String text) {
-                    series.addAll(in(text));
+                    queries.add(text);
                 } else {
-                    collect(value, series);
+                    collect(value, queries);
                 }
             });
         } else if (part instanceof Collection<?> items) {
-            items.forEach(item -> collect(item, series));
+            items.forEach(item -> collect(item, queries));
         }
     }
 

@@ -1,0 +1,42 @@
+{{- if or .Values.config .Values.env .Values.sql.enabled }}
+# Only the programs can validate their options, so they do that before anything is changed.
+apiVersion: v1
+kind: Pod
+{{ include "lograft.metadata" (print (include "lograft.name" .) "-check-options") }}
+  annotations:
+    helm.sh/hook: pre-install,pre-upgrade
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    helm.sh/hook-output-log-policy: hook-failed
+    # The ConfigMap is not written yet.
+    lograft.io/properties: {{ include "lograft.properties" . | toJson }}
+spec:
+  {{- include "lograft.pod" . | nindent 2 }}
+  automountServiceAccountToken: false
+  restartPolicy: Never
+  containers:
+    - name: check
+      {{- include "lograft.container" . | nindent 6 }}
+      args: [server, --config, /etc/lograft/node.properties, --dry-run]
+      env:
+        - {name: LOGRAFT_NODE_ID, value: "0"}
+        {{- include "lograft.nodeEnv" . | nindent 8 }}
+      # With the nodes' limit, since the pools must fit their heap.
+      resources:
+        requests: {cpu: 50m, memory: 128Mi}
+        limits: {{ toJson .Values.resources.limits }}
+      volumeMounts: [{name: config, mountPath: /etc/lograft, readOnly: true}]
+    {{- if .Values.sql.enabled }}
+    - name: sql
+      {{- include "lograft.container" . | nindent 6 }}
+      args:
+        - sql
+        - server
+        - --dry-run
+        {{- with .Values.sql.config }}{{ include "lograft.settings" . | trim | nindent 8 }}{{ end }}
+      resources: {{- toYaml .Values.admin.resources | nindent 8 }}
+    {{- end }}
+  volumes:
+    - name: config
+      downwardAPI:
+        items: [{path: node.properties, fieldRef: {fieldPath: "metadata.annotations['lograft.io/properties']"}}]
+{{- end }}

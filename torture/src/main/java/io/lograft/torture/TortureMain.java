@@ -12,6 +12,7 @@ import io.lograft.torture.kafka.KafkaClientOnLograft;
 import io.lograft.torture.kafka.KafkaUnderTest;
 import io.lograft.torture.load.LoadShape;
 import io.lograft.torture.scenario.Scenarios;
+import io.lograft.torture.scenario.harness.BenchScenario;
 import io.lograft.torture.scenario.harness.BrokerUnderTest;
 import io.lograft.torture.scenario.harness.LograftUnderTest;
 import io.lograft.torture.scenario.harness.Report;
@@ -83,8 +84,7 @@ public final class TortureMain implements Callable<Integer> {
     @Option(
             names = "--minutes",
             paramLabel = "N",
-            defaultValue = "60",
-            description = "Duration of client-soak. Default: ${DEFAULT-VALUE}.")
+            description = "Duration of client-soak (default 60) and of throttled (default 10).")
     private int minutes;
 
     @Option(
@@ -146,6 +146,9 @@ public final class TortureMain implements Callable<Integer> {
             description =
                     "Use TLS on all ports and ACLs. The load logs in with a password and has only the rights it needs.")
     private boolean secure;
+
+    @Option(names = "--racks", description = "Put each node in its own rack, and let consumers read from followers.")
+    private boolean racks;
 
     @Option(
             names = "--node-option",
@@ -226,7 +229,8 @@ public final class TortureMain implements Callable<Integer> {
                 minutes,
                 warmUpSeconds == null ? Settings.USUAL_WARM_UP : warmUpSeconds * 1_000L,
                 keep,
-                secure);
+                secure,
+                racks);
         Runner runner = new Runner(settings, broker(), clock, line -> System.err.println("torture: " + line));
         List<Report> reports = new ArrayList<>();
         for (Scenario scenario : scenarios) {
@@ -258,7 +262,19 @@ public final class TortureMain implements Callable<Integer> {
         if (secure) {
             scenarios.forEach(this::requireSecureForm);
         }
+        if (racks) {
+            scenarios.forEach(this::requireRackForm);
+        }
         return scenarios;
+    }
+
+    private void requireRackForm(Scenario scenario) {
+        if (product == Product.kafka || !(scenario instanceof BenchScenario)) {
+            String obstacle = product == Product.kafka ? "Kafka's nodes have no racks" : "it has its own consumers";
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "'" + scenario.name() + "' cannot run with --racks: " + obstacle + "; omit the option");
+        }
     }
 
     private void requireSecureForm(Scenario scenario) {

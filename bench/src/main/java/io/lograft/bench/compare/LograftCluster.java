@@ -112,6 +112,10 @@ public final class LograftCluster implements Closeable {
         return new ClientAccess(bootstrapServers(), adminLogin);
     }
 
+    public Address firstHttpPort() {
+        return cluster.node(1).httpAddress();
+    }
+
     Address firstNodePort() {
         return cluster.node(1).nodeAddress();
     }

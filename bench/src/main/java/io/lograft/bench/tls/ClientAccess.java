@@ -22,10 +22,19 @@ import java.util.Properties;
  * Where a client connects and how it logs in, for Lograft's client and Kafka's.
  *
  * @param login Kafka's security properties; empty for plaintext
+ * @param rack the {@code client.rack} of its consumers; empty for none
  */
-public record ClientAccess(String bootstrapServers, Map<String, String> login) {
+public record ClientAccess(String bootstrapServers, Map<String, String> login, String rack) {
     private static final String BOOTSTRAP = "bootstrap.servers";
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(60);
+
+    public ClientAccess(String bootstrapServers, Map<String, String> login) {
+        this(bootstrapServers, login, "");
+    }
+
+    public ClientAccess inRack(String other) {
+        return new ClientAccess(bootstrapServers, login, other);
+    }
 
     public static ClientAccess plaintext(String bootstrapServers) {
         return new ClientAccess(bootstrapServers, Map.of());

@@ -21,6 +21,7 @@ import io.lograft.compat.service.Topics;
 import io.lograft.compat.service.Workspace;
 import io.lograft.service.connect.ConnectClient;
 import io.lograft.service.connect.ConnectorStatus;
+import io.lograft.service.sql.SqlClient;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -257,6 +258,55 @@ final class ConnectIT {
 
     @Test
     @Order(5)
+    void changesInAvroAreSummedInSqlAlsoAfterAColumnIsAdded(@TempDir Path data) throws Exception {
+        List<String> steps = Workspace.blocks("connect/avro.md");
+        try (Postgres postgres = new Postgres(workspace, data, cluster.basePort() + 24)) {
+            workspace.run(String.join("", steps.subList(1, steps.size() - 1)));
+            postgres.query(
+                    "store",
+                    "UPDATE sales SET amount = amount * 2, region = $$r9$$ WHERE id % 7 = 0; DELETE FROM sales WHERE id % 11 = 0");
+            assertTotals(
+                    postgres,
+                    "SELECT region, total FROM totals",
+                    "SELECT region, sum(amount) FROM sales GROUP BY region");
+            assertTotals(
+                    postgres,
+                    "CREATE TABLE IF NOT EXISTS discounted WITH (kafka_topic='store.public.sales', format='DEBEZIUM_AVRO'); SELECT region, SUM(discount) AS total FROM discounted WHERE discount IS NOT NULL GROUP BY region",
+                    "SELECT region, sum(discount) FROM sales WHERE discount IS NOT NULL GROUP BY region");
+            assertEquals(
+                    2,
+                    workspace
+                            .json("schema get store.public.sales-value")
+                            .get("version")
+                            .getAsInt());
+            workspace.run(steps.get(steps.size() - 1));
+        } finally {
+            new LocalService(cluster, Service.SQL).stop();
+        }
+    }
+
+    private void assertTotals(Postgres postgres, String query, String expected) throws Exception {
+        SqlClient sql = new SqlClient(new LocalService(cluster, Service.SQL).url());
+        List<String> totals = postgres.query("store", expected)
+                .lines()
+                .map(line -> line.replaceFirst("\\.?0*$", ""))
+                .sorted()
+                .toList();
+        eventually()
+                .untilAsserted(() -> assertEquals(
+                        totals,
+                        sql.rows(query).stream()
+                                .map(row -> row.get("region").asText() + "|"
+                                        + row.get("total")
+                                                .decimalValue()
+                                                .stripTrailingZeros()
+                                                .toPlainString())
+                                .sorted()
+                                .toList()));
+    }
+
+    @Test
+    @Order(6)
     void changeDataCaptureAndAnExactlyOnceSourceSurviveKills(@TempDir Path data) throws Exception {
         List<String> steps = Workspace.blocks(CDC);
         try (Postgres postgres = new Postgres(workspace, data, cluster.basePort() + 24)) {
@@ -294,7 +344,7 @@ final class ConnectIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void upRestartsADeadWorkerAndDownStopsIt() throws Exception {
         second.process().destroyForcibly().waitFor();
         first.process().ifPresent(NodeProcess::kill);

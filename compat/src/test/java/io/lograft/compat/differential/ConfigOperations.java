@@ -20,6 +20,8 @@ final class ConfigOperations implements Operations {
     private static final byte TOPIC = 2;
 
     /** Operation code, key and value. */
+    private static final String ONLY_IN_LOGRAFT = "flush|confluent\\..*|(key|value)\\.schema\\.validation";
+
     private static final List<String> EDITS = List.of(
             "0 retention.ms 5000",
             "0 retention.ms soon",
@@ -74,7 +76,7 @@ final class ConfigOperations implements Operations {
                 return List.of(
                         result.errorCode(),
                         result.configs().stream()
-                                .filter(config -> !config.name().equals("flush"))
+                                .filter(config -> !config.name().matches(ONLY_IN_LOGRAFT))
                                 .map(config -> config.name() + "=" + config.value() + " type " + config.configType()
                                         + (config.configSource() == 1 ? " set" : ""))
                                 .toList());

@@ -14,6 +14,7 @@ import io.lograft.kafka.wire.KafkaApi;
 import io.lograft.proto.v1.Acl;
 import io.lograft.proto.v1.AclOperation;
 import io.lograft.proto.v1.AclPermission;
+import io.lograft.proto.v1.Schema;
 import io.lograft.security.ClientSecurity;
 import java.io.EOFException;
 import java.io.IOException;
@@ -88,10 +89,18 @@ class AccessMatrixIT {
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         cluster = new SecureCluster(1, directory);
+        cluster.createUser("salted", "a long password");
         user = cluster.withCertificate(USER);
         anonymous = cluster.anonymous();
         orders = cluster.nodes.createTopic("orders", 1).id();
         cluster.nodes.createTopic("orders-old", 1);
+        cluster.nodes
+                .admin()
+                .schemas()
+                .register(
+                        "orders-value",
+                        Schema.newBuilder().setText("\"string\"").build())
+                .join();
         try (WireClient admin = new WireClient(cluster.nodes.bootstrapServers(), cluster.withCertificate("admin"))) {
             for (Rule step : Rule.read("setup.txt")) {
                 await().pollDelay(Duration.ZERO).atMost(Duration.ofMinutes(1)).untilAsserted(() -> {

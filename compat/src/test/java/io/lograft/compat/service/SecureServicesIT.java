@@ -16,6 +16,7 @@ import io.lograft.client.NewTopic;
 import io.lograft.proto.v1.Acl;
 import io.lograft.proto.v1.AclOperation;
 import io.lograft.proto.v1.AclResourceType;
+import io.lograft.proto.v1.Schema;
 import io.lograft.security.ClientSecurity;
 import io.lograft.security.tls.CertificateAuthority;
 import io.lograft.security.tls.CertifiedKey;
@@ -173,6 +174,85 @@ final class SecureServicesIT {
                 Optional.of("seeing the cause needs Alter on the cluster"),
                 new ConnectClient(workers.get(0), operator).status("broken").firstError());
         assertDenied("lacks Alter on the cluster", () -> sql(operator).rows("DROP CONNECTOR copy"));
+    }
+
+    @Test
+    void schemasAreUsedWithLoginsInTheClustersRegistryAndInAnother() throws Exception {
+        client.admin().createTopic(new NewTopic("words", 1, 1)).join();
+        ClientSecurity frank = user("frank");
+        grant("frank", "words", AclOperation.ACL_OPERATION_READ);
+        grant("frank", "franks", AclOperation.ACL_OPERATION_ALL);
+        String registry = "https://" + cluster.node(1).httpAddress();
+        Path ca = cluster.security().caFile();
+        ConnectClient connect = new ConnectClient(workers.get(0), administrator);
+        connect.create(
+                "words-in",
+                Map.of(
+                        "connector.class",
+                        "FileStreamSource",
+                        "file",
+                        Files.writeString(workspace.file("words.txt"), "a\n").toString(),
+                        "topic",
+                        "words",
+                        "value.converter",
+                        "AvroRegistryConverter"),
+                "RUNNING");
+        connect.create(
+                "words-out",
+                Map.of(
+                        "connector.class",
+                        "FileStreamSink",
+                        "file",
+                        workspace.file("words-out.txt").toString(),
+                        "topics",
+                        "words",
+                        "value.converter",
+                        "AvroRegistryConverter",
+                        "value.converter.schema.registry.url",
+                        registry,
+                        "value.converter.basic.auth.user.info",
+                        "frank:" + PASSWORD,
+                        "value.converter.schema.registry.ssl.truststore.type",
+                        "PEM",
+                        "value.converter.schema.registry.ssl.truststore.location",
+                        ca.toString()),
+                "RUNNING");
+        eventually()
+                .ignoreExceptions()
+                .until(() -> Files.readString(workspace.file("words-out.txt")).equals("a\n"));
+        assertFalse(workspace.json("connect config words-out").toString().contains(PASSWORD));
+        assertEquals(
+                "\"a\"\n",
+                Files.readString(workspace
+                        .run("LOGRAFT_SCHEMA_REGISTRY_LOGIN=frank:" + PASSWORD
+                                + " ./lograft consume words --decode --from-beginning --max-messages 1 --schema-registry "
+                                + registry + " --schema-registry-ca " + ca)
+                        .out()));
+        assertEquals(
+                "[{\"value\":\"a\"}]", sql(frank).rows("SELECT * FROM words").toString());
+
+        int foreign = client.admin()
+                .schemas()
+                .register(
+                        "salaries-value",
+                        Schema.newBuilder().setText("\"long\"").build())
+                .join()
+                .getRegistered()
+                .getId();
+        String refusal = assertThrows(
+                        CommandFailure.class,
+                        () -> sql(frank)
+                                .rows(
+                                        "CREATE STREAM franks WITH (partitions = 1, value_format = 'AVRO', value_schema_id = "
+                                                + foreign + ")"))
+                .getMessage();
+        assertTrue(refusal.contains("the subject franks-value has no schema with the ID " + foreign), refusal);
+        assertEquals(
+                List.of(401, 403, 200),
+                List.of(
+                        status(anonymous, "GET", registry + "/schemas/ids/" + foreign),
+                        status(frank, "GET", registry + "/schemas/ids/" + foreign),
+                        status(administrator, "GET", registry + "/schemas/ids/" + foreign)));
     }
 
     @Test

@@ -17,14 +17,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The SQL server on a standalone Flink cluster: a JobManager and two TaskManagers, which have only what Flink's distribution has. */
+@Tag("long")
 final class FlinkClusterIT {
     private static final String NOT_IN_FLINK =
-            "(lograft|kafka|jackson|avro|zstd|jetty|micrometer|prometheus|antlr|gson|picocli|scala"
+            "(lograft|grpc|netty|perfmark|proto|wire|okio|kotlin|guava|failureaccess|re2j|json-schema|itu|kafka|jackson|avro|zstd|jetty|micrometer|prometheus|antlr|gson|picocli|scala"
                     + "|flink-avro|flink-connector-kafka|flink-table-planner).*";
 
     private final Map<String, Workspace.Running> taskManagers = new HashMap<>();
@@ -72,6 +74,13 @@ final class FlinkClusterIT {
         INSERT INTO packed VALUES ('x');
         SELECT * FROM packed
         """));
+        for (String format : List.of("AVRO_SR", "PROTOBUF", "JSON_SR")) {
+            assertEquals(List.of("{'s':'x'}"), cluster.texts("""
+            CREATE STREAM %1$s (s STRING) WITH (partitions=1, value_format='%2$s');
+            INSERT INTO %1$s VALUES ('x');
+            SELECT * FROM %1$s
+            """.formatted("in_" + format, format)));
+        }
     }
 
     private void killUnderLoad() throws Exception {

@@ -4,6 +4,7 @@ import static io.lograft.compat.service.Workspace.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -15,10 +16,14 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -35,10 +40,13 @@ record StatementScenarios(SqlCluster cluster) {
                 dynamicTest("bad records are reported with their offsets", this::badRecords),
                 dynamicTest("keys, times, positions and headers are columns", this::pseudocolumns),
                 dynamicTest("formats are written and read", this::formats),
+                dynamicTest("columns come from registered schemas, and results get theirs", this::registeredSchemas),
                 dynamicTest("a stream joins the table as of its time", this::streamTableJoin),
                 dynamicTest("an idle partition does not stall a window", this::idlePartition),
                 dynamicTest("streams are rekeyed and merged", this::partitionByAndInsert),
                 dynamicTest("push queries are limited, and end with their clients", this::pushQueries),
+                dynamicTest("an array of numbers is exploded in a bounded query", this::explodedNumbers),
+                dynamicTest("dropped queries leave no Kafka client behind", this::droppedQueries),
                 dynamicTest("Flink SQL passes through", this::flinkSql),
                 dynamicTest("the API refuses web pages and malformed requests", this::refusals));
     }
@@ -57,8 +65,8 @@ record StatementScenarios(SqlCluster cluster) {
                         "line 1, column 15: Object 'nowhere' not found; see SHOW TOPICS",
                         "  PAUSE q",
                         "line 1, column 3: PAUSE is not supported",
-                        "CREATE STREAM s (a INT) WITH (partitions=1, value_format='PROTOBUF')",
-                        "line 1, column 45: value_format is 'PROTOBUF': this format is not supported",
+                        "CREATE STREAM s (a INT) WITH (partitions=1, value_format='THRIFT')",
+                        "line 1, column 45: value_format is 'THRIFT': this format is not supported",
                         "CREATE STREAM s AS SELECT origin, COUNT(*) AS n FROM flights GROUP BY origin",
                         "line 1, column 1: the result is updated, which a stream cannot be; use CREATE TABLE",
                         "CREATE STREAM s WITH (kafka_topic='flights') AS SELECT * FROM flights",
@@ -290,5 +298,92 @@ record StatementScenarios(SqlCluster cluster) {
 
     private static void assertContains(String expected, Object actual) {
         assertTrue(actual.toString().contains(expected), () -> expected + " is missing from " + actual);
+    }
+
+    private void registeredSchemas() throws Exception {
+        Files.writeString(
+                cluster.workspace.file("sale.proto"),
+                "syntax = 'proto3'; message Sale { string shop = 1; int64 cents = 2; }");
+        cluster.workspace.run("""
+        ./lograft topic create sales --partitions 2
+        ./lograft schema register sales-value sale.proto
+        echo '{"shop": "a", "cents": 5}' | ./lograft produce sales --schema sales-value
+        """);
+        assertEquals(List.of("{'shop':'a','cents':5}"), cluster.texts("SELECT * FROM sales"));
+        assertEquals(
+                "{\"shop\":\"a\",\"cents\":5}",
+                cluster.rows("PRINT sales FROM BEGINNING LIMIT 1")
+                        .get(0)
+                        .get("value")
+                        .asText());
+        assertContains(
+                "the subject sales-value is in the format PROTOBUF",
+                cluster.error("CREATE STREAM sales WITH (value_format='JSON_SR')"));
+        cluster.rows("""
+        SET 'auto.offset.reset' = 'earliest';
+        CREATE STREAM sales WITH (value_format='PROTOBUF');
+        CREATE TABLE takings WITH (format='AVRO') AS SELECT shop, SUM(cents) AS cents FROM sales GROUP BY shop;
+        INSERT INTO sales VALUES ('a', 6);
+        CREATE TABLE takings_again WITH (kafka_topic='takings');
+        """);
+        cluster.awaitTexts("SELECT * FROM takings_again", "{'ROWKEY':'a','cents':11}");
+        assertContains(
+                "{\"cents\":11}",
+                cluster.workspace
+                        .run("./lograft consume takings --decode --from-beginning --exit-at-end")
+                        .output());
+        cluster.terminateQueryOf("takings");
+
+        cluster.rows("""
+        SET 'auto.offset.reset' = 'earliest';
+        CREATE STREAM noted (shop STRING, cents BIGINT, note STRING) WITH (kafka_topic='sales', value_format='PROTOBUF');
+        CREATE STREAM sale_notes AS SELECT ARRAY[note] AS notes FROM noted;
+        INSERT INTO noted VALUES ('b', 1, 'new');
+        """);
+        assertContains(
+                "has no field",
+                cluster.error(
+                        "CREATE STREAM renumbered (shop STRING, tip BIGINT) WITH (kafka_topic='sales', value_format='PROTOBUF'); INSERT INTO renumbered SELECT shop, cents FROM sales"));
+        cluster.awaitTexts("SELECT * FROM sale_notes", "{'notes':['new']}");
+        eventually()
+                .untilAsserted(() -> assertEquals(
+                        2, cluster.queryOf("sale_notes").get("skipped").asInt(), "rows with a NULL element"));
+        cluster.terminateQueryOf("sale_notes");
+    }
+
+    private void explodedNumbers() throws Exception {
+        assertEquals(List.of("{'n':2}", "{'n':5}"), cluster.texts("""
+        CREATE STREAM carts (qty ARRAY<BIGINT>) WITH (partitions=1);
+        INSERT INTO carts VALUES (ARRAY[2, 5]);
+        SELECT EXPLODE(qty) AS n FROM carts
+        """));
+    }
+
+    private void droppedQueries() throws Exception {
+        cluster.rows("CREATE STREAM pulses (n INT) WITH (partitions=1); INSERT INTO pulses VALUES (1)");
+        Set<String> before = clientThreads();
+        cluster.rows("SET 'auto.offset.reset'='earliest'; CREATE STREAM copied_pulses AS SELECT n FROM pulses");
+        cluster.awaitTexts("SELECT n FROM copied_pulses", "{'n':1}");
+        cluster.rows("DROP STREAM copied_pulses DELETE TOPIC");
+        eventually()
+                .untilAsserted(() -> assertEquals(
+                        List.of(),
+                        clientThreads().stream()
+                                .filter(thread -> !before.contains(thread))
+                                .toList()));
+    }
+
+    private Set<String> clientThreads() throws Exception {
+        String dump = cluster.workspace
+                .run(Path.of(System.getProperty("java.home"), "bin", "jcmd") + " "
+                        + cluster.server.process().orElseThrow().pid() + " Thread.print")
+                .output();
+        Set<String> threads = Pattern.compile("\"kafka-(admin|producer)[^\"]*\" #\\d+")
+                .matcher(dump)
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toSet());
+        assertFalse(threads.isEmpty(), dump);
+        return threads;
     }
 }

@@ -8,9 +8,9 @@ import java.util.List;
 
 /** Less processor time or memory than a process wants, until closed. Linux with control groups of version 1; root. */
 public final class ControlGroup implements Closeable {
-    private static final Path ROOT = Path.of("/sys/fs/cgroup");
-    private static final String MEMBERS = "cgroup.procs";
-    private static final long PERIOD_US = 100_000;
+    static final Path ROOT = Path.of("/sys/fs/cgroup");
+    static final String MEMBERS = "cgroup.procs";
+    static final long PERIOD_US = 100_000;
 
     private final Path group;
     private final Path before;

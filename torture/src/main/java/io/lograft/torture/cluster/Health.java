@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Asks a node over HTTP how it is. */
 final class Health {
@@ -14,14 +16,23 @@ final class Health {
 
     /** A figure of the node's metrics page, without labels. */
     static double figure(NodeProcess node, String name) throws IOException {
+        Double value = series(node, name).get("");
+        if (value == null) {
+            throw new IOException(node.addresses().http() + " has no figure " + name);
+        }
+        return value;
+    }
+
+    /** The values of a metric, by their labels as the page has them, in braces. */
+    static Map<String, Double> series(NodeProcess node, String name) throws IOException {
         HttpURLConnection connection = open(node, "/metrics");
         try (InputStream body = connection.getInputStream()) {
             String page = new String(body.readAllBytes(), StandardCharsets.UTF_8);
             return page.lines()
-                    .filter(line -> line.startsWith(name + " "))
-                    .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))
-                    .findFirst()
-                    .orElseThrow(() -> new IOException(node.addresses().http() + " has no figure " + name));
+                    .filter(line -> line.startsWith(name + " ") || line.startsWith(name + "{"))
+                    .collect(Collectors.toMap(
+                            line -> line.substring(name.length(), line.lastIndexOf(' ')),
+                            line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1))));
         }
     }
 

@@ -31,6 +31,7 @@ public final class LocalCluster implements AutoCloseable {
     private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
     private final List<NodeProcess> controllers = new CopyOnWriteArrayList<>();
     private int newestId;
+    private boolean racks;
     private final Thread lastResort = new Thread(this::killAllNow, "end-of-cluster");
 
     /** Of Lograft's nodes on loopback ports, which do both: hold partitions, and vote in the metadata quorum. Else as below. */
@@ -97,6 +98,21 @@ public final class LocalCluster implements AutoCloseable {
     /** Rewrites every node's configuration, for its next start. ACLs are enforced with {@link TlsMode#REQUIRE} only. */
     public void configureTls(TlsMode mode) throws IOException {
         security.setMode(mode);
+        configure();
+    }
+
+    /** Before the first start: each node gets a rack of its own. */
+    public void useRacks() throws IOException {
+        racks = true;
+        configure();
+    }
+
+    /** The rack of the node with this ID; empty in a cluster without racks. */
+    public String rack(int id) {
+        return racks ? "rack-" + id : "";
+    }
+
+    private void configure() throws IOException {
         for (NodeProcess node : processes()) {
             kind.prepare(node, settings(node, controllers.contains(node) ? "controller" : brokerRoles()));
         }
@@ -117,9 +133,9 @@ public final class LocalCluster implements AutoCloseable {
         return new ClientAccess(bootstrapServers(), security.adminLogin());
     }
 
-    /** For the checked load, which has only the rights that it was granted. */
+    /** For the checked load, which has only the rights that it was granted. It runs in the rack of node 1. */
     public ClientAccess load() {
-        return new ClientAccess(bootstrapServers(), security.loadLogin());
+        return new ClientAccess(bootstrapServers(), security.loadLogin(), rack(1));
     }
 
     private NodeProcess prepare(String roles) throws IOException {
@@ -158,6 +174,9 @@ public final class LocalCluster implements AutoCloseable {
         Map<String, String> all = new TreeMap<>(options);
         all.put("node.id", Integer.toString(node.id()));
         all.put("roles", roles);
+        if (racks) {
+            all.put("rack", rack(node.id()));
+        }
         all.put("quorum.voters", String.join(",", quorum));
         all.put("bind.address", node.host().address());
         all.putAll(security.nodeOptions(node));

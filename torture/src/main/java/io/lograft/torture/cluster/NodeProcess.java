@@ -4,6 +4,7 @@ import io.lograft.bench.tls.NodePages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -149,6 +150,11 @@ public final class NodeProcess {
     /** A figure of its metrics page. */
     public double figure(String name) throws IOException {
         return Health.figure(this, name);
+    }
+
+    /** The values of one of its metrics, by their labels. */
+    public Map<String, Double> series(String name) throws IOException {
+        return Health.series(this, name);
     }
 
     NodePages pages() {

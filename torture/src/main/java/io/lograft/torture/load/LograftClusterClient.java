@@ -9,15 +9,16 @@ import io.lograft.client.RebalanceListener;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntConsumer;
 
 /** Lograft's own Java client, with its defaults. */
 public final class LograftClusterClient implements ClusterClient {
     private final LograftClient client;
+    private final ConsumerConfig consumers;
 
     public LograftClusterClient(ClientAccess access) {
         this.client = access.connect();
+        this.consumers = ConsumerConfig.defaults().with(ConsumerConfig.CLIENT_RACK, access.rack());
     }
 
     @Override
@@ -37,7 +38,7 @@ public final class LograftClusterClient implements ClusterClient {
 
     private RecordReader reader(String topic, List<Integer> partitions, String isolationLevel) {
         return new LograftReader(
-                client.consumer(ConsumerConfig.defaults().with(ConsumerConfig.ISOLATION_LEVEL, isolationLevel)),
+                client.consumer(consumers.with(ConsumerConfig.ISOLATION_LEVEL, isolationLevel)),
                 partitions.stream()
                         .map(partition -> new TopicPartition(topic, partition))
                         .toList());
@@ -46,7 +47,7 @@ public final class LograftClusterClient implements ClusterClient {
     @Override
     public CommittingMember newMember(String topic, String group, IntConsumer onRevoked) {
         Consumer consumer = client.consumer(
-                ConsumerConfig.of(Map.of(ConsumerConfig.GROUP_ID, group, ConsumerConfig.ENABLE_AUTO_COMMIT, "false")));
+                consumers.with(ConsumerConfig.GROUP_ID, group).with(ConsumerConfig.ENABLE_AUTO_COMMIT, "false"));
         consumer.subscribe(List.of(topic), new RebalanceListener() {
             @Override
             public void onPartitionsRevoked(Collection<TopicPartition> partitions) {

@@ -38,6 +38,12 @@ public final class Readers implements AutoCloseable {
         this.loop = new LoopThread("readers", clock, HarnessFault::end);
     }
 
+    /** Starts one of several; the number, from 1, keeps their processes apart in the history. */
+    public void startAs(int number) {
+        loop.execute(() -> process = (1 + number) * FIRST_PROCESS);
+        start();
+    }
+
     public void start() {
         reading = true;
         loop.execute(this::pollOnce);

@@ -54,6 +54,9 @@ record Outcome(Status status, List<String> notes, Map<String, Long> figures, Lis
         if (step.kind() == Step.Kind.MAVEN_TEST) {
             return ofMaven(exit, stdout);
         }
+        if (step.kind() == Step.Kind.SCRIPT) {
+            return exit == 0 ? of(Status.PASSED) : of(Status.FAILED, "exit status " + exit);
+        }
         if (step.kind() == Step.Kind.SCENARIO && exit == UNSUPPORTED) {
             return of(Status.NOT_RUN, stderr.strip().lines().reduce("", (earlier, later) -> later));
         }

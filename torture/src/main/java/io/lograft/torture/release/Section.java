@@ -9,6 +9,7 @@ enum Section {
     MATRIX,
     MATRIX_KAFKA,
     SECURE,
+    RACKS,
     OVERLOAD,
     TRANSACTIONS,
     DRILLS,

@@ -16,7 +16,9 @@ record Step(Section section, String name, String row, double minutes, Kind kind,
         SCENARIO,
         SIMULATION,
         CANARY_SEED,
-        MAVEN_TEST
+        MAVEN_TEST,
+        /** Only the exit status counts. */
+        SCRIPT
     }
 
     /** The word that follows an option in the command. */

@@ -69,7 +69,7 @@ final class StepRunner implements ReleaseCheck.Runner {
 
     private List<String> command(Step step, Path directory) {
         List<String> command = new ArrayList<>(step.command());
-        if (step.kind() != Step.Kind.MAVEN_TEST) {
+        if (step.kind() != Step.Kind.MAVEN_TEST && step.kind() != Step.Kind.SCRIPT) {
             command.addAll(List.of("--output", "json"));
         }
         if (step.kind() == Step.Kind.SCENARIO) {

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /** Derives the steps from the scenario table, the released commits, the canary files and the tests tagged "long". */
 final class Steps {
     private static final Set<String> SECURE_ROWS = Set.of("M01", "M04", "M10", "M32");
+    private static final Set<String> WITH_RACKS = Set.of("killed-leader", "isolated-leader", "transactions");
 
     private static final Map<String, Section> SECTIONS = Map.of(
             "overload", Section.OVERLOAD,
@@ -33,6 +34,7 @@ final class Steps {
             "client-soak", " --minutes 60 --rate 500",
             "group-races", " --rounds 6 --rate 1000 --warm-up 3",
             "hostile-members", " --rate 500 --warm-up 3",
+            "throttled", " --rate 1000",
             "transactions", " --rate 500 --warm-up 3");
 
     private static final int USUAL_MINUTES = 3;
@@ -54,6 +56,7 @@ final class Steps {
             entry("rolling-upgrade", 7),
             entry("split-quorum", 5),
             entry("stopped-controller", 8),
+            entry("throttled", 12),
             entry("transactions", 5));
 
     private static final int SEEDS = 1_000;
@@ -77,6 +80,13 @@ final class Steps {
             all.addLongTest(test);
         }
         all.addLongTest("ManyClientsIT", "-Dlograft.consumers=2000", "-Dtest.jvm.tuning=-XX:+UseParallelGC -Xmx8g");
+        all.steps.add(new Step(
+                Section.LONG_TESTS,
+                "kubernetes",
+                "",
+                25,
+                Kind.SCRIPT,
+                words("deploy/src/test/containers/run kubernetes")));
         return all.steps.stream()
                 .sorted(Comparator.comparing(Step::section).thenComparing(Step::row))
                 .toList();
@@ -96,6 +106,10 @@ final class Steps {
         if (scenario.row().filter(SECURE_ROWS::contains).isPresent()) {
             addRun(Section.SECURE, scenario, ".secure", " --secure --rounds 3");
             addRun(Section.SECURE, scenario, ".secure.kafka", " --secure --rounds 3 --client kafka");
+        }
+        if (WITH_RACKS.contains(scenario.name())) {
+            addRun(Section.RACKS, scenario, ".racks", " --racks");
+            addRun(Section.RACKS, scenario, ".racks.kafka", " --racks --client kafka");
         }
     }
 

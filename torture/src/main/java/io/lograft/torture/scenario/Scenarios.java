@@ -46,6 +46,7 @@ import io.lograft.torture.scenario.stress.CompactionRaces;
 import io.lograft.torture.scenario.stress.Exhaustion;
 import io.lograft.torture.scenario.stress.HostilePeers;
 import io.lograft.torture.scenario.stress.Overload;
+import io.lograft.torture.scenario.stress.Throttled;
 import io.lograft.torture.scenario.time.ClockJumps;
 import io.lograft.torture.scenario.time.ShortPauses;
 import io.lograft.torture.scenario.time.ZombieLeader;
@@ -95,6 +96,7 @@ public final class Scenarios {
             new DamagedFiles(1),
             new DamagedFiles(2),
             new Exhaustion(),
+            new Throttled(),
             new Overload(1),
             new ClockJumps(),
             new ClientSoak(),

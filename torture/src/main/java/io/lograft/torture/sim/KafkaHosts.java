@@ -39,8 +39,13 @@ final class KafkaHosts {
     /** A new machine, whose client has one of these releases. */
     ClientHost add(String name, ClientRelease... releases) {
         ClientRelease release = releases[scheduler.rng("release of " + name).nextInt(releases.length)];
-        ClientHost host =
-                new ClientHost(scheduler, network, cluster.clientAddresses(), cluster.newClient(name), release);
+        ClientHost host = new ClientHost(
+                scheduler,
+                network,
+                cluster.clientAddresses(),
+                cluster.newClient(name),
+                release,
+                cluster.rackOfClient(name));
         hosts.add(host);
         return host;
     }

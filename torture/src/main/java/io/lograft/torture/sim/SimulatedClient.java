@@ -32,11 +32,13 @@ final class SimulatedClient {
     private final SimNode node;
     private final SimLoop loop;
     private final Net net;
+    private final String rack;
     private final MetadataWatch metadata;
     private final ClientCounters counters = new ClientCounters();
 
     SimulatedClient(SimulatedCluster cluster, String name) {
         this.scheduler = cluster.scheduler();
+        this.rack = cluster.rackOfClient(name);
         this.node = cluster.newClient(name);
         this.loop = node.newDataLoop("client");
         this.net = cluster.network().net(node);
@@ -120,7 +122,7 @@ final class SimulatedClient {
 
     ConsumerCore consumer(boolean readCommitted) {
         ConsumerCore core = new ConsumerCore(
-                new ConsumerSettings(256 << 10, ConsumerSettings.Reset.NONE, BACKOFF, readCommitted),
+                new ConsumerSettings(256 << 10, ConsumerSettings.Reset.NONE, BACKOFF, readCommitted, rack),
                 net,
                 loop,
                 metadata,

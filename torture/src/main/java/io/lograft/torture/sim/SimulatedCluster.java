@@ -102,6 +102,15 @@ final class SimulatedCluster {
         return voters;
     }
 
+    /** With every third seed each node has a rack of its own, and consumers read from followers. Otherwise empty. */
+    String rack(int node) {
+        return scheduler.seed() % NODES == 0 ? "rack" + node : "";
+    }
+
+    String rackOfClient(String name) {
+        return rack(1 + Math.floorMod(name.hashCode() + scheduler.seed() / NODES, NODES));
+    }
+
     List<SimulatedNode> nodes() {
         return nodes;
     }

@@ -237,7 +237,7 @@ final class SimulatedNode {
     }
 
     private BrokerProfile profile() {
-        return new BrokerProfile(id, "", clientAddress(), nodeAddress(), "");
+        return new BrokerProfile(id, "", clientAddress(), nodeAddress(), cluster.rack(id));
     }
 
     private void serve(

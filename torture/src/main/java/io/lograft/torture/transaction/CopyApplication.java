@@ -12,6 +12,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -22,7 +23,7 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /**
- * A consume-transform-produce loop: {@code lograft|kafka SERVERS TOPIC TRANSACTIONAL_ID NAME JOURNAL}. It aborts every tenth
+ * A consume-transform-produce loop: {@code lograft|kafka SERVERS TOPIC TRANSACTIONAL_ID NAME JOURNAL RACK}. It aborts every tenth
  * transaction, and continues with new clients after any error. It reads commands from standard input, and exits when that ends.
  */
 public final class CopyApplication {
@@ -61,14 +62,16 @@ public final class CopyApplication {
     public static void main(String[] args) throws IOException, InterruptedException {
         Map<String, String> producerOptions =
                 Map.of("transactional.id", args[3], "transaction.timeout.ms", Integer.toString(TRANSACTION_TIMEOUT_MS));
+        Map<String, String> consumerOptions = new HashMap<>(CONSUMER_OPTIONS);
+        consumerOptions.put("client.rack", args[6]);
         try (Writer journal = Files.newBufferedWriter(Path.of(args[5]))) {
             CopyApplication application = new CopyApplication(args[4], journal);
             Thread input = new Thread(application::readCommands, "commands");
             input.setDaemon(true);
             input.start();
             application.run(() -> args[0].equals("kafka")
-                    ? new KafkaCopySession(args[1], args[2], CONSUMER_OPTIONS, producerOptions)
-                    : new LograftCopySession(args[1], args[2], CONSUMER_OPTIONS, producerOptions));
+                    ? new KafkaCopySession(args[1], args[2], consumerOptions, producerOptions)
+                    : new LograftCopySession(args[1], args[2], consumerOptions, producerOptions));
         }
     }
 

@@ -56,6 +56,13 @@ final class OutcomeTest {
     }
 
     @Test
+    void aScriptIsJudgedByItsExitStatus() {
+        Step step = new Step(Section.LONG_TESTS, "s", "", 1, Step.Kind.SCRIPT, List.of("./script"));
+        assertEquals(Status.PASSED, Outcome.read(step, 0, "", "").status());
+        assertEquals(Status.FAILED, Outcome.read(step, 1, "passed", "").status());
+    }
+
+    @Test
     void aMavenTestPassesOnlyIfItRan() {
         Step step = new Step(Section.LONG_TESTS, "t", "", 1, Step.Kind.MAVEN_TEST, List.of("./mvnw"));
         String ran = "[INFO] Tests run: 2, Failures: 0, Errors: 0, Skipped: %d, Time elapsed: 9 s -- in SomeIT";

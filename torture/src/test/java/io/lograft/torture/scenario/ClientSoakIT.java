@@ -32,6 +32,7 @@ class ClientSoakIT {
                 1,
                 0,
                 false,
+                false,
                 false);
 
         Report report = new Runner(settings, new SystemClock(), line -> {})

@@ -77,6 +77,7 @@ class FaultMatrixIT {
                 0,
                 2_000,
                 false,
+                false,
                 false);
 
         Report report = new Runner(settings, new SystemClock(), System.out::println).run(new OneRoundOfEach(rows));

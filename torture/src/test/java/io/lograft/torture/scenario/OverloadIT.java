@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A short round of {@code torture/run overload}: every requirement except the limit on waiting time. */
+@Tag("long")
 class OverloadIT {
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -33,6 +35,7 @@ class OverloadIT {
                 1,
                 0,
                 2_000,
+                false,
                 false,
                 false);
 

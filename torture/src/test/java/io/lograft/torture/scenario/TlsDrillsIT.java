@@ -21,10 +21,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** {@code rolling-tls} and one round of {@code certificate-rotation} on one cluster. */
+@Tag("long")
 class TlsDrillsIT {
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -38,6 +40,7 @@ class TlsDrillsIT {
                 1,
                 0,
                 0,
+                false,
                 false,
                 false);
 

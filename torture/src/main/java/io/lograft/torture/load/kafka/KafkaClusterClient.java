@@ -40,7 +40,9 @@ public final class KafkaClusterClient implements ClusterClient {
                         ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
                         "none",
                         ConsumerConfig.ISOLATION_LEVEL_CONFIG,
-                        isolationLevel)),
+                        isolationLevel,
+                        ConsumerConfig.CLIENT_RACK_CONFIG,
+                        access.rack())),
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer());
     }
@@ -66,7 +68,7 @@ public final class KafkaClusterClient implements ClusterClient {
     @Override
     public CommittingMember newMember(String topic, String group, IntConsumer onRevoked) {
         KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
-                access.kafka(Map.of("group.id", group, "enable.auto.commit", false)),
+                access.kafka(Map.of("group.id", group, "enable.auto.commit", false, "client.rack", access.rack())),
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer());
         consumer.subscribe(List.of(topic), new ConsumerRebalanceListener() {

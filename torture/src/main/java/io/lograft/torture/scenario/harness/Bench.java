@@ -94,6 +94,9 @@ public final class Bench implements AutoCloseable {
         if (settings.secure() || scenario.alwaysSecure()) {
             cluster.secure();
         }
+        if (settings.racks()) {
+            cluster.useRacks();
+        }
         this.warmUpMs = settings.warmUpOr(scenario.warmUpMs());
         this.topicConfigs = new TreeMap<>(TOPIC_CONFIGS);
         topicConfigs.putAll(scenario.topicConfigs());
@@ -126,7 +129,7 @@ public final class Bench implements AutoCloseable {
         history = new HistoryWriter(historyFile);
         client = broker.connect(cluster.load());
         workload = new Workload(client, TOPIC, settings.load(), history, clock);
-        readers = new Readers(client, TOPIC, settings.load().partitions(), history, clock);
+        readers = newReaders(client);
         workload.start();
         readers.start();
         long start = clock.monotonicNs();
@@ -252,6 +255,16 @@ public final class Bench implements AutoCloseable {
     /** A further client of the load's kind; the caller closes it. */
     public ClusterClient newClient() {
         return broker.connect(cluster.load());
+    }
+
+    /** A further client in this rack; the caller closes it. */
+    ClusterClient newClient(String rack) {
+        return broker.connect(cluster.load().inRack(rack));
+    }
+
+    /** A further reader of all partitions, which writes to the history too; the caller starts and closes it. */
+    Readers newReaders(ClusterClient through) {
+        return new Readers(through, TOPIC, settings.load().partitions(), history, clock);
     }
 
     /** Whether the nodes understand what only Lograft's do. */

@@ -87,7 +87,11 @@ public interface BenchScenario extends Scenario {
                 return;
             }
             try {
-                run(bench, report);
+                if (stage.settings().racks()) {
+                    RackReaders.around(this, bench, report);
+                } else {
+                    run(bench, report);
+                }
             } catch (UnsupportedMachineException e) {
                 throw e;
             } catch (Exception e) {

@@ -15,10 +15,11 @@ import java.util.Optional;
  * @param basePort of the first node of every cluster
  * @param load what is sent meanwhile
  * @param rounds how often the fault is repeated; 0 for the scenario's own number
- * @param minutes how long a scenario goes on that has no rounds
+ * @param minutes how long a scenario goes on that has no rounds; 0 for the scenario's own time
  * @param warmUpMs load before the first fault; {@link #USUAL_WARM_UP} for the scenario's own
  * @param keep whether files are kept after a run without violations
  * @param secure whether clusters have TLS on all ports, and ACLs
+ * @param racks whether each node has its own rack, and consumers name theirs
  */
 public record Settings(
         NodeCommand command,
@@ -30,13 +31,19 @@ public record Settings(
         int minutes,
         long warmUpMs,
         boolean keep,
-        boolean secure) {
+        boolean secure,
+        boolean racks) {
     /** As long as each scenario needs. */
     public static final long USUAL_WARM_UP = -1;
 
     /** The number of rounds, {@code usual} unless it was set. */
     public int roundsOr(int usual) {
         return rounds > 0 ? rounds : usual;
+    }
+
+    /** The duration in minutes, {@code usual} unless it was set. */
+    public int minutesOr(int usual) {
+        return minutes > 0 ? minutes : usual;
     }
 
     /** Load before the first fault, {@code usualMs} unless it was set. */

@@ -93,7 +93,7 @@ public final class ClientSoak implements Scenario {
             this.view = view;
             this.await = await;
             this.watched = new WatchedCluster(cluster, view, await);
-            this.runMs = stage.settings().minutes() * 60_000L;
+            this.runMs = stage.settings().minutesOr(60) * 60_000L;
             this.partitions = stage.settings().load().partitions();
         }
 

@@ -43,7 +43,8 @@ final class CopyProcess implements AutoCloseable {
                 Bench.TOPIC,
                 transactionalId,
                 name,
-                file.toString());
+                file.toString(),
+                bench.cluster().rack(1 + Math.floorMod(transactionalId.hashCode(), Bench.NODES)));
         this.process = new ApplicationProcess(
                 host.command(List.of()),
                 CopyApplication.class,

@@ -51,7 +51,7 @@ final class BrokerFetcher {
     }
 
     /** Partitions of the session that are not wanted any more are forgotten. */
-    void fetch(Map<TopicPartition, Wanted> wanted, BiConsumer<Wanted, PartitionData> then) {
+    void fetch(Map<TopicPartition, Wanted> wanted, BiConsumer<Wanted, PartitionData> then, Runnable onFailure) {
         if (host.rng().chance(MISHAP_PER_MILLE)) {
             session.notifyClose();
         } else if (host.rng().chance(MISHAP_PER_MILLE)) {
@@ -88,6 +88,7 @@ final class BrokerFetcher {
                     busy = false;
                     session.handleError(Errors.NETWORK_EXCEPTION.exception());
                     cluster.refresh();
+                    onFailure.run();
                 });
     }
 
@@ -119,6 +120,7 @@ final class BrokerFetcher {
                 .isolationLevel(
                         settings.readCommitted() ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED)
                 .setMaxBytes(settings.maxBytes())
+                .rackId(host.rack())
                 .metadata(changes.metadata())
                 .removed(changes.toForget())
                 .replaced(changes.toReplace())

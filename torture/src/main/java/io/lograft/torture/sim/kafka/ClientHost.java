@@ -22,10 +22,17 @@ public final class ClientHost {
     private final SimRng rng;
     private final List<Address> brokers;
     private final ClientRelease release;
+    private final String rack;
     private final List<BrokerConnection> connections = new ArrayList<>();
 
     public ClientHost(
-            SimScheduler scheduler, SimNetwork network, List<Address> brokers, SimNode node, ClientRelease release) {
+            SimScheduler scheduler,
+            SimNetwork network,
+            List<Address> brokers,
+            SimNode node,
+            ClientRelease release,
+            String rack) {
+        this.rack = rack;
         this.scheduler = scheduler;
         this.node = node;
         this.loop = node.newDataLoop("client");
@@ -58,6 +65,10 @@ public final class ClientHost {
     /** Whether a request to this broker is unanswered. */
     public boolean awaits(int broker) {
         return connections.stream().anyMatch(connection -> connection.broker() == broker && connection.inFlight() > 0);
+    }
+
+    String rack() {
+        return rack;
     }
 
     int anyBroker() {

@@ -48,7 +48,7 @@ final class FetchChecks {
         reported.keySet().retainAll(session.keySet());
         session.forEach((name, wanted) -> {
             PartitionData data = response.get(name);
-            if (data != null && data.errorCode() == Errors.NONE.code()) {
+            if (data != null && data.errorCode() == Errors.NONE.code() && !FetchResponse.isPreferredReplica(data)) {
                 checkBounds(wanted, data);
                 reported.put(
                         name,
@@ -66,7 +66,9 @@ final class FetchChecks {
     }
 
     private static boolean isServed(PartitionData data) {
-        return data.errorCode() != Errors.NONE.code() || FetchResponse.recordsSize(data) > 0;
+        return data.errorCode() != Errors.NONE.code()
+                || FetchResponse.recordsSize(data) > 0
+                || FetchResponse.isPreferredReplica(data);
     }
 
     private void checkBounds(Wanted wanted, PartitionData data) {

@@ -27,7 +27,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 
 /**
- * Reads all partitions of some topics from offset 0, with one fetch session for each leader. After a leader change it validates its
+ * Reads all partitions of some topics from offset 0, with one fetch session for each broker. After a leader change it validates its
  * position (KIP-320), and after a deletion it continues at the log's start. A recreated topic is read as a new one.
  */
 public final class SessionConsumer {
@@ -57,6 +57,10 @@ public final class SessionConsumer {
         int epoch = -1;
 
         int validatedIn = -1;
+        /** The broker that it was redirected to (KIP-392), and the leader epoch in which that holds. */
+        int preferred;
+
+        int preferredIn = -1;
         boolean outOfRange;
         boolean lookingUp;
     }
@@ -100,25 +104,31 @@ public final class SessionConsumer {
     }
 
     private void poll() {
-        Map<Integer, Map<TopicPartition, Wanted>> byLeader = new TreeMap<>();
+        Map<Integer, Map<TopicPartition, Wanted>> byBroker = new TreeMap<>();
         for (Route route : cluster.routes()) {
             Position position = positionOf(route.id());
             if (route.leader() < 0 || position.lookingUp || !reader.wants(route.id())) {
                 continue;
             }
+            int source = position.preferredIn == route.leaderEpoch() ? position.preferred : route.leader();
             if (position.outOfRange) {
                 reset(route, position);
             } else if (position.epoch >= 0
                     && position.validatedIn < route.leaderEpoch()
                     && route.name().topic().equals(mainTopic)) {
                 validate(route, position);
-            } else if (!fetcher(route.leader()).isBusy()) {
-                LogFacts.Bounds bounds = facts.boundsAt(route.leader(), route.id(), route.leaderEpoch());
-                byLeader.computeIfAbsent(route.leader(), absent -> new LinkedHashMap<>())
+            } else if (!fetcher(source).isBusy()) {
+                LogFacts.Bounds bounds = facts.boundsAt(source, route.id(), route.leaderEpoch());
+                byBroker.computeIfAbsent(source, absent -> new LinkedHashMap<>())
                         .put(route.name(), new Wanted(route, position.offset, bounds));
             }
         }
-        byLeader.forEach((leader, wanted) -> fetcher(leader).fetch(wanted, this::onFetched));
+        byBroker.forEach((broker, wanted) -> fetcher(broker)
+                .fetch(
+                        wanted,
+                        this::onFetched,
+                        () -> wanted.values()
+                                .forEach(one -> positionOf(one.route().id()).preferredIn = -1)));
         host.loop().schedule(host.rng().between(1, 60), this::poll);
     }
 
@@ -136,8 +146,15 @@ public final class SessionConsumer {
             position.outOfRange = position.offset == wanted.offset();
         } else if (error != Errors.NONE) {
             requireRetried(error, route);
+            // Older releases stay at the follower.
+            if (host.release() != ClientRelease.KAFKA_2_8 && error != Errors.UNKNOWN_LEADER_EPOCH) {
+                position.preferredIn = -1;
+            }
             cluster.onError(
                     route, data.currentLeader().leaderId(), data.currentLeader().leaderEpoch());
+        } else if (data.preferredReadReplica() >= 0) {
+            position.preferred = data.preferredReadReplica();
+            position.preferredIn = route.leaderEpoch();
         } else if (position.offset == wanted.offset() && reader.wants(route.id())) {
             read(route, position, data);
         }

@@ -10,6 +10,7 @@ import io.lograft.server.NodeFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,9 +73,21 @@ public final class LograftCluster implements AutoCloseable {
         if (brokers < 1 || brokers > 9) {
             throw new IllegalArgumentException("brokers must be 1 to 9, was " + brokers);
         }
+        return start(Collections.nCopies(brokers, options), security);
+    }
+
+    /** As {@link #start(int, Map)}, with options of its own for each broker, such as {@code rack}. The first has id 1. */
+    public static LograftCluster start(List<Map<String, String>> optionsByBroker) {
+        if (optionsByBroker.isEmpty() || optionsByBroker.size() > 9) {
+            throw new IllegalArgumentException("brokers must be 1 to 9, was " + optionsByBroker.size());
+        }
+        return start(optionsByBroker, ClientSecurity.PLAINTEXT);
+    }
+
+    private static LograftCluster start(List<Map<String, String>> options, ClientSecurity security) {
         for (int attempt = 1; ; attempt++) {
             try {
-                return tryStart(brokers, options, security);
+                return tryStart(options, security);
             } catch (NodeFailure failed) {
                 if (!FreePorts.wasTaken(failed) || attempt == ATTEMPTS) {
                     throw new IllegalStateException("Lograft did not start: " + failed.getMessage(), failed);
@@ -85,13 +98,13 @@ public final class LograftCluster implements AutoCloseable {
         }
     }
 
-    private static LograftCluster tryStart(int brokers, Map<String, String> options, ClientSecurity security)
+    private static LograftCluster tryStart(List<Map<String, String>> options, ClientSecurity security)
             throws NodeFailure, IOException {
         long beganNs = System.nanoTime();
         ScratchDirectory directory = new ScratchDirectory();
         List<EmbeddedNode> nodes = new ArrayList<>();
         try {
-            List<Map<String, String>> all = configurations(brokers, options, directory);
+            List<Map<String, String>> all = configurations(options, directory);
             for (Map<String, String> each : all) {
                 nodes.add(EmbeddedNode.of(each));
             }
@@ -105,7 +118,8 @@ public final class LograftCluster implements AutoCloseable {
     }
 
     private static List<Map<String, String>> configurations(
-            int brokers, Map<String, String> options, ScratchDirectory directory) throws IOException {
+            List<Map<String, String>> options, ScratchDirectory directory) throws IOException {
+        int brokers = options.size();
         List<Integer> ports = FreePorts.find(brokers * PORTS_PER_BROKER);
         String voters = IntStream.range(0, brokers)
                 .mapToObj(i -> (i + 1) + "@" + HOST + ":" + ports.get(PORTS_PER_BROKER * i) + "/"
@@ -116,7 +130,7 @@ public final class LograftCluster implements AutoCloseable {
             Map<String, String> own = new LinkedHashMap<>();
             own.put("data.loops", "1");
             own.put("disk.reserve.bytes", "0");
-            own.putAll(options);
+            own.putAll(options.get(i));
             own.put("node.id", Integer.toString(i + 1));
             own.put("quorum.voters", voters);
             own.put("data.dir", directory.path().resolve("broker-" + (i + 1)).toString());

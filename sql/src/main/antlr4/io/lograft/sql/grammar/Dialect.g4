@@ -16,12 +16,19 @@ statement
     | DROP kind=(STREAM | TABLE) ifExists? objectName (DELETE TOPIC)?                                  # drop
     | DROP CONNECTOR ifExists? objectName                                                              # dropConnector
     | (SHOW | LIST) ALL? (SOURCE | SINK)?
-        what=(TOPICS | STREAMS | TABLES | QUERIES | CONNECTORS | PROPERTIES | FUNCTIONS) EXTENDED?     # show
+        what=(TOPICS | STREAMS | TABLES | QUERIES | CONNECTORS | PROPERTIES | FUNCTIONS | TYPES | VARIABLES)
+        EXTENDED?                                                                                      # show
     | (DESCRIBE | DESC) CONNECTOR objectName                                                           # describeConnector
     | (DESCRIBE | DESC) EXTENDED? objectName EXTENDED?                                                 # describe
     | EXPLAIN (topQuery | CREATE (STREAM | TABLE) identifier properties? AS topQuery | identifier)     # explain
     | PRINT objectName (FROM BEGINNING)? ((INTERVAL | SAMPLE) every=NUMBER)? limit?                    # print
     | TERMINATE (ALL | identifier)                                                                     # terminate
+    | (PAUSE | RESUME) (ALL | identifier)                                                              # pause
+    | CREATE TYPE ifNotExists? identifier AS type                                                      # createType
+    | DROP TYPE ifExists? identifier                                                                   # dropType
+    | DEFINE identifier '=' STRING                                                                     # define
+    | UNDEFINE identifier                                                                              # undefine
+    | RUN SCRIPT STRING                                                                                # runScript
     | SET key=STRING '=' literal                                                                       # set
     | (UNSET | RESET) key=STRING                                                                       # unset
     ;
@@ -43,6 +50,7 @@ type
     | MAP '<' type ',' type '>'                                        # mapType
     | (STRUCT | ROW) '<' identifier type (',' identifier type)* '>'    # structType
     | WORD PRECISION? ('(' NUMBER (',' NUMBER)? ')')?                  # simpleType
+    | (QUOTED | softKeyword)                                          # namedType
     ;
 
 topQuery : query (EMIT emit=(CHANGES | FINAL) limit?)? ;
@@ -147,13 +155,15 @@ over  : OVER '(' (PARTITION BY expression (',' expression)*)? orderBy? frame? ')
 frame : (ROWS | RANGE) ~')'+ ;
 
 literal    : STRING | '-'? NUMBER | TRUE | FALSE | NULL ;
-bareAlias  : WORD | QUOTED ;
+bareAlias  : WORD | QUOTED | softKeyword ;
+// Unlike other keywords, these can be aliases without AS.
+softKeyword : DEFINE | PAUSE | RESUME | RUN | SCRIPT | TYPE | TYPES | UNDEFINE | VARIABLES ;
 identifier
     : WORD | QUOTED | ADVANCE | ARRAY | BEGINNING | CHANGES | CONNECTOR | CONNECTORS | DELETE | DESC | END | ENFORCED | EXPLAIN
     | EXTENDED | FILTER | FINAL | FULL | FUNCTIONS | GRACE | HEADER | HEADERS | HOPPING | IF | INTERVAL | KEY | LEFT | LIST | MAP
     | OFFSET | PARTITION | PERIOD | PRECISION | PRINT | PROPERTIES | QUERIES | RANGE | REPLACE | RESET | RETENTION | RIGHT | ROWS
     | SAMPLE | SESSION | SET | SHOW | SINK | SIZE | SOURCE | STREAM | STREAMS | STRUCT | TABLES | TERMINATE | TO | TOPIC | TOPICS
-    | TUMBLING | UNSET | WINDOW
+    | TUMBLING | UNSET | WINDOW | softKeyword
     ;
 
 // NATURAL is a keyword only so that it is never read as an alias.
@@ -177,6 +187,8 @@ SYSTEM_TIME : 'SYSTEM_TIME' ;  TABLE : 'TABLE' ;  TABLES : 'TABLES' ;  TERMINATE
 TOPIC : 'TOPIC' ;  TOPICS : 'TOPICS' ;  TRUE : 'TRUE' ;  TRY_CAST : 'TRY_CAST' ;  TUMBLING : 'TUMBLING' ;  UNION : 'UNION' ;
 UNNEST : 'UNNEST' ;  UNSET : 'UNSET' ;  VALUES : 'VALUES' ;  WHEN : 'WHEN' ;  WHERE : 'WHERE' ;  WINDOW : 'WINDOW' ;
 WITH : 'WITH' ;  WITHIN : 'WITHIN' ;
+DEFINE : 'DEFINE' ;  PAUSE : 'PAUSE' ;  RESUME : 'RESUME' ;  RUN : 'RUN' ;  SCRIPT : 'SCRIPT' ;  TYPE : 'TYPE' ;  TYPES : 'TYPES' ;
+UNDEFINE : 'UNDEFINE' ;  VARIABLES : 'VARIABLES' ;
 
 SEMICOLON : ';' ;
 STRING    : '\'' (~'\'' | '\'\'')* '\'' ;

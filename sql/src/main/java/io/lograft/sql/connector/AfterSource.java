@@ -73,7 +73,7 @@ final class AfterSource extends AbstractStreamOperator<RowData>
     @Override
     public void processElement(StreamRecord<Either<RowData, String>> record) {
         if (record.getValue().isRight()) {
-            progress.countSkipped(record.getValue().right());
+            progress.report(record.getValue().right());
             return;
         }
         progress.countRead();

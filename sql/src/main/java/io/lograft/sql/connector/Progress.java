@@ -9,6 +9,7 @@ import org.apache.flink.api.common.accumulators.SimpleAccumulator;
 import org.apache.flink.api.common.functions.RuntimeContext;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a job has read, written and skipped. As an accumulator it reaches the server from any Flink cluster, also after the job has
@@ -21,7 +22,11 @@ public final class Progress implements SimpleAccumulator<Progress>, Serializable
     private static final int REASONS_MAX = 10;
     private static final int LOGGED_MAX = 1_000;
 
-    private long read;
+    /** Starts a remark on a record that was not skipped. */
+ static final String NOTE = "note: ";
+
+ private volatile @Nullable String note;
+ private long read;
     private long written;
     private long skipped;
     private long late;
@@ -52,6 +57,11 @@ public final class Progress implements SimpleAccumulator<Progress>, Serializable
         written++;
     }
 
+    /** Takes a source's text: a note, or else the reason for skipping a record. */
+    void report(String text) {
+        if (text.startsWith(NOTE)) { note = text.substring(NOTE.length()); } else { countSkipped(text); }
+    }
+
     void countSkipped(String reason) {
         skipped++;
         remember(List.of(reason));
@@ -66,7 +76,10 @@ public final class Progress implements SimpleAccumulator<Progress>, Serializable
         reasons = all.subList(Math.max(0, all.size() - REASONS_MAX), all.size()).toArray(String[]::new);
     }
 
-    public long read() {
+    /** The last remark on a record that was read. */
+ public @Nullable String note() { return note; }
+
+public long read() {
         return read;
     }
 
@@ -94,7 +107,7 @@ public final class Progress implements SimpleAccumulator<Progress>, Serializable
         written += other.written;
         skipped += other.skipped;
         late += other.late;
-        remember(other.reasons());
+        remember(other.reasons()); note = other.note == null ? note : other.note;
     }
 
     @Override
@@ -108,7 +121,7 @@ public final class Progress implements SimpleAccumulator<Progress>, Serializable
         written = 0;
         skipped = 0;
         late = 0;
-        reasons = new String[0];
+        reasons = new String[0]; note = null;
     }
 
     @Override

@@ -1,7 +1,5 @@
 package io.lograft.sql.connector;
 
-import io.lograft.sql.format.BadRecord;
-import io.lograft.sql.format.RecordDecoder;
 import io.lograft.sql.schema.Pseudocolumn;
 import io.lograft.sql.schema.Relation;
 import java.time.Duration;
@@ -10,21 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
-import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.connector.kafka.source.KafkaSource;
 import org.apache.flink.connector.kafka.source.KafkaSourceBuilder;
 import org.apache.flink.connector.kafka.source.enumerator.initializer.OffsetsInitializer;
-import org.apache.flink.connector.kafka.source.reader.deserializer.KafkaRecordDeserializationSchema;
 import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.table.connector.ProviderContext;
-import org.apache.flink.table.data.GenericRowData;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.types.Either;
-import org.apache.flink.util.Collector;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a relation's topic with Flink's Kafka source. The source emits a row or the reason for skipping a record, because only a
@@ -98,51 +90,5 @@ record TopicRead(
                 .withTimestampAssigner((record, unused) -> record.isLeft()
                         ? record.left().getTimestamp(timeField, 3).getMillisecond()
                         : 0);
-    }
-
-    private static final class Decoding implements KafkaRecordDeserializationSchema<Either<RowData, String>> {
-        private static final long serialVersionUID = 1L;
-
-        private final Projection projection;
-        private final int[] fields;
-        private final TypeInformation<RowData> type;
-        private final ReadPositions positions;
-        private final Clients clients;
-        private transient @Nullable RecordDecoder decoder;
-
-        Decoding(Projection projection, TypeInformation<RowData> type, ReadPositions positions, Clients clients) {
-            this.positions = positions;
-            this.clients = clients;
-            this.projection = projection;
-            fields = projection.fields();
-            this.type = type;
-        }
-
-        @Override
-        public void deserialize(ConsumerRecord<byte[], byte[]> record, Collector<Either<RowData, String>> out) {
-            if (decoder == null) {
-                decoder = new RecordDecoder(projection.relation(), projection.pseudocolumns(), clients.registry());
-            }
-            positions.set(record.partition(), record.offset() + 1);
-            GenericRowData row;
-            try {
-                row = decoder.decode(record);
-            } catch (BadRecord bad) {
-                out.collect(Either.Right(bad.getMessage()));
-                return;
-            }
-            if (row != null) {
-                GenericRowData projected = new GenericRowData(row.getRowKind(), fields.length);
-                for (int i = 0; i < fields.length; i++) {
-                    projected.setField(i, row.getField(fields[i]));
-                }
-                out.collect(Either.Left(projected));
-            }
-        }
-
-        @Override
-        public TypeInformation<Either<RowData, String>> getProducedType() {
-            return Types.EITHER(type, Types.STRING);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.lograft.sql.engine;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lograft.base.text.Values;
 import io.lograft.sql.catalog.TopicCatalog;
 import io.lograft.sql.syntax.SqlError;
@@ -11,14 +12,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.flink.util.TimeUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What earlier statements have set. The client keeps it and sends it with each request, so the server has no state per client.
  *
  * @param setup Flink statements that are repeated before each statement, such as CREATE TEMPORARY VIEW
+ * @param variables by their names in lower case
  */
-public record Session(Map<String, String> properties, List<String> setup) {
-    public static final Session NEW = new Session(Map.of(), List.of());
+public record Session(Map<String, String> properties, List<String> setup, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> variables) {
+    public static final Session NEW = new Session(Map.of(), List.of(), Map.of());
+
+    /** The property that chooses between standard SQL's results and ksqlDB's, where they differ. */
+    public static final String SEMANTICS = "sql.semantics";
+
 
     static final String PARALLELISM = "parallelism.default";
     static final String RUNTIME_MODE = "execution.runtime-mode";
@@ -26,10 +33,11 @@ public record Session(Map<String, String> properties, List<String> setup) {
     private static final String OFFSET_RESET = "auto.offset.reset";
     private static final String DIALECT = "sql.dialect";
     private static final int SETUP_MAX = 100;
+    private static final int VARIABLES_MAX = 1_000;
     /** The first value is the default. */
     private static final Map<String, List<String>> CHOICES = Map.of(
             OFFSET_RESET, List.of("latest", "earliest"),
-            DIALECT, List.of("ksql", "flink"),
+            DIALECT, List.of("ksql", "flink"), SEMANTICS, List.of("standard", "ksqldb"),
             RUNTIME_MODE, List.of("streaming", "batch"));
 
     private static final Set<String> DURATIONS = Set.of(
@@ -72,7 +80,7 @@ public record Session(Map<String, String> properties, List<String> setup) {
         }
         Map<String, String> changed = new TreeMap<>(properties);
         changed.put(name, value);
-        return new Session(changed, setup);
+        return new Session(changed, setup, variables);
     }
 
     private static boolean isDuration(String text, boolean mayBeZero) {
@@ -90,7 +98,7 @@ public record Session(Map<String, String> properties, List<String> setup) {
     public Session without(String name) {
         Map<String, String> changed = new TreeMap<>(properties);
         changed.remove(name);
-        return new Session(changed, setup);
+        return new Session(changed, setup, variables);
     }
 
     public Session withSetup(String statement) {
@@ -99,7 +107,16 @@ public record Session(Map<String, String> properties, List<String> setup) {
         }
         List<String> longer = new ArrayList<>(setup);
         longer.add(statement);
-        return new Session(properties, longer);
+        return new Session(properties, longer, variables); }
+
+    /** A null value removes the variable. */
+    public Session withVariable(String name, @Nullable String value) {
+        Map<String, String> changed = new TreeMap<>(variables);
+        changed.compute(name.toLowerCase(Locale.ROOT), (unused, old) -> value);
+        if (changed.size() > VARIABLES_MAX) {
+            throw new SqlError("the session has its limit of " + VARIABLES_MAX + " variables; UNDEFINE one");
+        }
+        return new Session(properties, setup, changed);
     }
 
     /** What only an administrator's session may have: Flink's other options and its setup can reach files and load code. */
@@ -116,7 +133,9 @@ public record Session(Map<String, String> properties, List<String> setup) {
         return choice(OFFSET_RESET).equals("earliest") ? TopicCatalog.Range.ALL : TopicCatalog.Range.NEW;
     }
 
-    public boolean isFlinkDialect() {
+    public boolean followsKsqlDb() { return choice(SEMANTICS).equals("ksqldb"); }
+
+public boolean isFlinkDialect() {
         return choice(DIALECT).equals("flink");
     }
 

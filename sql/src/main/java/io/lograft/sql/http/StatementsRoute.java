@@ -37,7 +37,7 @@ final class StatementsRoute {
 
     private record SessionBody(
             @Nullable Map<String, String> properties,
-            @Nullable List<String> setup) {}
+            @Nullable List<String> setup, @Nullable Map<String, String> variables) {}
 
     private record Failure(
             String message,
@@ -94,7 +94,9 @@ final class StatementsRoute {
                     session = session.withSetup(String.valueOf(statement));
                 }
             }
-            return session;
+            if (given != null && given.variables != null) {
+ for (Map.Entry<String, String> variable : given.variables.entrySet()) { session = session.withVariable(variable.getKey(), variable.getValue()); } }
+ return session;
         } catch (SqlError invalid) {
             throw new Refusal(HttpStatus.BAD_REQUEST_400, String.valueOf(invalid.getMessage()));
         }

@@ -108,7 +108,7 @@ public final class Executor {
             new Drop(call).drop(drop);
         } else if (tree instanceof DialectParser.TerminateContext terminate) {
             new Drop(call).terminate(terminate);
-        } else if (tree instanceof DialectParser.ShowContext show) {
+        } else if (tree instanceof DialectParser.PauseContext pause) { new Pause(call).execute(pause); } else if (tree instanceof DialectParser.ShowContext show) {
             new Show(call).show(show);
         } else if (tree instanceof DialectParser.DescribeContext describe) {
             new Show(call).describe(describe);

@@ -24,22 +24,7 @@ public record Statement(List<Token> tokens) {
     private static final List<String> UNSUPPORTED = List.of(
             "ALTER STREAM",
             "ALTER SYSTEM",
-            "ASSERT",
-            "BEGIN STATEMENT SET",
-            "CREATE TYPE",
-            "DEFINE",
-            "DESCRIBE FUNCTION",
-            "DROP TYPE",
-            "EXECUTE STATEMENT SET",
-            "LIST TYPES",
-            "LIST VARIABLES",
-            "PAUSE",
-            "RESUME",
-            "RUN SCRIPT",
-            "SHOW TYPES",
-            "SHOW VARIABLES",
-            "SPOOL",
-            "UNDEFINE");
+            "ASSERT", "BEGIN STATEMENT SET", "DESCRIBE FUNCTION", "EXECUTE STATEMENT SET", "SPOOL");
 
     private static final Set<String> QUERY_STARTS = Set.of("SELECT", "WITH", "VALUES", "(", "INSERT");
 

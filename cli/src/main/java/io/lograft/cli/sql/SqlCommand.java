@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -78,12 +77,7 @@ public final class SqlCommand implements Callable<Integer> {
         }
         for (int i = 0; i < scripts.size(); i++) {
             ResultPrinter printer = new ResultPrinter(output.json());
-            Optional<SqlClient.Failure> failure = client.run(scripts.get(i), printer);
-            if (failure.isPresent()) {
-                String origin = i < files.size() ? files.get(i) + ", " : "";
-                throw new CommandFailure(
-                        failure.get().exitCode(), origin + ResultPrinter.describe(failure.get(), scripts.get(i)));
-            }
+            new Scripts(client::run, printer).run(scripts.get(i), i < files.size() ? files.get(i) + ", " : "");
             if (printer.isCancelled()) {
                 break;
             }

@@ -85,9 +85,9 @@ record SqlShell(SqlClient client, boolean json) {
         // line.
         Thread request = new Thread(() -> {
             try {
-                client.run(input, printer).ifPresent(failure -> printer.error(ResultPrinter.describe(failure, input)));
-            } catch (CommandFailure unreachable) {
-                printer.error(String.valueOf(unreachable.getMessage()));
+                new Scripts(client::run, printer).run(input, "");
+            } catch (CommandFailure failed) {
+                printer.error(String.valueOf(failed.getMessage()));
             } finally {
                 interrupted.complete(false);
             }

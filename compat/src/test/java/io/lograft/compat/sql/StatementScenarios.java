@@ -63,8 +63,8 @@ record StatementScenarios(SqlCluster cluster) {
                         "line 1, column 1: COLLECT_SET, TOPK and TOPKDISTINCT cannot follow",
                         "SELECT * FROM nowhere",
                         "line 1, column 15: Object 'nowhere' not found; see SHOW TOPICS",
-                        "  PAUSE q",
-                        "line 1, column 3: PAUSE is not supported",
+                        "  ASSERT TOPIC q",
+                        "line 1, column 3: ASSERT is not supported",
                         "CREATE STREAM s (a INT) WITH (partitions=1, value_format='THRIFT')",
                         "line 1, column 45: value_format is 'THRIFT': this format is not supported",
                         "CREATE STREAM s AS SELECT origin, COUNT(*) AS n FROM flights GROUP BY origin",
@@ -89,10 +89,12 @@ record StatementScenarios(SqlCluster cluster) {
         """);
         assertEquals("{\"total\":8}\n", Files.readString(sql.out()));
         assertContains("topic mixed, partition 0, offset 1: the value is not JSON: 'not json'", sql.output());
-        assertContains("offset 3: cannot read the value: n is 'three', which is not BIGINT", sql.output());
-        assertContains("skipped 2 records in total", sql.output());
+        assertContains("the values of 'n' differ in type, so it is STRING", sql.output());
+        assertContains("skipped 1 record in total", sql.output());
+        assertEquals(List.of("{'records':5}"), cluster.texts("SELECT COUNT(*) AS records FROM mixed"));
+        cluster.rows("CREATE STREAM declared (n BIGINT) WITH (kafka_topic='mixed')");
 
-        cluster.rows("SET 'auto.offset.reset'='earliest'; CREATE STREAM clean AS SELECT n FROM mixed WHERE n > 0");
+        cluster.rows("SET 'auto.offset.reset'='earliest'; CREATE STREAM clean AS SELECT n FROM declared WHERE n > 0");
         String id = cluster.queryOf("clean").get("id").asText();
         eventually().until(() -> cluster.metrics().contains("records_skipped_total{query=\"" + id + "\"} 2.0"));
         for (String file : List.of("docs/sql/server.md", "deploy/src/main/dist/monitoring/alerts.yml")) {
@@ -102,8 +104,9 @@ record StatementScenarios(SqlCluster cluster) {
                     .results()
                     .forEach(metric -> assertContains("# TYPE " + metric.group() + " ", page));
         }
-        assertContains("offset 3", cluster.rows("EXPLAIN " + id));
-        cluster.awaitTexts("SELECT * FROM clean", "{'n':1}", "{'n':2}", "{'n':5}");
+        assertContains(
+                "offset 3: cannot read the value: n is 'three', which is not BIGINT", cluster.rows("EXPLAIN " + id));
+        cluster.awaitTexts("SELECT * FROM clean", "{'n':1}", "{'n':2}", "{'n':4}", "{'n':5}");
         cluster.rows("DROP STREAM clean DELETE TOPIC");
         assertEquals(List.of(), cluster.rows("SHOW QUERIES"));
     }

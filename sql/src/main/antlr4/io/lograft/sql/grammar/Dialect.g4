@@ -76,8 +76,10 @@ select
 item
     : (identifier '.')? '*'                           # allColumns
     | expression '->' '*'                             # allFields
-    | expression (AS identifier | bareAlias)?         # oneColumn
+    | expression (AS (identifier | digitName) | bareAlias)?    # oneColumn
     ;
+
+digitName : NUMBER WORD ;
 
 source : table (AS identifier | bareAlias)? columnList? ;
 

@@ -34,6 +34,7 @@ public final class Metastore implements AutoCloseable {
 
     public final Section<Relation> relations = new Section<>("relation/", Relation.class);
     public final Section<FlinkObject> flinkObjects = new Section<>("flink/", FlinkObject.class);
+    public final Section<CustomType> types = new Section<>("type/", CustomType.class);
     public final Section<StoredQuery> queries = new Section<>("query/", StoredQuery.class);
 
     private final Topics topics;
@@ -130,7 +131,9 @@ public final class Metastore implements AutoCloseable {
         if (!isOwner()) {
             throw new SqlError("another SQL server has taken over " + topic() + "; connect to that one");
         }
-        if (json != null && relations.bytes() + flinkObjects.bytes() + queries.bytes() + json.length() > BYTES_MAX) {
+        if (json != null
+                && relations.bytes() + flinkObjects.bytes() + types.bytes() + queries.bytes() + json.length()
+                        > BYTES_MAX) {
             throw new SqlError("the catalog is at its limit of " + (BYTES_MAX >> 20) + " MiB; drop what is unused");
         }
         append(key, json);
@@ -160,7 +163,7 @@ public final class Metastore implements AutoCloseable {
         if (key.equals(OWNER)) {
             owner = String.valueOf(value);
         }
-        List.of(relations, flinkObjects, queries).forEach(section -> section.apply(key, value));
+        List.of(relations, flinkObjects, types, queries).forEach(section -> section.apply(key, value));
     }
 
     @Override

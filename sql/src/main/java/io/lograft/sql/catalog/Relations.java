@@ -7,6 +7,7 @@ import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Encoding;
 import io.lograft.sql.schema.Encoding.Format;
 import io.lograft.sql.schema.Json;
+import io.lograft.sql.schema.Layout;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.schema.SampledType;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.table.types.logical.VarCharType;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -116,16 +116,12 @@ public final class Relations {
         SampledType sample = new SampledType();
         for (byte[] value : topics.sample(topic)) {
             try {
-                sample.add(Json.MAPPER.readTree(value));
-            } catch (IOException notJson) {
+                sample.add(Json.EXACT.readTree(value));
+            } catch (IOException | NumberFormatException notJson) {
                 sample.add(TextNode.valueOf(""));
             }
         }
-        return sample.type() instanceof RowType row
-                ? row.getFields().stream()
-                        .map(field -> Column.of(field.getName(), field.getType(), Column.Role.VALUE))
-                        .toList()
-                : List.of();
+        return sample.columns();
     }
 
     public TopicSubject subject(String topic, boolean key) {
@@ -136,7 +132,7 @@ public final class Relations {
         List<Column> sampled = sampledColumns(topic);
         Encoding value = sampled.isEmpty()
                 ? subject(topic, false).latest().orElse(Encoding.of(Format.KAFKA))
-                : Encoding.of(Format.JSON);
+                : Encoding.of(Format.JSON).with(Layout.PLAIN.asInferred());
         List<Column> columns = sampled.isEmpty() ? subject(topic, false).columns(value) : sampled;
         return new Relation(
                 topic,

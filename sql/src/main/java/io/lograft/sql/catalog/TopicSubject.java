@@ -82,6 +82,12 @@ public record TopicSubject(SchemaRegistry registry, String topic, boolean key) i
                             + " has no field after, so it is not of Debezium's change events; use the format AVRO"))
                     .type();
         }
+        if (key
+                ? encoding.layout().ksqlDb() && encoding.format() != Format.PROTOBUF
+                : encoding.layout().unwrapped()) {
+            return List.of(Column.of(
+                    key ? "ROWKEY" : "ROWVAL", SchemaTypes.logical(type), key ? Column.Role.KEY : Column.Role.VALUE));
+        }
         return key
                 ? SchemaTypes.columns(type, "ROWKEY", Column.Role.KEY)
                 : SchemaTypes.columns(type, "value", Column.Role.VALUE);
@@ -91,7 +97,8 @@ public record TopicSubject(SchemaRegistry registry, String topic, boolean key) i
     public Encoding successor(Encoding bound) {
         String name =
                 recordType(Objects.requireNonNull(bound.schemaId()), bound).name();
-        return new Encoding(bound.format(), bound.delimiter(), null, null, name.isEmpty() ? null : name);
+        return new Encoding(
+                bound.format(), bound.delimiter(), null, null, name.isEmpty() ? null : name, bound.options());
     }
 
     private RecordType recordType(int id, Encoding encoding) {

@@ -17,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -31,6 +32,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 /** The cluster's topics, through clients that all statements share. Thread-safe. */
 public final class Topics implements AutoCloseable {
     private static final int SAMPLE_RECORDS = 1_000;
+    private static final int WHOLE_RECORDS_MAX = 10_000;
     private static final int SAMPLE_BYTES_MAX = 4 << 20;
     private static final int SAMPLE_PARTITIONS_MAX = 20;
     private static final Duration POLL = Duration.ofMillis(20);
@@ -93,14 +95,15 @@ public final class Topics implements AutoCloseable {
         return Clients.ends(admin, Clients.partitions(existing(topic)));
     }
 
-    public String retentionMs(String topic) {
+    public Optional<String> config(String topic, String name) {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        return await(admin.describeConfigs(List.of(resource)).all())
-                .values()
-                .iterator()
-                .next()
-                .get("retention.ms")
-                .value();
+        return Optional.ofNullable(
+                        await(admin.describeConfigs(List.of(resource)).all())
+                                .values()
+                                .iterator()
+                                .next()
+                                .get(name))
+                .map(ConfigEntry::value);
     }
 
     /** Returns when the partitions' leaders serve it. */
@@ -120,7 +123,7 @@ public final class Topics implements AutoCloseable {
         sent.forEach(Clients::await);
     }
 
-    /** Values from the start and the end of the partitions, so that both old and recently added fields are seen. */
+    /** All values of a small topic. Otherwise some from the start and the end of the partitions, so that both old and recently added fields are seen. */
     List<byte[]> sample(String topic) {
         samplers.acquireUninterruptibly();
         try {
@@ -140,11 +143,14 @@ public final class Topics implements AutoCloseable {
                     .map(Map.Entry::getKey)
                     .limit(SAMPLE_PARTITIONS_MAX)
                     .toList();
+            long records = partitions.stream()
+                    .mapToLong(partition -> ends.getOrDefault(partition, 0L) - starts.getOrDefault(partition, 0L))
+                    .sum();
             int each = SAMPLE_RECORDS / 2 / Math.max(1, partitions.size());
             consumer.assign(partitions);
             partitions.forEach(partition -> consumer.seek(partition, starts.getOrDefault(partition, 0L)));
             Map<TopicPartition, Long> sampled = new HashMap<>();
-            List<byte[]> values = read(consumer, ends, each, sampled);
+            List<byte[]> values = read(consumer, ends, records > WHOLE_RECORDS_MAX ? each : WHOLE_RECORDS_MAX, sampled);
             partitions.forEach(partition -> consumer.seek(
                     partition, Math.max(sampled.getOrDefault(partition, 0L), ends.getOrDefault(partition, 0L) - each)));
             values.addAll(read(consumer, ends, each, sampled));

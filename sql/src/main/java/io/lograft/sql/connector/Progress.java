@@ -23,10 +23,10 @@ public final class Progress implements SimpleAccumulator<Progress>, Serializable
     private static final int LOGGED_MAX = 1_000;
 
     /** Starts a remark on a record that was not skipped. */
- static final String NOTE = "note: ";
+    static final String NOTE = "note: ";
 
- private volatile @Nullable String note;
- private long read;
+    private volatile @Nullable String note;
+    private long read;
     private long written;
     private long skipped;
     private long late;
@@ -59,7 +59,11 @@ public final class Progress implements SimpleAccumulator<Progress>, Serializable
 
     /** Takes a source's text: a note, or else the reason for skipping a record. */
     void report(String text) {
-        if (text.startsWith(NOTE)) { note = text.substring(NOTE.length()); } else { countSkipped(text); }
+        if (text.startsWith(NOTE)) {
+            note = text.substring(NOTE.length());
+        } else {
+            countSkipped(text);
+        }
     }
 
     void countSkipped(String reason) {
@@ -77,9 +81,11 @@ public final class Progress implements SimpleAccumulator<Progress>, Serializable
     }
 
     /** The last remark on a record that was read. */
- public @Nullable String note() { return note; }
+    public @Nullable String note() {
+        return note;
+    }
 
-public long read() {
+    public long read() {
         return read;
     }
 
@@ -107,7 +113,8 @@ public long read() {
         written += other.written;
         skipped += other.skipped;
         late += other.late;
-        remember(other.reasons()); note = other.note == null ? note : other.note;
+        remember(other.reasons());
+        note = other.note == null ? note : other.note;
     }
 
     @Override
@@ -121,7 +128,8 @@ public long read() {
         written = 0;
         skipped = 0;
         late = 0;
-        reasons = new String[0]; note = null;
+        reasons = new String[0];
+        note = null;
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The fields that a query reads. Every column is decoded nevertheless, so that all queries skip the same records.
+ * The fields that a query reads. Declared columns are all decoded nevertheless, so that, as in KSQL, all queries skip the same records.
  *
  * @param columns indexes of the relation's columns, which the pseudocolumns follow
  */

@@ -1,5 +1,6 @@
 package io.lograft.sql.connector;
 
+import io.grpc.Context;
 import io.lograft.sql.schema.Json;
 import io.lograft.sql.schema.Relation;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import org.apache.flink.table.connector.sink.DynamicTableSink;
 import org.apache.flink.table.connector.source.DynamicTableSource;
 import org.apache.flink.table.factories.DynamicTableSinkFactory;
 import org.apache.flink.table.factories.DynamicTableSourceFactory;
+import org.apache.flink.table.types.DataType;
 
 /** The connector of the catalog's tables. Table options are frozen in a persistent query's plan; the job's configuration is not. */
 public final class RelationFactory implements DynamicTableSourceFactory, DynamicTableSinkFactory {
@@ -28,6 +30,14 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
     /** Table option: offsets by partition, if the read is bounded. */
     public static final ConfigOption<Map<String, String>> END =
             ConfigOptions.key("end").mapType().defaultValue(Map.of());
+
+    /** Table option: whether a sink takes its records' times from the relation's timestamp column. */
+    public static final ConfigOption<Boolean> STAMPS =
+            ConfigOptions.key("stamps").booleanType().defaultValue(false);
+
+    /** Table option: how far ahead of the clock the sink's topic accepts a record's time. */
+    public static final ConfigOption<Long> FUTURE_MS =
+            ConfigOptions.key("future-ms").longType().defaultValue(Long.MAX_VALUE);
 
     /** Job configuration: Kafka client properties. */
     public static final ConfigOption<Map<String, String>> CLIENT =
@@ -56,7 +66,7 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
 
     @Override
     public Set<ConfigOption<?>> optionalOptions() {
-        return Set.of(START, END);
+        return Set.of(START, END, STAMPS, FUTURE_MS);
     }
 
     @Override
@@ -77,10 +87,13 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
 
     @Override
     public DynamicTableSink createDynamicTableSink(Context context) {
+        Configuration options = Configuration.fromMap(context.getCatalogTable().getOptions());
         return new RelationSink(
-                Json.read(context.getCatalogTable().getOptions().getOrDefault(RELATION.key(), ""), Relation.class),
+                Json.read(options.get(RELATION), Relation.class),
                 new Clients(context.getConfiguration().get(CLIENT)),
                 context.getConfiguration().get(GROUP),
-                context.getPhysicalRowDataType().getChildren().size());
+                DataType.getFieldNames(context.getPhysicalRowDataType()),
+                options.get(STAMPS),
+                options.get(FUTURE_MS));
     }
 }

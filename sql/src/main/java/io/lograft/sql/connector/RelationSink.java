@@ -1,9 +1,13 @@
 package io.lograft.sql.connector;
 
 import io.grpc.Context;
+import io.lograft.sql.format.BadRecord;
 import io.lograft.sql.format.RecordEncoder;
+import io.lograft.sql.format.RecordTime;
 import io.lograft.sql.schema.Relation;
+import io.lograft.sql.schema.Trailing;
 import io.lograft.sql.syntax.SqlError;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.apache.flink.api.common.functions.OpenContext;
@@ -28,12 +32,16 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A relation as a Flink sink. A row has the relation's columns, optionally followed by the record's time and then its raw key.
+ * A relation as a Flink sink. A row has the relation's columns, optionally followed by {@link Trailing} ones.
  *
  * @param group empty for a job without checkpoints, which cannot use transactions
- * @param fields of a row
+ * @param fields the names of a row's fields
+ * @param stamps whether the relation's timestamp column gives a record's time
+ * @param futureMs how far ahead of the clock that time may be
  */
-record RelationSink(Relation relation, Clients clients, String group, int fields) implements DynamicTableSink {
+record RelationSink(
+        Relation relation, Clients clients, String group, List<String> fields, boolean stamps, long futureMs)
+        implements DynamicTableSink {
     @Override
     public ChangelogMode getChangelogMode(ChangelogMode requested) {
         return relation.table() ? ChangelogMode.upsert() : ChangelogMode.insertOnly();
@@ -47,7 +55,7 @@ record RelationSink(Relation relation, Clients clients, String group, int fields
     private DataStreamSink<RowData> write(ProviderContext ids, DataStream<RowData> rows) {
         var sink = KafkaSink.<RowData>builder()
                 .setKafkaProducerConfig(clients.sinkProperties())
-                .setRecordSerializer(new Encoding(relation, fields, clients))
+                .setRecordSerializer(new Encoding(this))
                 .setDeliveryGuarantee(DeliveryGuarantee.AT_LEAST_ONCE);
         if (!group.isEmpty()) {
             // The default naming would leave one transactional ID per checkpoint on the brokers.
@@ -56,7 +64,7 @@ record RelationSink(Relation relation, Clients clients, String group, int fields
                     .setTransactionNamingStrategy(TransactionNamingStrategy.POOLING);
         }
         // Another parallelism would redistribute the rows, and reorder the updates of a key.
-        var counted = rows.filter(new Counting(relation, clients)).name("count").setParallelism(rows.getParallelism());
+        var counted = rows.filter(new Counting(this)).name("count").setParallelism(rows.getParallelism());
         var written = counted.sinkTo(group.isEmpty() ? sink.build() : new LeaklessSink(sink.build()))
                 .name(relation.topic())
                 .setParallelism(rows.getParallelism());
@@ -75,32 +83,60 @@ record RelationSink(Relation relation, Clients clients, String group, int fields
         return relation.name();
     }
 
+    private int indexOf(Trailing trailing) {
+        return fields.indexOf(trailing.column);
+    }
+
     /** Names its topic, which pooled transactions need. */
     private static final class Encoding implements KafkaRecordSerializationSchema<RowData>, KafkaDatasetFacetProvider {
         private static final long serialVersionUID = 1L;
 
         private final Relation relation;
-        private final int fields;
         private final Clients clients;
+        private final boolean stamps;
+        private final int time;
+        private final int key;
+        private final int tombstone;
         private transient @Nullable RecordEncoder encoder;
+        private transient @Nullable RecordTime stamp;
 
-        Encoding(Relation relation, int fields, Clients clients) {
-            this.clients = clients;
-            this.relation = relation;
-            this.fields = fields;
+        Encoding(RelationSink sink) {
+            relation = sink.relation;
+            clients = sink.clients;
+            stamps = sink.stamps;
+            time = sink.indexOf(Trailing.TIME);
+            key = sink.indexOf(Trailing.RAW_KEY);
+            tombstone = sink.indexOf(Trailing.TOMBSTONE);
         }
 
         @Override
         public ProducerRecord<byte[], byte[]> serialize(RowData row, KafkaSinkContext context, Long timestamp) {
+            return encode(row);
+        }
+
+        /** Throws {@code SqlError} if the sink's schema refuses the row. */
+        ProducerRecord<byte[], byte[]> encode(RowData row) {
             if (encoder == null) {
                 encoder = new RecordEncoder(relation, clients.registry());
             }
-            int time = relation.columns().size();
-            int key = time + 1;
             return encoder.encode(
-                    row,
-                    time < fields && !row.isNullAt(time) && row.getLong(time) >= 0 ? row.getLong(time) : null,
-                    key < fields && !row.isNullAt(key) ? row.getBinary(key) : null);
+                    row, isDeleted(row), timeMs(row), key >= 0 && !row.isNullAt(key) ? row.getBinary(key) : null);
+        }
+
+        private boolean isDeleted(RowData row) {
+            return row.getRowKind() == RowKind.DELETE || (tombstone >= 0 && row.getBoolean(tombstone));
+        }
+
+        /** Null for the time of writing. Throws {@code BadRecord} if the row's timestamp column is invalid. */
+        @Nullable
+        Long timeMs(RowData row) {
+            if (stamps && stamp == null) {
+                stamp = RecordTime.of(relation);
+            }
+            if (stamp != null && !isDeleted(row)) {
+                return stamp.millis(row);
+            }
+            return time >= 0 && !row.isNullAt(time) && row.getLong(time) >= 0 ? row.getLong(time) : null;
         }
 
         @Override
@@ -110,27 +146,31 @@ record RelationSink(Relation relation, Clients clients, String group, int fields
         }
     }
 
+    /** Skips the rows that the topic would refuse, because failing would replay them for ever. */
     private static final class Counting extends RichFilterFunction<RowData> {
         private static final long serialVersionUID = 1L;
 
-        private final Relation relation;
-        private final Clients clients;
+        private final String topic;
+
+        private final Encoding trial;
+        private final long futureMs;
+
+        /** False for a schema that refuses some values, such as a NULL in an array. */
+        private final boolean takesEveryValue;
+
         private Progress progress = new Progress();
 
-        /** For a schema that refuses some values, such as a NULL in an array. Failing would replay the row for ever. */
-        private transient @Nullable RecordEncoder trial;
-
-        Counting(Relation relation, Clients clients) {
-            this.relation = relation;
-            this.clients = clients;
+        Counting(RelationSink sink) {
+            topic = sink.relation.topic();
+            trial = new Encoding(sink);
+            futureMs = sink.futureMs;
+            takesEveryValue = sink.relation.key().takesEveryValue()
+                    && sink.relation.value().takesEveryValue();
         }
 
         @Override
         public void open(OpenContext context) {
             progress = Progress.of(getRuntimeContext());
-            trial = relation.key().takesEveryValue() && relation.value().takesEveryValue()
-                    ? null
-                    : new RecordEncoder(relation, clients.registry());
         }
 
         @Override
@@ -140,11 +180,16 @@ record RelationSink(Relation relation, Clients clients, String group, int fields
                 row.setRowKind(RowKind.DELETE);
             }
             try {
-                if (trial != null) {
-                    trial.encode(row, null, null);
+                Long timeMs = trial.timeMs(row);
+                if (timeMs != null && futureMs < Long.MAX_VALUE && timeMs - System.currentTimeMillis() > futureMs) {
+                    throw new BadRecord("the row's time " + Instant.ofEpochMilli(timeMs)
+                            + " is further ahead than message.timestamp.after.max.ms allows");
                 }
-            } catch (SqlError misfit) {
-                progress.countSkipped("topic " + relation.topic() + ": " + misfit.getMessage());
+                if (!takesEveryValue) {
+                    trial.encode(row);
+                }
+            } catch (SqlError | BadRecord misfit) {
+                progress.countSkipped("topic " + topic + ": " + misfit.getMessage());
                 return false;
             }
             progress.countWritten();

@@ -50,7 +50,8 @@ public final class Planner {
             Map.entry("jobmanager.scheduler", "Default"),
             Map.entry("execution.batch.adaptive.auto-parallelism.enabled", "false"));
 
-    private static final SqlParser.Config PARSER = SqlParser.config()
+    /** Identifiers ignore case. */
+    public static final SqlParser.Config PARSER = SqlParser.config()
             .withParserFactory(FlinkSqlParserFactories.create(FlinkSqlConformance.DEFAULT))
             .withConformance(FlinkSqlConformance.DEFAULT)
             .withLex(Lex.JAVA)

@@ -20,12 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param setup Flink statements that are repeated before each statement, such as CREATE TEMPORARY VIEW
  * @param variables by their names in lower case
  */
-public record Session(Map<String, String> properties, List<String> setup, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> variables) {
+public record Session(
+        Map<String, String> properties,
+        List<String> setup,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> variables) {
     public static final Session NEW = new Session(Map.of(), List.of(), Map.of());
 
     /** The property that chooses between standard SQL's results and ksqlDB's, where they differ. */
     public static final String SEMANTICS = "sql.semantics";
-
 
     static final String PARALLELISM = "parallelism.default";
     static final String RUNTIME_MODE = "execution.runtime-mode";
@@ -36,9 +38,14 @@ public record Session(Map<String, String> properties, List<String> setup, @JsonI
     private static final int VARIABLES_MAX = 1_000;
     /** The first value is the default. */
     private static final Map<String, List<String>> CHOICES = Map.of(
-            OFFSET_RESET, List.of("latest", "earliest"),
-            DIALECT, List.of("ksql", "flink"), SEMANTICS, List.of("standard", "ksqldb"),
-            RUNTIME_MODE, List.of("streaming", "batch"));
+            OFFSET_RESET,
+            List.of("latest", "earliest"),
+            DIALECT,
+            List.of("ksql", "flink"),
+            SEMANTICS,
+            List.of("standard", "ksqldb"),
+            RUNTIME_MODE,
+            List.of("streaming", "batch"));
 
     private static final Set<String> DURATIONS = Set.of(
             "execution.checkpointing.interval",
@@ -107,7 +114,8 @@ public record Session(Map<String, String> properties, List<String> setup, @JsonI
         }
         List<String> longer = new ArrayList<>(setup);
         longer.add(statement);
-        return new Session(properties, longer, variables); }
+        return new Session(properties, longer, variables);
+    }
 
     /** A null value removes the variable. */
     public Session withVariable(String name, @Nullable String value) {
@@ -133,9 +141,11 @@ public record Session(Map<String, String> properties, List<String> setup, @JsonI
         return choice(OFFSET_RESET).equals("earliest") ? TopicCatalog.Range.ALL : TopicCatalog.Range.NEW;
     }
 
-    public boolean followsKsqlDb() { return choice(SEMANTICS).equals("ksqldb"); }
+    public boolean followsKsqlDb() {
+        return choice(SEMANTICS).equals("ksqldb");
+    }
 
-public boolean isFlinkDialect() {
+    public boolean isFlinkDialect() {
         return choice(DIALECT).equals("flink");
     }
 

@@ -49,6 +49,7 @@ final class TransientJob implements AutoCloseable {
     private long reportedNs = System.nanoTime();
     private long reportedSkipped;
     private long reportedLate;
+    private boolean noted;
 
     static final class Change {
         final RowKind kind;
@@ -160,6 +161,11 @@ final class TransientJob implements AutoCloseable {
             return;
         } finally {
             reportedNs = System.nanoTime();
+        }
+        String note = progress.note();
+        if (note != null && !noted) {
+            noted = true;
+            out.warning(note);
         }
         if (progress.late() > reportedLate) {
             reportedLate = progress.late();

@@ -1,8 +1,17 @@
 package io.lograft.sql.format;
 
 /** Bytes that cannot be parsed, or do not fit their columns. */
-public final class BadRecord extends RuntimeException {
+public sealed class BadRecord extends RuntimeException {
     private static final long serialVersionUID = 1L;
+
+    /** The row of a CSV file that names its columns. It is left out without a warning. */
+    static final class Header extends BadRecord {
+        private static final long serialVersionUID = 1L;
+
+        Header() {
+            super("it is a header row");
+        }
+    }
 
     public BadRecord(String message) {
         super(message, null, false, false);

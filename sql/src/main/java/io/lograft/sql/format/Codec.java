@@ -27,11 +27,17 @@ interface Codec {
     /** Throws {@code SqlError} if the format cannot hold these columns. */
     static Codec of(Encoding encoding, RowType type, boolean key) {
         return switch (encoding.format()) {
-            case JSON -> new JsonCodec(type, key && type.getFieldCount() == 1);
+            case JSON -> new JsonCodec(type, key, encoding.layout());
             case DEBEZIUM_JSON -> new DebeziumCodec(type);
             case AVRO -> new AvroCodec(type, encoding.avroSchema());
-            case DELIMITED -> new DelimitedCodec(type, columns -> delimited(columns, encoding.delimiter()));
+            case DELIMITED ->
+                new DelimitedCodec(
+                        type, encoding.layout().ksqlDb(), columns -> delimited(columns, encoding.delimiter()));
             case KAFKA -> raw(type);
+            case PROTOBUF_NOSR -> new ProtobufCodec(type);
+            case NONE ->
+                throw new SqlError(
+                        "the format NONE holds no columns, got " + Types.shown(type) + "; choose another format");
             case AVRO_SR, PROTOBUF, JSON_SR, DEBEZIUM_AVRO ->
                 throw new IllegalArgumentException(encoding.format() + " needs a registry");
         };

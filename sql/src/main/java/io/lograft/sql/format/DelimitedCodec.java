@@ -4,11 +4,14 @@ import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.lograft.sql.schema.Types;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.flink.table.data.GenericRowData;
 import org.apache.flink.table.data.RowData;
+import org.apache.flink.table.types.logical.BigIntType;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.LogicalTypeFamily;
 import org.apache.flink.table.types.logical.LogicalTypeRoot;
@@ -24,12 +27,22 @@ final class DelimitedCodec implements Codec {
     private final RowType type;
     private final Codec texts;
     private final Codec typed;
+    private final boolean epochTimes;
+    private final List<String> names;
     private final List<JsonReader> readers;
 
     /** {@code flink} makes Flink's codec for a type. */
-    DelimitedCodec(RowType type, Function<RowType, Codec> flink) {
+    DelimitedCodec(RowType type, boolean epochTimes, Function<RowType, Codec> flink) {
         this.type = type;
-        typed = flink.apply(type);
+        this.epochTimes = epochTimes;
+        typed = flink.apply(new RowType(type.getFields().stream()
+                .map(field -> epochTimes && field.getType().is(LogicalTypeFamily.DATETIME)
+                        ? new RowType.RowField(field.getName(), new BigIntType())
+                        : field)
+                .toList()));
+        names = type.getFieldNames().stream()
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .toList();
         texts = flink.apply(new RowType(type.getFieldNames().stream()
                 .map(name -> new RowType.RowField(name, VarCharType.STRING_TYPE))
                 .toList()));
@@ -44,6 +57,7 @@ final class DelimitedCodec implements Codec {
         if (!(texts.read(bytes) instanceof GenericRowData row)) {
             return null;
         }
+        requireNoHeader(row);
         for (int i = 0; i < row.getArity(); i++) {
             if (!row.isNullAt(i) && !Types.isString(type.getTypeAt(i))) {
                 row.setField(i, value(i, row.getString(i).toString().strip()));
@@ -52,27 +66,36 @@ final class DelimitedCodec implements Codec {
         return row;
     }
 
+    /** A single text that equals its column's name is more likely data. */
+    private void requireNoHeader(GenericRowData row) {
+        List<String> found = new ArrayList<>();
+        for (int i = 0; i < row.getArity(); i++) {
+            found.add(row.isNullAt(i) ? "" : row.getString(i).toString().strip().toLowerCase(Locale.ROOT));
+            if (!names.contains(found.get(i))) {
+                return;
+            }
+        }
+        if (found.containsAll(names) && (names.size() > 1 || !Types.isString(type.getTypeAt(0)))) {
+            throw found.equals(names)
+                    ? new BadRecord.Header()
+                    : new BadRecord("it is a header row with the order " + String.join(", ", found)
+                            + "; declare the columns in that order");
+        }
+    }
+
     private @Nullable Object value(int index, String text) {
         LogicalType column = type.getTypeAt(index);
-        boolean time = column.is(LogicalTypeFamily.DATETIME);
         if (text.isEmpty()) {
             return null;
         }
-        try {
-            if (time && WHOLE.matcher(text).matches()) {
-                return readers.get(index).read(LongNode.valueOf(Long.parseLong(text)));
-            }
-            return readers.get(index)
-                    .read(TextNode.valueOf(
-                            column.is(LogicalTypeRoot.DATE)
-                                    ? SINGLE_DIGIT.matcher(text).replaceAll("0")
-                                    : text));
-        } catch (BadRecord misfit) {
-            String forms = time
-                    ? "; use ISO 8601, or " + (column.is(LogicalTypeRoot.DATE) ? "days" : "milliseconds")
-                    : column.is(LogicalTypeRoot.BOOLEAN) ? "; use true or false" : "";
-            throw new BadRecord(misfit.getMessage() + forms);
+        if (column.is(LogicalTypeFamily.DATETIME) && WHOLE.matcher(text).matches()) {
+            return readers.get(index).read(LongNode.valueOf(Long.parseLong(text)));
         }
+        return readers.get(index)
+                .read(TextNode.valueOf(
+                        column.is(LogicalTypeRoot.DATE)
+                                ? SINGLE_DIGIT.matcher(text).replaceAll("0")
+                                : text));
     }
 
     /** Flink's reader would drop the others. */
@@ -91,6 +114,18 @@ final class DelimitedCodec implements Codec {
 
     @Override
     public byte @Nullable [] write(RowData row) throws IOException {
-        return typed.write(row);
+        if (!epochTimes) {
+            return typed.write(row);
+        }
+        GenericRowData numbers = new GenericRowData(row.getArity());
+        for (int i = 0; i < row.getArity(); i++) {
+            Object value = RowData.createFieldGetter(type.getTypeAt(i), i).getFieldOrNull(row);
+            numbers.setField(
+                    i,
+                    value != null && type.getTypeAt(i).is(LogicalTypeFamily.DATETIME)
+                            ? (Object) JsonWriter.epoch(value)
+                            : value);
+        }
+        return typed.write(numbers);
     }
 }

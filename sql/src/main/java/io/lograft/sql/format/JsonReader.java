@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lograft.base.text.Values;
 import io.lograft.sql.schema.Json;
+import io.lograft.sql.schema.SampledNumbers;
 import io.lograft.sql.schema.SampledType;
 import io.lograft.sql.schema.Types;
 import java.io.IOException;
@@ -23,6 +24,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.flink.table.data.DecimalData;
 import org.apache.flink.table.data.GenericArrayData;
 import org.apache.flink.table.data.GenericMapData;
@@ -42,24 +47,44 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonReader {
     private static final int DECIMAL_EXPONENT_MAX = 400;
+    private static final int DOUBLE_LENGTH_SAFE = 15;
+
+    /** A shorter one could be a year, or a date without hyphens. */
+    private static final Pattern EPOCH_TEXT = Pattern.compile("[0-9]{12,15}");
 
     private final String name;
     private final LogicalType type;
     private final JsonReader[] children;
+    private final boolean[] skipped;
+    private final @Nullable Consumer<String> unknownFields;
     private final Map<String, Integer> exactFields = new HashMap<>();
     private final Map<String, Integer> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
     /** @param name for errors */
     public JsonReader(String name, LogicalType type) {
+        this(name, type, null);
+    }
+
+    /** With a consumer of unknown fields' names, the type is an inferred one: it converts no value, because nobody has asked for that. */
+    private JsonReader(String name, LogicalType type, @Nullable Consumer<String> unknownFields) {
+        this.unknownFields = unknownFields;
+        skipped = new boolean[type.getChildren().size()];
         this.name = name;
         this.type = type;
         children = new JsonReader[type.getChildren().size()];
         for (int i = 0; i < children.length; i++) {
             String child = type instanceof RowType row ? row.getFieldNames().get(i) : name;
-            children[i] = new JsonReader(child, type.getChildren().get(i));
+            children[i] = new JsonReader(child, type.getChildren().get(i), unknownFields);
             exactFields.put(child, i);
             fields.put(child, i);
         }
+    }
+
+    /** For columns that were inferred from a sample. Those that are not used stay NULL, and cannot make a record bad. */
+    static JsonReader inferred(RowType type, IntPredicate used, Consumer<String> unknownFields) {
+        JsonReader reader = new JsonReader("it", type, unknownFields);
+        IntStream.range(0, type.getFieldCount()).forEach(i -> reader.skipped[i] = !used.test(i));
+        return reader;
     }
 
     /** Throws {@code BadRecord} if the JSON does not fit the type. */
@@ -119,11 +144,40 @@ public final class JsonReader {
             return array(parser);
         }
         try {
+            if (unknownFields != null && wouldChange(parser)) {
+                throw new IllegalArgumentException();
+            }
             return scalar(parser);
         } catch (IllegalArgumentException | ArithmeticException | DateTimeException misfit) {
             throw new BadRecord(name + " is " + Values.shown(token.isScalarValue() ? parser.getText() : copy(parser))
-                    + ", which is not " + (root == LogicalTypeRoot.ROW ? "a JSON object" : Types.shown(type)));
+                    + ", which is not " + (root == LogicalTypeRoot.ROW ? "a JSON object" : Types.shown(type))
+                    + advice());
         }
+    }
+
+    private boolean wouldChange(JsonParser parser) throws IOException {
+        JsonToken token = parser.currentToken();
+        if (!token.isNumeric()) {
+            return !token.isBoolean();
+        }
+        return type instanceof DecimalType decimal
+                ? decimal(parser).stripTrailingZeros().scale() > decimal.getScale()
+                : type.is(LogicalTypeRoot.DOUBLE)
+                        && parser.getTextLength() > DOUBLE_LENGTH_SAFE
+                        && !SampledNumbers.fitsDouble(decimal(parser), token == JsonToken.VALUE_NUMBER_INT);
+    }
+
+    private String advice() {
+        if (unknownFields != null && !name.equals("it")) {
+            return "; the type was inferred from a sample, so declare the columns with CREATE STREAM";
+        }
+        return switch (type.getTypeRoot()) {
+            case BOOLEAN -> "; use true or false";
+            case VARBINARY -> "; use Base64";
+            case DATE -> "; use ISO 8601, or days";
+            case TIME_WITHOUT_TIME_ZONE, TIMESTAMP_WITHOUT_TIME_ZONE -> "; use ISO 8601, or milliseconds";
+            default -> "";
+        };
     }
 
     private Object scalar(JsonParser parser) throws IOException {
@@ -147,7 +201,11 @@ public final class JsonReader {
                 number
                         ? ChronoField.MILLI_OF_DAY.checkValidIntValue(whole(parser))
                         : LocalTime.parse(parser.getText()).get(ChronoField.MILLI_OF_DAY);
-            case TIMESTAMP_WITHOUT_TIME_ZONE -> timestamp(number ? whole(parser) : TimeParser.iso(parser.getText()));
+            case TIMESTAMP_WITHOUT_TIME_ZONE ->
+                timestamp(
+                        number || EPOCH_TEXT.matcher(parser.getText()).matches()
+                                ? whole(parser)
+                                : TimeParser.iso(parser.getText().strip()));
             default -> throw new IllegalArgumentException();
         };
     }
@@ -198,7 +256,10 @@ public final class JsonReader {
         for (String field = parser.nextFieldName(); field != null; field = parser.nextFieldName()) {
             parser.nextToken();
             Integer index = index(field);
-            if (index != null && (row.isNullAt(index) || exactFields.containsKey(field))) {
+            if (index == null && unknownFields != null) {
+                unknownFields.accept(field);
+            }
+            if (index != null && !skipped[index] && (row.isNullAt(index) || exactFields.containsKey(field))) {
                 row.setField(index, children[index].read(parser));
             } else {
                 parser.skipChildren();
@@ -232,10 +293,22 @@ public final class JsonReader {
         return new GenericArrayData(elements.toArray((Object[]) Array.newInstance(element, elements.size())));
     }
 
-    private static String copy(JsonParser parser) throws IOException {
+    private String copy(JsonParser parser) throws IOException {
         StringWriter text = new StringWriter();
         try (var generator = Json.MAPPER.createGenerator(text)) {
-            generator.copyCurrentStructure(parser);
+            if (unknownFields == null) {
+                generator.copyCurrentStructure(parser);
+                generator.flush();
+                return text.toString();
+            }
+            int depth = 0;
+            do {
+                // Unlike copyCurrentStructure, this keeps every digit of a number.
+                generator.copyCurrentEventExact(parser);
+                depth += parser.currentToken().isStructStart()
+                        ? 1
+                        : parser.currentToken().isStructEnd() ? -1 : 0;
+            } while (depth > 0 && parser.nextToken() != null);
         }
         return text.toString();
     }

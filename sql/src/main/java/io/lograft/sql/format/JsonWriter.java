@@ -20,6 +20,7 @@ import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.data.TimestampData;
 import org.apache.flink.table.types.logical.IntType;
 import org.apache.flink.table.types.logical.LogicalType;
+import org.apache.flink.table.types.logical.LogicalTypeFamily;
 import org.apache.flink.table.types.logical.MultisetType;
 import org.apache.flink.table.types.logical.RowType;
 import org.jspecify.annotations.Nullable;
@@ -29,15 +30,22 @@ public final class JsonWriter {
     private final LogicalType type;
     private final List<JsonWriter> children;
     private final List<String> names;
+    private final boolean epoch;
     private final RowData.FieldGetter[] fields;
     private final ArrayData.ElementGetter asElement;
 
     public JsonWriter(LogicalType type) {
+        this(type, false);
+    }
+
+    /** @param epochTimes whether times are numbers of milliseconds or days, instead of ISO 8601 */
+    public JsonWriter(LogicalType type, boolean epochTimes) {
         this.type = type;
+        epoch = epochTimes && type.is(LogicalTypeFamily.DATETIME);
         List<LogicalType> parts = type instanceof MultisetType multiset
                 ? List.of(multiset.getElementType(), new IntType())
                 : type.getChildren();
-        children = parts.stream().map(JsonWriter::new).toList();
+        children = parts.stream().map(part -> new JsonWriter(part, epochTimes)).toList();
         names = type instanceof RowType row ? row.getFieldNames() : List.of();
         fields = new RowData.FieldGetter[names.size()];
         for (int i = 0; i < fields.length; i++) {
@@ -61,6 +69,10 @@ public final class JsonWriter {
             json.writeNull();
             return;
         }
+        if (epoch) {
+            json.writeNumber(epoch(value));
+            return;
+        }
         switch (type.getTypeRoot()) {
             case BOOLEAN -> json.writeBoolean((Boolean) value);
             case TINYINT, SMALLINT, INTEGER, BIGINT -> json.writeNumber(((Number) value).longValue());
@@ -74,6 +86,10 @@ public final class JsonWriter {
             case ROW -> writeRow(json, (RowData) value);
             default -> json.writeString(text(value));
         }
+    }
+
+    static long epoch(Object time) {
+        return time instanceof TimestampData timestamp ? timestamp.getMillisecond() : (Integer) time;
     }
 
     private String text(Object value) {

@@ -11,12 +11,10 @@ import io.lograft.sql.schema.Column.Role;
 import io.lograft.sql.schema.Pseudocolumn;
 import io.lograft.sql.schema.Relation;
 import java.io.IOException;
-import java.time.DateTimeException;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.flink.table.data.GenericArrayData;
@@ -42,8 +40,10 @@ public final class RecordDecoder {
     private final int[] headerIndexes;
     private final @Nullable ColumnReader keyCodec;
     private final @Nullable ColumnReader valueCodec;
-    private final int timeIndex;
-    private final @Nullable DateTimeFormatter timePattern;
+    private final @Nullable WindowedKey window;
+    private final @Nullable RecordTime time;
+    private final boolean tombstones;
+    private @Nullable String unknownField;
 
     /** Throws {@code SqlError} if the relation's formats cannot hold its columns. */
     public static void check(Relation relation, SchemaSource registry) {
@@ -51,11 +51,20 @@ public final class RecordDecoder {
     }
 
     public RecordDecoder(Relation relation, List<Pseudocolumn> pseudocolumns, SchemaSource registry) {
+        this(relation, column -> true, pseudocolumns, registry);
+    }
+
+    /** @param used the columns that are needed; of inferred ones, no others are read */
+    public RecordDecoder(
+            Relation relation, IntPredicate used, List<Pseudocolumn> pseudocolumns, SchemaSource registry) {
         RegisteredRecords records = new RegisteredRecords(registry);
         this.relation = relation;
         this.pseudocolumns = pseudocolumns;
         debezium = relation.value().format().isDebezium();
-        keyIndexes = relation.indexes(Role.KEY);
+        keyIndexes = relation.formattedKey();
+        window = WindowedKey.of(relation);
+        time = RecordTime.of(relation);
+        tombstones = pseudocolumns.contains(Pseudocolumn.LOGRAFT_TOMBSTONE);
         valueIndexes = debezium ? relation.indexes(Role.KEY, Role.VALUE) : relation.indexes(Role.VALUE);
         headerIndexes = relation.indexes(Role.HEADER, Role.HEADERS);
         keyCodec = debezium || keyIndexes.length == 0
@@ -63,32 +72,58 @@ public final class RecordDecoder {
                 : ColumnReader.of(relation.key(), relation.rowType(keyIndexes), true, records);
         valueCodec = valueIndexes.length == 0
                 ? null
-                : ColumnReader.of(relation.value(), relation.rowType(valueIndexes), false, records);
-        Relation.EventTime time = relation.time();
-        timeIndex = time == null ? -1 : relation.indexOf(time.column());
-        timePattern = time == null || time.pattern() == null ? null : TimeParser.formatter(time.pattern());
+                : relation.value().layout().inferred()
+                        ? inferred(used)
+                        : ColumnReader.of(relation.value(), relation.rowType(valueIndexes), false, records);
+    }
+
+    private ColumnReader inferred(IntPredicate used) {
+        Relation.EventTime eventTime = relation.time();
+        int timeIndex = eventTime == null ? -1 : relation.indexOf(eventTime.column());
+        boolean all = IntStream.of(valueIndexes).allMatch(used);
+        JsonReader reader = JsonReader.inferred(
+                relation.rowType(valueIndexes),
+                field -> valueIndexes[field] == timeIndex || used.test(valueIndexes[field]),
+                name -> unknownField = all
+                                && relation.keys().stream()
+                                        .noneMatch(key -> key.name().equalsIgnoreCase(name))
+                        ? name
+                        : unknownField);
+        return record -> (RowData) reader.read(record.value());
+    }
+
+    /** A field that a record had and the sample did not, if all columns are used. */
+    public @Nullable String unknownField() {
+        return unknownField;
     }
 
     /**
-     * A table's rows are of kind UPDATE_AFTER or DELETE. Null for a tombstone in a stream.
+     * A table's rows are of kind UPDATE_AFTER or DELETE. Null for a header row, and for a stream's tombstone unless its pseudocolumn is requested.
      *
      * @throws BadRecord naming the record's offset
      * @throws LograftException if the schema registry fails
      */
     public @Nullable GenericRowData decode(ConsumerRecord<byte[], byte[]> record) {
-        if (record.value() == null && (debezium || !relation.table())) {
+        if (record.value() == null && (debezium || !(relation.table() || tombstones))) {
             return null;
         }
         try {
             GenericRowData row = columns(record);
-            if (row.getRowKind() == RowKind.DELETE && !relation.table()) {
+            boolean deleted = row.getRowKind() == RowKind.DELETE;
+            if (deleted && !relation.table() && (debezium || !tombstones)) {
                 return null;
             }
-            long timeMs = timeIndex < 0 || row.getRowKind() == RowKind.DELETE ? record.timestamp() : eventTimeMs(row);
+            long timeMs = time == null || deleted ? record.timestamp() : time.millis(row);
             for (int i = 0; i < pseudocolumns.size(); i++) {
-                row.setField(relation.columns().size() + i, pseudocolumn(pseudocolumns.get(i), record, timeMs));
+                row.setField(
+                        relation.columns().size() + i, pseudocolumn(pseudocolumns.get(i), record, timeMs, deleted));
+            }
+            if (!relation.table()) {
+                row.setRowKind(RowKind.INSERT);
             }
             return row;
+        } catch (BadRecord.Header header) {
+            return null;
         } catch (BadRecord bad) {
             String cause = String.valueOf(bad.getMessage());
             throw new BadRecord("topic " + record.topic() + ", partition " + record.partition() + ", offset "
@@ -100,7 +135,7 @@ public final class RecordDecoder {
         GenericRowData row = new GenericRowData(relation.columns().size() + pseudocolumns.size());
         row.setRowKind(relation.table() ? RowKind.UPDATE_AFTER : RowKind.INSERT);
         if (keyCodec != null && record.key() != null) {
-            read("key", keyCodec, record.key(), record, keyIndexes, row);
+            read("key", keyCodec, record.key(), window == null ? record : window.read(record, row), keyIndexes, row);
         }
         if (record.value() == null) {
             row.setRowKind(RowKind.DELETE);
@@ -126,8 +161,8 @@ public final class RecordDecoder {
         RowData parsed;
         try {
             parsed = codec.read(record);
-        } catch (LograftException registryFailed) {
-            throw registryFailed;
+        } catch (LograftException | BadRecord.Header passed) {
+            throw passed;
         } catch (JsonProcessingException malformed) {
             throw new BadRecord("the " + part + " is not JSON: " + Values.shown(new String(bytes, UTF_8)));
         } catch (IOException | RuntimeException malformed) {
@@ -142,34 +177,6 @@ public final class RecordDecoder {
         }
     }
 
-    private long eventTimeMs(GenericRowData row) {
-        Object value = row.getField(timeIndex);
-        long timeMs = -1;
-        try {
-            if (value instanceof Long number) {
-                timeMs = number;
-            } else if (value instanceof TimestampData timestamp) {
-                timeMs = timestamp.getMillisecond();
-            } else if (value != null) {
-                timeMs = timePattern == null
-                        ? TimeParser.iso(value.toString())
-                        : TimeParser.parse(timePattern, value.toString(), ZoneOffset.UTC);
-            }
-        } catch (DateTimeException | ArithmeticException malformed) {
-            throw badTime(value, "does not match timestamp_format");
-        }
-        if (timeMs < 0 || timeMs > TimeParser.MILLIS_MAX) {
-            throw badTime(value, "is not within the years 1970 to 9999 as milliseconds");
-        }
-        return timeMs;
-    }
-
-    private BadRecord badTime(@Nullable Object value, String problem) {
-        return new BadRecord(
-                "the timestamp column " + relation.columns().get(timeIndex).name() + " is "
-                        + Values.shown(String.valueOf(value)) + ", which " + problem);
-    }
-
     private static @Nullable Object headerColumn(Column column, ConsumerRecord<byte[], byte[]> record) {
         if (column.role() == Role.HEADER) {
             Header header = record.headers().lastHeader(column.header());
@@ -181,7 +188,7 @@ public final class RecordDecoder {
     }
 
     private static @Nullable Object pseudocolumn(
-            Pseudocolumn column, ConsumerRecord<byte[], byte[]> record, long timeMs) {
+            Pseudocolumn column, ConsumerRecord<byte[], byte[]> record, long timeMs, boolean deleted) {
         return switch (column) {
             case ROWKEY -> text(record.key());
             case ROWTIME, LOGRAFT_AS_OF -> timeMs;
@@ -189,6 +196,7 @@ public final class RecordDecoder {
             case ROWPARTITION -> record.partition();
             case ROWOFFSET -> record.offset();
             case LOGRAFT_KEY_BYTES -> record.key();
+            case LOGRAFT_TOMBSTONE -> deleted;
             case ROWHEADERS -> {
                 Map<StringData, @Nullable StringData> headers = new LinkedHashMap<>();
                 record.headers()

@@ -25,6 +25,8 @@ public final class RecordEncoder {
     private final List<RegistryWriter> registered = new ArrayList<>();
     private final @Nullable Writer keyWriter;
     private final Writer valueWriter;
+    private final @Nullable WindowedKey window;
+    private final boolean keyless;
 
     private interface Writer {
         byte @Nullable [] write(RowData row) throws IOException;
@@ -33,7 +35,9 @@ public final class RecordEncoder {
     /** Throws {@code SqlError} or {@code LograftException} if the relation's formats cannot hold its columns. */
     public RecordEncoder(Relation relation, SchemaRegistry registry) {
         topic = relation.topic();
-        keyIndexes = relation.indexes(Role.KEY);
+        keyIndexes = relation.formattedKey();
+        window = WindowedKey.of(relation);
+        keyless = relation.key().format() == Format.NONE;
         keyWriter = keyIndexes.length == 0 ? null : writer(relation, true, registry);
         valueWriter = writer(relation, false, registry);
     }
@@ -47,6 +51,8 @@ public final class RecordEncoder {
         }
         // A JSON value repeats the key columns, for consumers that look only at values.
         int[] values = encoding.format() == Format.JSON
+                        && !encoding.layout().ksqlDb()
+                        && !encoding.layout().unwrapped()
                 ? relation.indexes(Role.KEY, Role.VALUE)
                 : relation.indexes(Role.VALUE);
         int[] indexes = key ? keyIndexes : values;
@@ -84,12 +90,18 @@ public final class RecordEncoder {
      * @param rawKey the key if the relation has no key columns
      */
     public ProducerRecord<byte[], byte[]> encode(RowData row, @Nullable Long timeMs, byte @Nullable [] rawKey) {
+        return encode(row, row.getRowKind() == RowKind.DELETE, timeMs, rawKey);
+    }
+
+    public ProducerRecord<byte[], byte[]> encode(
+            RowData row, boolean tombstone, @Nullable Long timeMs, byte @Nullable [] rawKey) {
         try {
-            byte[] keyBytes = rawKey;
+            byte[] keyBytes = keyless ? null : rawKey;
             if (keyWriter != null) {
                 keyBytes = IntStream.of(keyIndexes).allMatch(row::isNullAt) ? null : keyWriter.write(row);
+                keyBytes = window == null ? keyBytes : window.write(keyBytes, row);
             }
-            byte[] valueBytes = row.getRowKind() == RowKind.DELETE ? null : valueWriter.write(row);
+            byte[] valueBytes = tombstone ? null : valueWriter.write(row);
             return new ProducerRecord<>(topic, null, timeMs, keyBytes, valueBytes);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

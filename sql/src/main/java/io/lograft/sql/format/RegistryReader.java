@@ -14,12 +14,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads each record with its own schema, and matches fields to columns by name. A column that the schema lacks is NULL. */
 final class RegistryReader implements ColumnReader {
-    private static final ObjectWriter PLAIN =
+    static final ObjectWriter PLAIN =
             Json.MAPPER.writer().with(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN.mappedFeature());
 
     private final RegisteredRecords records;
     private final RowType type;
     private final boolean key;
+    private final boolean unwrapped;
     private final Codec row;
     private final JsonReader bare;
 
@@ -27,7 +28,8 @@ final class RegistryReader implements ColumnReader {
         this.records = records;
         this.type = type;
         this.key = key;
-        row = encoding.format().isDebezium() ? new DebeziumCodec(type) : new JsonCodec(type, false);
+        unwrapped = encoding.layout().unwrapped();
+        row = encoding.format().isDebezium() ? new DebeziumCodec(type) : new JsonCodec(type, false, encoding.layout());
         bare = new JsonReader("it", type.getTypeAt(0));
     }
 
@@ -35,7 +37,7 @@ final class RegistryReader implements ColumnReader {
     public @Nullable RowData read(ConsumerRecord<byte[], byte[]> record) throws IOException {
         RegisteredRecords.Plain plain = records.read(record, key);
         byte[] json = PLAIN.writeValueAsBytes(plain.json());
-        return row instanceof JsonCodec && SchemaTypes.isBare(plain.type(), type, key)
+        return row instanceof JsonCodec && !unwrapped && SchemaTypes.isBare(plain.type(), type, key)
                 ? GenericRowData.of(bare.read(json))
                 : row.read(json);
     }

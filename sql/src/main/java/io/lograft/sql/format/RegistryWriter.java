@@ -44,21 +44,23 @@ public final class RegistryWriter {
     private final ProjectedRowData projected;
     private final List<String> neverNull;
     private final boolean bare;
+    private final boolean unwrapped;
     private final JsonWriter json;
     private @Nullable Integer id;
 
     /** Throws {@code LograftException} if the schema cannot be read or made. It registers nothing. */
     RegistryWriter(Relation relation, boolean key, SchemaRegistry registry) {
         Encoding encoding = key ? relation.key() : relation.value();
-        int[] own = relation.indexes(key ? Role.KEY : Role.VALUE);
+        int[] own = key ? relation.formattedKey() : relation.indexes(Role.VALUE);
         this.registry = registry;
+        unwrapped = encoding.layout().unwrapped();
         subject = subject(relation.topic(), key);
         id = encoding.schemaId();
         schema = id == null
                 ? made(encoding, relation.rowType(own), key)
                 : registry.byId(id).getSchema();
         type = recordType(Resolved.of(schema, registry).parsed(), id == null ? null : encoding.schemaName());
-        bare = SchemaTypes.isBare(type.dataType(), relation.rowType(own), key);
+        bare = encoding.layout().unwrapped() || SchemaTypes.isBare(type.dataType(), relation.rowType(own), key);
         // A declared value may repeat columns of the key.
         int[] written = key || bare
                 ? own
@@ -91,14 +93,21 @@ public final class RegistryWriter {
     }
 
     private static Schema made(Encoding encoding, RowType columns, boolean key) {
-        if (key && columns.getFieldCount() == 1 && encoding.format() != Format.PROTOBUF) {
+        if ((key || encoding.layout().unwrapped())
+                && columns.getFieldCount() == 1
+                && encoding.format() != Format.PROTOBUF) {
             return PlainJson.schema(encoding.format().language(), SchemaTypes.registered(columns.getTypeAt(0)));
         }
         String name = encoding.schemaName() == null && encoding.format() == Format.AVRO_SR
                 ? AVRO_RECORD
                 : encoding.schemaName();
         return PlainJson.schema(
-                encoding.format().language(), SchemaTypes.struct(columns).with(DataType.Notes.NONE.withName(name)));
+                encoding.format().language(),
+                SchemaTypes.struct(
+                                columns,
+                                !(encoding.format() == Format.PROTOBUF
+                                        && encoding.layout().ksqlDb()))
+                        .with(DataType.Notes.NONE.withName(name)));
     }
 
     /** Registers a schema that was made, unless that is done. */
@@ -148,8 +157,11 @@ public final class RegistryWriter {
     }
 
     /** Throws {@code SqlError} if the row does not match the schema. */
-    byte[] write(RowData row) {
+    byte @Nullable [] write(RowData row) {
         RowData part = projected.replaceRow(row);
+        if (unwrapped && part.isNullAt(0)) {
+            return null;
+        }
         byte[] text = json.write(
                 bare ? RowData.createFieldGetter(columns.getTypeAt(0), 0).getFieldOrNull(part) : part);
         try {

@@ -1,5 +1,7 @@
 package io.lograft.sql.format;
 
+import java.text.ParsePosition;
+import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -53,6 +55,12 @@ public final class TimeParser {
                     field(parsed, ChronoField.YEAR, LocalDate.EPOCH.getYear()),
                     field(parsed, ChronoField.MONTH_OF_YEAR, 1),
                     field(parsed, ChronoField.DAY_OF_MONTH, 1));
+        }
+        // The formatter would take February 30 as the month's last day.
+        if (date.getDayOfMonth() == date.lengthOfMonth()
+                && date.getDayOfMonth()
+                        < field(formatter.parseUnresolved(text, new ParsePosition(0)), ChronoField.DAY_OF_MONTH, 1)) {
+            throw new DateTimeException("the month has no such day");
         }
         LocalTime time = parsed.query(TemporalQueries.localTime());
         if (time == null) {

@@ -1,9 +1,11 @@
 package io.lograft.sql.function;
 
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.flink.table.api.DataTypes;
 import org.apache.flink.table.api.ValidationException;
 import org.apache.flink.table.catalog.DataTypeFactory;
@@ -11,10 +13,11 @@ import org.apache.flink.table.functions.AggregateFunction;
 import org.apache.flink.table.types.DataType;
 import org.apache.flink.table.types.inference.CallContext;
 import org.apache.flink.table.types.inference.TypeInference;
+import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.types.Row;
 import org.jspecify.annotations.Nullable;
 
-/** COLLECT_LIST, COLLECT_SET, TOPK and TOPKDISTINCT. NULL is ignored. The accumulator is (limit, values). */
+/** COLLECT_LIST, COLLECT_SET, TOPK and TOPKDISTINCT. TOPK orders structs by their first field. The accumulator is (limit, values). */
 public sealed class BoundedList extends AggregateFunction<List<Object>, Row> {
     /** As in ksqlDB, further values are left out. */
     public static final int LENGTH_MAX = 1_000;
@@ -25,21 +28,27 @@ public sealed class BoundedList extends AggregateFunction<List<Object>, Row> {
 
     private final boolean largestFirst;
     private final boolean distinct;
+    private final boolean keepsNull;
 
     /** COLLECT_LIST, which can also follow a table's updates. */
     public static final class Retracting extends BoundedList {
         private static final long serialVersionUID = 1L;
 
-        public Retracting() {
-            super(false, false);
+        public Retracting(boolean keepsNull) {
+            super(false, false, keepsNull);
         }
 
         public void retract(Row accumulator, @Nullable Object value, Integer limit) {
-            accumulator.<List<Object>>getFieldAs(VALUES).remove(value);
+            List<Object> values = accumulator.getFieldAs(VALUES);
+            int index = indexOf(values, value);
+            if (index >= 0) {
+                values.remove(index);
+            }
         }
     }
 
-    public BoundedList(boolean largestFirst, boolean distinct) {
+    public BoundedList(boolean largestFirst, boolean distinct, boolean keepsNull) {
+        this.keepsNull = keepsNull;
         this.largestFirst = largestFirst;
         this.distinct = distinct;
     }
@@ -52,14 +61,38 @@ public sealed class BoundedList extends AggregateFunction<List<Object>, Row> {
     public void accumulate(Row accumulator, @Nullable Object value, Integer limit) {
         List<Object> values = accumulator.getFieldAs(VALUES);
         accumulator.setField(LIMIT, limit);
-        if (value == null || (distinct && values.contains(value))) {
+        if (((largestFirst ? sortKey(value) : value) == null && !keepsNull)
+                || (distinct && indexOf(values, value) >= 0)) {
             return;
         }
-        int found = largestFirst ? Collections.binarySearch(values, value, Collections.reverseOrder()) : values.size();
-        values.add(found < 0 ? -found - 1 : found, value);
+        int position = values.size();
+        while (largestFirst && position > 0 && compare(sortKey(values.get(position - 1)), sortKey(value)) < 0) {
+            position--;
+        }
+        values.add(position, value);
         if (values.size() > limit) {
             values.remove(values.size() - 1);
         }
+    }
+
+    /** A row compares its fields by content, also arrays and bytes. */
+    private static int indexOf(List<Object> values, @Nullable Object value) {
+        Row wanted = Row.of(value);
+        return IntStream.range(0, values.size())
+                .filter(i -> wanted.equals(Row.of(values.get(i))))
+                .findFirst()
+                .orElse(-1);
+    }
+
+    private static @Nullable Object sortKey(@Nullable Object value) {
+        return value instanceof Row row ? row.getField(0) : value;
+    }
+
+    @SuppressWarnings("unchecked") // Both are of the argument's type, which list() has checked.
+    private static int compare(@Nullable Object one, @Nullable Object other) {
+        return one instanceof byte[] bytes
+                ? Arrays.compare(bytes, (byte[]) other)
+                : ((Comparable<Object>) Objects.requireNonNull(one)).compareTo(other);
     }
 
     public void merge(Row accumulator, Iterable<Row> others) {
@@ -83,7 +116,11 @@ public sealed class BoundedList extends AggregateFunction<List<Object>, Row> {
 
     private DataType list(CallContext call) {
         DataType element = call.getArgumentDataTypes().get(0).nullable();
-        if (largestFirst && !Comparable.class.isAssignableFrom(element.getConversionClass())) {
+        Class<?> key = (element.getLogicalType() instanceof RowType
+                        ? element.getChildren().get(0).nullable()
+                        : element)
+                .getConversionClass();
+        if (largestFirst && key != byte[].class && !Comparable.class.isAssignableFrom(key)) {
             throw new ValidationException("TOPK cannot order values of type " + element);
         }
         return DataTypes.ARRAY(element).bridgedTo(List.class);

@@ -1,5 +1,6 @@
 package io.lograft.sql.function;
 
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -10,20 +11,38 @@ import org.apache.flink.table.module.Module;
 
 /** The functions that translated queries call. Stored plans refer to their names and hold their state, so neither may change. */
 public final class KsqlModule implements Module {
-    private static final Map<String, Supplier<FunctionDefinition>> FUNCTIONS = Map.ofEntries(
-            Map.entry("KSQL_MILLIS", TimeFunctions.Millis::new),
-            Map.entry("KSQL_FORMAT_TIME", TimeFunctions.Format::new),
-            Map.entry("KSQL_PARSE_TIME", TimeFunctions.Parse::new),
-            Map.entry("KSQL_STRUCT", NamedStruct::new),
-            Map.entry("KSQL_EXPLODE", Explode::new),
-            Map.entry("KSQL_LATEST", () -> new ByOffset(true)),
-            Map.entry("KSQL_EARLIEST", () -> new ByOffset(false)),
-            Map.entry("KSQL_COLLECT_LIST", BoundedList.Retracting::new),
-            Map.entry("KSQL_COLLECT_SET", () -> new BoundedList(false, true)),
-            Map.entry("KSQL_TOPK", () -> new BoundedList(true, false)),
-            Map.entry("KSQL_TOPKDISTINCT", () -> new BoundedList(true, true)),
-            Map.entry("HISTOGRAM", Histogram::new),
-            Map.entry("GEO_DISTANCE", GeoDistance::new));
+    /** Of the functions that only the translation may call: some take Flink SQL, or the name of a type, as an argument. */
+    public static final String INTERNAL = "LOGRAFT_";
+
+    private static final Map<String, Supplier<FunctionDefinition>> FUNCTIONS = functions();
+
+    private static Map<String, Supplier<FunctionDefinition>> functions() {
+        Map<String, Supplier<FunctionDefinition>> functions = new HashMap<>();
+        functions.put("KSQL_MILLIS", TimeFunctions.Millis::new);
+        functions.put("KSQL_FORMAT_TIME", TimeFunctions.Format::new);
+        functions.put("KSQL_PARSE_TIME", TimeFunctions.Parse::new);
+        functions.put("KSQL_STRUCT", NamedStruct::new);
+        functions.put("KSQL_EXPLODE", Explode::new);
+        functions.put("KSQL_LATEST", () -> new ByOffset(true));
+        functions.put("KSQL_EARLIEST", () -> new ByOffset(false));
+        functions.put("KSQL_TOPK", () -> new BoundedList(true, false, false));
+        functions.put("KSQL_TOPKDISTINCT", () -> new BoundedList(true, true, false));
+        functions.put("HISTOGRAM", Histogram::new);
+        functions.put("GEO_DISTANCE", GeoDistance::new);
+        // Only in stored plans: these two leave NULL out.
+        functions.put("KSQL_COLLECT_LIST", () -> new BoundedList.Retracting(false));
+        functions.put("KSQL_COLLECT_SET", () -> new BoundedList(false, true, false));
+
+        functions.put(INTERNAL + "COLLECT_LIST", () -> new BoundedList.Retracting(true));
+        functions.put(INTERNAL + "COLLECT_SET", () -> new BoundedList(false, true, true));
+        functions.put(INTERNAL + "LATEST", () -> new ByOffsetList(true));
+        functions.put(INTERNAL + "EARLIEST", () -> new ByOffsetList(false));
+        functions.put(INTERNAL + "LAMBDA", Lambda::new);
+        functions.put(INTERNAL + "CORRELATION", Correlation::new);
+        functions.put(INTERNAL + "ZIP", Zip::new);
+        LibraryFunction.names().forEach(name -> functions.put(INTERNAL + name, () -> new LibraryFunction(name)));
+        return Map.copyOf(functions);
+    }
 
     @Override
     public Set<String> listFunctions() {

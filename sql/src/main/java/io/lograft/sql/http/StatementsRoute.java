@@ -37,7 +37,8 @@ final class StatementsRoute {
 
     private record SessionBody(
             @Nullable Map<String, String> properties,
-            @Nullable List<String> setup, @Nullable Map<String, String> variables) {}
+            @Nullable List<String> setup,
+            @Nullable Map<String, String> variables) {}
 
     private record Failure(
             String message,
@@ -95,8 +96,11 @@ final class StatementsRoute {
                 }
             }
             if (given != null && given.variables != null) {
- for (Map.Entry<String, String> variable : given.variables.entrySet()) { session = session.withVariable(variable.getKey(), variable.getValue()); } }
- return session;
+                for (Map.Entry<String, String> variable : given.variables.entrySet()) {
+                    session = session.withVariable(variable.getKey(), variable.getValue());
+                }
+            }
+            return session;
         } catch (SqlError invalid) {
             throw new Refusal(HttpStatus.BAD_REQUEST_400, String.valueOf(invalid.getMessage()));
         }

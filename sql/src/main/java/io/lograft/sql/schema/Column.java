@@ -1,8 +1,8 @@
 package io.lograft.sql.schema;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.Serializable;
 import org.apache.flink.table.types.logical.LogicalType;
-import org.apache.flink.table.types.logical.utils.LogicalTypeParser;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,9 +10,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type in Flink's syntax
  * @param header the header's name, for {@link Role#HEADER}
+ * @param usual the type of most sampled values, if others widened the column or a part of it to STRING
  */
 public record Column(
-        String name, String type, Role role, @Nullable String header) implements Serializable {
+        String name,
+        String type,
+        Role role,
+        @Nullable String header,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String usual)
+        implements Serializable {
     /** The part of a record that holds the column. */
     public enum Role {
         KEY,
@@ -21,11 +27,15 @@ public record Column(
         HEADERS
     }
 
+    public Column(String name, String type, Role role, @Nullable String header) {
+        this(name, type, role, header, null);
+    }
+
     public static Column of(String name, LogicalType type, Role role) {
         return new Column(name, type.asSerializableString(), role, null);
     }
 
     public LogicalType logicalType() {
-        return LogicalTypeParser.parse(type, Column.class.getClassLoader());
+        return Types.parse(type);
     }
 }

@@ -13,13 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param avroSchema the writer's schema for {@link Format#AVRO}; without it, the schema follows from the columns
  * @param schemaId the registered schema with which rows are written; without it, one is made from the columns
  * @param schemaName the name of that schema's Protobuf message, or of the record in a schema that is made
+ * @param options null for the plain layout
  */
 public record Encoding(
         Format format,
         char delimiter,
         @Nullable String avroSchema,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer schemaId,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String schemaName)
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String schemaName,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Layout options)
         implements Serializable {
     public enum Format {
         JSON,
@@ -31,7 +33,10 @@ public record Encoding(
         AVRO_SR,
         PROTOBUF,
         JSON_SR,
-        DEBEZIUM_AVRO;
+        DEBEZIUM_AVRO,
+        PROTOBUF_NOSR,
+        /** For a key that is neither read nor written. */
+        NONE;
 
         /** Whether each record names a schema of the registry. */
         public boolean usesRegistry() {
@@ -59,15 +64,25 @@ public record Encoding(
     }
 
     public static Encoding of(Format format) {
-        return new Encoding(format, ',', null, null, null);
+        return new Encoding(format, ',', null, null, null, null);
+    }
+
+    public Layout layout() {
+        return options == null ? Layout.PLAIN : options;
+    }
+
+    public Encoding with(Layout layout) {
+        return new Encoding(
+                format, delimiter, avroSchema, schemaId, schemaName, layout.equals(Layout.PLAIN) ? null : layout);
     }
 
     /** False if its registered schema may refuse a value of a column's type. */
     public boolean takesEveryValue() {
-        return !format.usesRegistry() || (format == Format.AVRO_SR && schemaId == null);
+        return !(format.usesRegistry() || format == Format.PROTOBUF_NOSR)
+                || (format == Format.AVRO_SR && schemaId == null);
     }
 
     public Encoding registered(Format other, @Nullable Integer id) {
-        return new Encoding(other, delimiter, null, id, schemaName);
+        return new Encoding(other, delimiter, null, id, schemaName, options);
     }
 }

@@ -15,7 +15,9 @@ public enum Pseudocolumn {
     /** For queries that keep their input's key. */
     LOGRAFT_KEY_BYTES,
     /** In a stream-table join, the time for which the table's row is wanted. */
-    LOGRAFT_AS_OF;
+    LOGRAFT_AS_OF,
+    /** Whether a stream's record has no value. Only a query that reads this column gets such records. */
+    LOGRAFT_TOMBSTONE;
 
     public DataType dataType() {
         return switch (this) {
@@ -25,6 +27,7 @@ public enum Pseudocolumn {
             case ROWPARTITION -> DataTypes.INT();
             case ROWHEADERS -> DataTypes.MAP(DataTypes.STRING(), DataTypes.STRING());
             case LOGRAFT_KEY_BYTES -> DataTypes.BYTES();
+            case LOGRAFT_TOMBSTONE -> DataTypes.BOOLEAN();
         };
     }
 

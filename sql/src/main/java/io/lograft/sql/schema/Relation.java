@@ -74,6 +74,22 @@ public record Relation(
                 .toArray();
     }
 
+    /** Whether its keys end with their window, as those of Kafka Streams do. */
+    public boolean windowed() {
+        return key.layout().windowMs() != null;
+    }
+
+    /** The key columns that the key's format holds. */
+    public int[] formattedKey() {
+        return IntStream.of(indexes(Column.Role.KEY))
+                .filter(i -> !windowed() || !isWindowBound(columns.get(i).name()))
+                .toArray();
+    }
+
+    public static boolean isWindowBound(String column) {
+        return WINDOW_BOUNDS.contains(column.toUpperCase(Locale.ROOT));
+    }
+
     /** The key columns' indexes in the order of a local copy: a window's bounds last, so that a key's windows are adjacent. */
     public int[] lookupOrder() {
         return IntStream.of(indexes(Column.Role.KEY))

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.apache.flink.table.types.logical.ArrayType;
-import org.apache.flink.table.types.logical.BigIntType;
 import org.apache.flink.table.types.logical.BooleanType;
 import org.apache.flink.table.types.logical.DoubleType;
 import org.apache.flink.table.types.logical.LogicalType;
@@ -18,7 +18,7 @@ import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.table.types.logical.VarCharType;
 import org.jspecify.annotations.Nullable;
 
-/** Infers a type from JSON values. The most frequent kind wins, so that a few bad records do not turn a number into a string. */
+/** Infers a type that holds each of some JSON values unchanged. Values of different kinds widen it to STRING. */
 public final class SampledType {
     /** Appended to a field's name if another differs from it only in case. */
     public static final String CASE_SUFFIX = "_2";
@@ -38,10 +38,10 @@ public final class SampledType {
 
     private final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
     private final Map<String, SampledType> fields = new LinkedHashMap<>();
+    private final SampledNumbers numbers = new SampledNumbers();
     private final SampledType root;
     private final int depth;
     private @Nullable SampledType element;
-    private boolean fractional;
     private int nodes;
 
     public SampledType() {
@@ -61,7 +61,9 @@ public final class SampledType {
         }
         Kind kind = kind(value);
         counts.merge(kind, 1, Integer::sum);
-        fractional |= kind == Kind.NUMBER && !(value.isIntegralNumber() && value.canConvertToLong());
+        if (kind == Kind.NUMBER) {
+            numbers.add(value);
+        }
         if (kind == Kind.ARRAY) {
             element = element == null ? new SampledType(this) : element;
             value.forEach(element::add);
@@ -88,30 +90,49 @@ public final class SampledType {
         };
     }
 
-    public LogicalType type() {
+    /** The fields, if most of the values were objects. */
+    public List<Column> columns() {
+        if (!(type(false) instanceof RowType wide) || !(type(true) instanceof RowType usual)) {
+            return List.of();
+        }
+        return IntStream.range(0, wide.getFieldCount())
+                .mapToObj(i -> new Column(
+                        wide.getFieldNames().get(i),
+                        wide.getTypeAt(i).asSerializableString(),
+                        Column.Role.VALUE,
+                        null,
+                        wide.getTypeAt(i).equals(usual.getTypeAt(i))
+                                ? null
+                                : usual.getTypeAt(i).asSerializableString()))
+                .toList();
+    }
+
+    /** @param usual whether the most frequent kind wins, as it always does for whole records */
+    private LogicalType type(boolean usual) {
         Kind kind = counts.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
+                .filter(frequent -> usual || depth == 0 || counts.size() == 1)
                 .orElse(Kind.STRING);
         return switch (kind) {
             case OBJECT ->
                 fields.isEmpty() || (depth > 0 && fields.size() == FIELDS_MAX)
                         ? new MapType(VarCharType.STRING_TYPE, VarCharType.STRING_TYPE)
-                        : struct();
-            case ARRAY -> new ArrayType(element == null ? VarCharType.STRING_TYPE : element.type());
-            case NUMBER -> fractional ? new DoubleType() : new BigIntType();
+                        : struct(usual);
+            case ARRAY -> new ArrayType(element == null ? VarCharType.STRING_TYPE : element.type(usual));
+            case NUMBER -> numbers.type().orElse(usual ? new DoubleType() : VarCharType.STRING_TYPE);
             case BOOLEAN -> new BooleanType();
             case STRING -> VarCharType.STRING_TYPE;
         };
     }
 
-    private RowType struct() {
+    private RowType struct(boolean usual) {
         Set<String> taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         List<RowType.RowField> row = new ArrayList<>();
         fields.forEach((field, type) -> {
             String name = taken.contains(field) ? field + CASE_SUFFIX : field;
             if (taken.add(name)) {
-                row.add(new RowType.RowField(name, type.type()));
+                row.add(new RowType.RowField(name, type.type(usual)));
             }
         });
         return new RowType(row);

@@ -77,6 +77,10 @@ public final class SchemaTypes {
 
     /** Every part of it may be null. */
     public static DataType registered(LogicalType type) {
+        return registered(type, true);
+    }
+
+    private static DataType registered(LogicalType type, boolean optional) {
         DataType required = switch (type.getTypeRoot()) {
             case BOOLEAN -> DataType.of(Kind.BOOLEAN);
             case TINYINT, SMALLINT, INTEGER -> DataType.of(Kind.INT32);
@@ -88,17 +92,18 @@ public final class SchemaTypes {
             case DATE -> DataType.of(Kind.DATE);
             case TIME_WITHOUT_TIME_ZONE -> DataType.of(Kind.TIME);
             case TIMESTAMP_WITHOUT_TIME_ZONE -> DataType.of(Kind.TIMESTAMP);
-            case ARRAY -> DataType.of(Kind.ARRAY, registered(((ArrayType) type).getElementType()));
-            case MAP -> DataType.of(Kind.MAP, registered(((MapType) type).getValueType()));
-            case ROW -> struct((RowType) type);
+            case ARRAY -> DataType.of(Kind.ARRAY, registered(((ArrayType) type).getElementType(), optional));
+            case MAP -> DataType.of(Kind.MAP, registered(((MapType) type).getValueType(), optional));
+            case ROW -> struct((RowType) type, optional);
             default -> DataType.of(Kind.STRING);
         };
-        return required.orNull(true);
+        return required.orNull(optional);
     }
 
-    public static DataType struct(RowType row) {
+    /** @param optional false for Protobuf fields without presence, which read NULL as zero */
+    public static DataType struct(RowType row, boolean optional) {
         return DataType.struct(row.getFields().stream()
-                .map(field -> new DataType.Field(field.getName(), registered(field.getType()), false))
+                .map(field -> new DataType.Field(field.getName(), registered(field.getType(), optional), false))
                 .toList());
     }
 

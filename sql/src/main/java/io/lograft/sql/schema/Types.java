@@ -1,5 +1,6 @@
 package io.lograft.sql.schema;
 
+import io.lograft.base.text.Values;
 import io.lograft.sql.grammar.DialectParser.ArrayTypeContext;
 import io.lograft.sql.grammar.DialectParser.MapTypeContext;
 import io.lograft.sql.grammar.DialectParser.SimpleTypeContext;
@@ -8,6 +9,7 @@ import io.lograft.sql.grammar.DialectParser.TypeContext;
 import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.flink.table.types.logical.ArrayType;
@@ -18,6 +20,7 @@ import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.table.types.logical.TimestampType;
 import org.apache.flink.table.types.logical.VarBinaryType;
 import org.apache.flink.table.types.logical.VarCharType;
+import org.apache.flink.table.types.logical.utils.LogicalTypeParser;
 
 /** Converts between KSQL's and Flink's types. */
 public final class Types {
@@ -36,9 +39,11 @@ public final class Types {
                     .mapToObj(i -> Sql.name(Words.text(struct.identifier(i))) + " " + flink(struct.type(i)))
                     .collect(Collectors.joining(", ", "ROW<", ">"));
         }
-        SimpleTypeContext simple = (SimpleTypeContext) node;
+        if (!(node instanceof SimpleTypeContext simple)) {
+            throw new SqlError(node, "unknown type " + Values.shown(Words.text(node)) + "; see SHOW TYPES");
+        }
         return switch (Words.upper(simple)) {
-            case "VARCHAR" -> "STRING";
+            case "VARCHAR", "VARCHAR(2147483647)" -> "STRING";
             case "TIMESTAMP" -> "TIMESTAMP(3)";
             case "TIME" -> "TIME(3)";
             default -> simple.PRECISION() == null ? Words.upper(simple) : Words.upper(simple.WORD());
@@ -72,6 +77,28 @@ public final class Types {
                                 + "; use STRING, INT, BIGINT, DOUBLE, BOOLEAN, DECIMAL(p, s), DATE, TIME, TIMESTAMP, BYTES, ARRAY, MAP or STRUCT");
             default -> throw new SqlError("the type " + shown(type) + " cannot be stored in a topic; cast it");
         };
+    }
+
+    /** Nullable throughout, without lengths, and no time attribute. */
+    public static LogicalType loose(LogicalType type) {
+        if (type instanceof RowType row) {
+            return new RowType(row.getFields().stream()
+                    .map(field -> new RowType.RowField(field.getName(), loose(field.getType())))
+                    .toList());
+        }
+        List<LogicalType> parts = type.getChildren();
+        return switch (type.getTypeRoot()) {
+            case ARRAY -> new ArrayType(loose(parts.get(0)));
+            case MAP -> new MapType(loose(parts.get(0)), loose(parts.get(1)));
+            case CHAR, VARCHAR, BINARY, VARBINARY, TIMESTAMP_WITHOUT_TIME_ZONE, TIMESTAMP_WITH_LOCAL_TIME_ZONE ->
+                stored(type);
+            default -> type.copy(true);
+        };
+    }
+
+    /** Takes Flink's syntax. */
+    public static LogicalType parse(String type) {
+        return LogicalTypeParser.parse(type, Types.class.getClassLoader());
     }
 
     /** KSQL's name of a type. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lograft.sql.access.Access;
 import io.lograft.sql.catalog.Relations;
+import io.lograft.sql.catalog.TopicCatalog;
 import io.lograft.sql.engine.QueryRunner;
 import io.lograft.sql.engine.Results;
 import io.lograft.sql.engine.Session;
@@ -11,6 +12,7 @@ import io.lograft.sql.engine.TransientQueries;
 import io.lograft.sql.schema.Json;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.Statement;
+import io.lograft.sql.translate.Context;
 import io.lograft.sql.translate.Translation;
 import java.io.IOException;
 import java.util.Arrays;
@@ -42,6 +44,14 @@ record Call(Services services, Statement statement, Session session, Relations r
 
     QueryRunner.Request request(Translation translation, TransientQueries.Query query) {
         return new QueryRunner.Request(translation, session, relations, query);
+    }
+
+    /** For one translation. */
+    Context context() {
+        return new Context(
+                relations::find,
+                session.followsKsqlDb(),
+                () -> services.planner().open(session.setup(), relations, TopicCatalog.Range.ALL, Map.of()));
     }
 
     void notices(Translation translation) throws IOException {

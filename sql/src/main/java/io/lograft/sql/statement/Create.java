@@ -3,7 +3,6 @@ package io.lograft.sql.statement;
 import io.lograft.base.text.Values;
 import io.lograft.service.access.Right;
 import io.lograft.sql.catalog.Metastore;
-import io.lograft.sql.catalog.TopicSubject;
 import io.lograft.sql.catalog.Topics;
 import io.lograft.sql.format.RecordDecoder;
 import io.lograft.sql.grammar.DialectParser;
@@ -18,6 +17,7 @@ import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
 import io.lograft.sql.translate.QueryTranslator;
 import io.lograft.sql.translate.QueryTranslator.Target;
+import io.lograft.sql.translate.Translation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,7 +47,7 @@ final class Create {
         topics = call.services().topics();
         name = Words.text(create.identifier());
         table = create.kind.getType() == DialectParser.TABLE;
-        with = new WithClause(create.properties());
+        with = new WithClause(create.properties(), call.session().followsKsqlDb());
     }
 
     void execute() throws IOException {
@@ -108,7 +108,8 @@ final class Create {
         SourceColumns source =
                 new SourceColumns(call.relations(), with, topic, exists, DeclaredColumns.of(create, table), table);
         List<Column> columns = source.columns();
-        if (columns.stream().noneMatch(column -> column.role() == Role.VALUE)) {
+        if (columns.stream().noneMatch(column -> column.role() == Role.VALUE)
+                && (columns.isEmpty() || !with.followsKsqlDb() || source.value().format() != Format.JSON)) {
             throw new SqlError(
                     create.identifier(), "no value column is declared, and none can be inferred; list the columns");
         }
@@ -139,25 +140,17 @@ final class Create {
             throw new SqlError(
                     create, "AS SELECT takes neither a column list nor SOURCE; name the columns in the query");
         }
-        PersistentPlan plan = new PersistentPlan(
-                call,
-                QueryTranslator.translate(
-                        create.topQuery(), table ? Target.TABLE : Target.STREAM, call.relations()::find));
+        Translation translation =
+                QueryTranslator.translate(create.topQuery(), table ? Target.TABLE : Target.STREAM, call.context());
+        PersistentPlan plan = new PersistentPlan(call, translation);
         List<Column> columns = plan.columns();
         Optional<Relation> source = call.relations().used().stream().findFirst();
-        Encoding inherited = source.filter(first -> first.kind() != Relation.Kind.TOPIC
-                        || first.value().format().usesRegistry())
-                .map(Relation::value)
-                .filter(value -> !value.format().isDebezium() && value.format() != Format.KAFKA)
-                .orElse(Encoding.of(Format.JSON));
+
         String topic = with.topic(name);
         call.access().use(Right.Operation.WRITE.on(topic));
+        ResultEncodings encodings = new ResultEncodings(call.relations(), with, topic);
         Relation relation = relation(
-                topic,
-                columns,
-                ofResult(with.key(SourceColumns.keyFormat(columns)), topic, true),
-                ofResult(with.value(inherited), topic, false),
-                false);
+                topic, columns, encodings.key(columns, translation.result().windowMs()), encodings.value(), false);
         warnOfBareAvro(relation, warnings);
         if (columns.stream().noneMatch(column -> column.role() == Role.VALUE)
                 && relation.value().format() != Format.JSON) {
@@ -180,32 +173,24 @@ final class Create {
             createTopic(
                     relation,
                     partitions,
-                    with.retentionMs().or(() -> table ? Optional.empty() : source.map(this::retentionMs)));
+                    with.retentionMs()
+                            .or(() -> translation.result().retention().map(kept -> Long.toString(kept.toMillis())))
+                            .or(() ->
+                                    table ? Optional.empty() : source.flatMap(first -> retentionMs(first, relation))));
         }
         warnings.addAll(plan.start(id, name, relation, compiled));
         return "created " + kind() + " " + name + " and query " + id;
     }
 
-    /** A result has a schema of its own unless it names one. AVRO uses the registry if a source or the topic does. */
-    private Encoding ofResult(Encoding declared, String topic, boolean key) {
-        TopicSubject subject = call.relations().subject(topic, key);
-        if (declared.schemaId() != null) {
-            return subject.bind(declared);
-        }
-        boolean registered = declared.format() == Format.AVRO
-                && declared.avroSchema() == null
-                && (call.relations().used().stream()
-                                .anyMatch(source -> source.value().format().usesRegistry())
-                        || subject.latest().isPresent());
-        return registered ? declared.registered(Format.AVRO_SR, null) : declared;
-    }
-
     /** Records keep their ROWTIME, by which retention would delete old events at once. */
-    private String retentionMs(Relation source) {
-        return source.time() == null ? topics.retentionMs(source.topic()) : "-1";
+    private Optional<String> retentionMs(Relation source, Relation sink) {
+        return source.time() == null && sink.time() == null
+                ? topics.config(source.topic(), "retention.ms")
+                : Optional.of("-1");
     }
 
     private Relation relation(String topic, List<Column> columns, Encoding key, Encoding value, boolean readOnly) {
+        with.check(columns, create.topQuery() != null);
         if (call.relations().wouldHide(name, topic)) {
             // Other users' statements would read and write this topic instead.
             call.access().requireAdministrator("giving a stream or table the name of another topic");

@@ -5,6 +5,7 @@ import io.lograft.sql.engine.FlinkErrors;
 import io.lograft.sql.grammar.DialectParser.ColumnContext;
 import io.lograft.sql.grammar.DialectParser.CreateContext;
 import io.lograft.sql.grammar.DialectParser.IdentifierContext;
+import io.lograft.sql.grammar.DialectParser.TypeContext;
 import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Column.Role;
 import io.lograft.sql.schema.Types;
@@ -51,7 +52,7 @@ final class DeclaredColumns {
     }
 
     private static Column column(ColumnContext node, String name, boolean key) {
-        LogicalType type = type(node);
+        LogicalType type = type(node.type());
         if (node.HEADER() == null && node.HEADERS() == null) {
             return Column.of(name, type, key ? Role.KEY : Role.VALUE);
         }
@@ -67,17 +68,17 @@ final class DeclaredColumns {
                 : new Column(name, type.asSerializableString(), Role.HEADER, Words.text(node.STRING()));
     }
 
-    private static LogicalType type(ColumnContext node) {
-        if (Types.flink(node.type()).matches("(?s).*\\b(DECIMAL|NUMERIC)([,>].*)?")) {
-            throw new SqlError(node.type(), "DECIMAL needs a precision and a scale, as in DECIMAL(10, 2)");
+    static LogicalType type(TypeContext node) {
+        if (Types.flink(node).matches("(?s).*\\b(DECIMAL|NUMERIC)([,>].*)?")) {
+            throw new SqlError(node, "DECIMAL needs a precision and a scale, as in DECIMAL(10, 2)");
         }
         try {
-            LogicalType type = new Column("", Types.flink(node.type()), Role.VALUE, null).logicalType();
+            LogicalType type = Types.parse(Types.flink(node));
             return Types.stored(type);
         } catch (ValidationException | TableException malformed) {
-            throw new SqlError(node.type(), "invalid type: " + FlinkErrors.cause(malformed));
+            throw new SqlError(node, "invalid type: " + FlinkErrors.cause(malformed));
         } catch (SqlError unsupported) {
-            throw unsupported.orAt(node.type());
+            throw unsupported.orAt(node);
         }
     }
 }

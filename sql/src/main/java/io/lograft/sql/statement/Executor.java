@@ -1,6 +1,7 @@
 package io.lograft.sql.statement;
 
 import io.lograft.base.LograftException;
+import io.lograft.base.text.Values;
 import io.lograft.schema.model.RecordMismatch;
 import io.lograft.service.access.AccessFailure;
 import io.lograft.service.access.Right;
@@ -18,8 +19,10 @@ import io.lograft.sql.schema.Encoding;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Statement;
+import io.lograft.sql.syntax.Variables;
 import io.lograft.sql.syntax.Words;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -42,6 +45,17 @@ public final class Executor {
      * @throws AccessFailure if the caller may not run it
      */
     public Session execute(Statement statement, Session session, Access access, Results out) throws IOException {
+        Optional<Statement> substituted = Variables.substitute(statement, session.variables());
+        try {
+            return executeFinal(substituted.orElse(statement), session, access, out);
+        } catch (SqlError error) {
+            throw substituted.isEmpty()
+                    ? error
+                    : new SqlError(statement.position(), String.valueOf(error.getMessage()));
+        }
+    }
+
+    private Session executeFinal(Statement statement, Session session, Access access, Results out) throws IOException {
         statement.unsupportedKind().ifPresent(kind -> {
             throw new SqlError(kind + " is not supported; docs/sql/reference.md lists the statements");
         });
@@ -74,7 +88,7 @@ public final class Executor {
         }
         StatementContext tree;
         try {
-            tree = statement.parse();
+            tree = (call.session().followsKsqlDb() ? statement.inUpperCase() : statement).parse();
         } catch (SqlError.Syntax ours) {
             try {
                 return new FlinkStatement(call).execute();
@@ -86,6 +100,7 @@ public final class Executor {
         if (call.access().principal() != null) {
             Restrictions.find(tree).ifPresent(call.access()::useAdministration);
         }
+        var unused = new CustomTypes(call).expand(tree);
         return dispatch(tree, call);
     }
 
@@ -94,6 +109,17 @@ public final class Executor {
             return set(set, call);
         } else if (tree instanceof DialectParser.UnsetContext unset) {
             return call.session().without(Session.name(Words.unquote(unset.key.getText())));
+        } else if (tree instanceof DialectParser.DefineContext define) {
+            return call.session().withVariable(variable(define.identifier()), Words.text(define.STRING()));
+        } else if (tree instanceof DialectParser.UndefineContext undefine) {
+            return call.session().withVariable(variable(undefine.identifier()), null);
+        } else if (tree instanceof DialectParser.RunScriptContext) {
+            throw new SqlError(
+                    "RUN SCRIPT reads a file of the client, so it needs `lograft sql`; send the file's statements instead");
+        } else if (tree instanceof DialectParser.CreateTypeContext create) {
+            new CustomTypes(call).create(create);
+        } else if (tree instanceof DialectParser.DropTypeContext drop) {
+            new CustomTypes(call).drop(drop);
         } else if (tree instanceof DialectParser.SelectStatementContext select) {
             new Select(call).execute(select.topQuery());
         } else if (tree instanceof DialectParser.ExplainContext explain) {
@@ -108,7 +134,9 @@ public final class Executor {
             new Drop(call).drop(drop);
         } else if (tree instanceof DialectParser.TerminateContext terminate) {
             new Drop(call).terminate(terminate);
-        } else if (tree instanceof DialectParser.PauseContext pause) { new Pause(call).execute(pause); } else if (tree instanceof DialectParser.ShowContext show) {
+        } else if (tree instanceof DialectParser.PauseContext pause) {
+            new Pause(call).execute(pause);
+        } else if (tree instanceof DialectParser.ShowContext show) {
             new Show(call).show(show);
         } else if (tree instanceof DialectParser.DescribeContext describe) {
             new Show(call).describe(describe);
@@ -118,6 +146,15 @@ public final class Executor {
             new Connectors(call).execute(tree);
         }
         return call.session();
+    }
+
+    private static String variable(DialectParser.IdentifierContext name) {
+        if (!Words.text(name).matches("\\w+")) {
+            throw new SqlError(
+                    name,
+                    "a variable's name has letters, digits and underscores, got " + Values.shown(Words.text(name)));
+        }
+        return Words.text(name);
     }
 
     private static Session set(DialectParser.SetContext set, Call call) throws IOException {
@@ -165,7 +202,9 @@ public final class Executor {
                         .map(Column::name)
                         .collect(Collectors.joining(", "))
                 + (opaque
-                        ? ", because it is empty or not JSON, and has no schema; declare its columns with CREATE STREAM"
-                        : "");
+                        ? ", because it is empty or its values are not JSON objects, and it has no schema; declare its columns with CREATE STREAM"
+                        : relation.value().layout().inferred()
+                                ? ", as inferred from a sample of its records; declare others with CREATE STREAM"
+                                : "");
     }
 }

@@ -41,7 +41,7 @@ record Explain(Call call) {
             ExplainContext explain, TransientQueries.Query admitted, List<List<@Nullable Object>> rows) {
         Target target =
                 explain.CREATE() == null ? Target.CLIENT : explain.TABLE() == null ? Target.STREAM : Target.TABLE;
-        Translation translation = QueryTranslator.translate(explain.topQuery(), target, call.relations()::find);
+        Translation translation = QueryTranslator.translate(explain.topQuery(), target, call.context());
         rows.add(row("flink_sql", translation.sql().toString()));
         var flink = call.services()
                 .runner()

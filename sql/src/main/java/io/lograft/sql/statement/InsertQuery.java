@@ -30,7 +30,7 @@ record InsertQuery(Call call) {
                         && insert.columnList() == null
                         && !call.session().isBatch());
         Translation translation = QueryTranslator.translate(
-                insert.topQuery(), stream.isPresent() ? Target.STREAM : Target.EXTERNAL, call.relations()::find);
+                insert.topQuery(), stream.isPresent() ? Target.STREAM : Target.EXTERNAL, call.context());
         if (stream.isPresent()) {
             intoStream(insert, stream.get(), translation);
             return;
@@ -41,12 +41,12 @@ record InsertQuery(Call call) {
                 false);
     }
 
-    static Sql target(ObjectNameContext name, @Nullable ColumnListContext columns) {
+    Sql target(ObjectNameContext name, @Nullable ColumnListContext columns) {
         return Sql.of(
                 name,
                 "INSERT INTO",
-                QueryTranslator.standalone(name),
-                columns == null ? Sql.EMPTY : QueryTranslator.standalone(columns));
+                QueryTranslator.standalone(name, call.context()),
+                columns == null ? Sql.EMPTY : QueryTranslator.standalone(columns, call.context()));
     }
 
     /** Unlike Flink's own INSERT, this keeps each record's time and key. */

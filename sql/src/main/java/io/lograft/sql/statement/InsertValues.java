@@ -14,6 +14,7 @@ import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
+import io.lograft.sql.translate.Context;
 import io.lograft.sql.translate.Literals;
 import io.lograft.sql.translate.QueryTranslator;
 import io.lograft.sql.translate.Translation;
@@ -32,11 +33,13 @@ import org.jspecify.annotations.Nullable;
 final class InsertValues {
     private final Call call;
     private final InsertValuesContext insert;
+    private final Context context;
     private final Map<ExpressionContext, JsonNode> values = new HashMap<>();
 
     InsertValues(Call call, InsertValuesContext insert) {
         this.call = call;
         this.insert = insert;
+        context = call.context();
     }
 
     static void requireWritable(Relation relation, Access access) {
@@ -56,9 +59,11 @@ final class InsertValues {
         if (found.isEmpty()) {
             Sql sql = Sql.of(
                     insert,
-                    InsertQuery.target(insert.objectName(), insert.columnList()),
+                    new InsertQuery(call).target(insert.objectName(), insert.columnList()),
                     "VALUES",
-                    insert.valueRow().stream().map(QueryTranslator::standalone).toList());
+                    insert.valueRow().stream()
+                            .map(row -> QueryTranslator.standalone(row, context))
+                            .toList());
             new InsertQuery(call).execute(sql, Translation.verbatim(sql, OptionalLong.empty(), false), true);
             return;
         }
@@ -91,7 +96,8 @@ final class InsertValues {
                 insert,
                 "SELECT",
                 IntStream.range(0, computed.size())
-                        .mapToObj(i -> Sql.of(computed.get(i), QueryTranslator.standalone(computed.get(i)), "AS c" + i))
+                        .mapToObj(i -> Sql.of(
+                                computed.get(i), QueryTranslator.standalone(computed.get(i), context), "AS c" + i))
                         .toList());
         try (TransientQueries.Query admitted = call.admit(false)) {
             call.services()

@@ -3,6 +3,7 @@ package io.lograft.sql.statement;
 import io.lograft.base.text.Values;
 import io.lograft.sql.catalog.StoredQuery;
 import io.lograft.sql.catalog.TopicCatalog;
+import io.lograft.sql.catalog.Topics;
 import io.lograft.sql.connector.RelationFactory;
 import io.lograft.sql.engine.FlinkErrors;
 import io.lograft.sql.format.AvroCodec;
@@ -10,6 +11,7 @@ import io.lograft.sql.format.RecordEncoder;
 import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Json;
 import io.lograft.sql.schema.Relation;
+import io.lograft.sql.schema.Trailing;
 import io.lograft.sql.schema.Types;
 import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
@@ -18,18 +20,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.RelShuttle;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
-import org.apache.flink.table.api.DataTypes;
+import org.apache.flink.table.api.Expressions;
 import org.apache.flink.table.api.Schema;
 import org.apache.flink.table.api.Table;
 import org.apache.flink.table.api.TableDescriptor;
 import org.apache.flink.table.api.internal.TableEnvironmentInternal;
 import org.apache.flink.table.catalog.ContextResolvedTable;
+import org.apache.flink.table.expressions.Expression;
 import org.apache.flink.table.operations.QueryOperation;
 import org.apache.flink.table.operations.SinkModifyOperation;
 import org.apache.flink.table.planner.operations.PlannerQueryOperation;
@@ -57,16 +62,17 @@ final class PersistentPlan {
 
     /** The result's columns as a relation stores them. */
     List<Column> columns() {
-        var all = result().getResolvedSchema().getColumns();
-        List<Column> columns = all.subList(0, all.size() - translation.trailing()).stream()
+        List<Column> columns = result().getResolvedSchema().getColumns().stream()
+                .filter(column -> translation.result().trailing().stream()
+                        .noneMatch(trailing -> trailing.column.equals(column.getName())))
                 .map(column -> Column.of(
                         column.getName(),
                         Types.stored(column.getDataType().getLogicalType()),
-                        translation.keys().stream().anyMatch(column.getName()::equalsIgnoreCase)
+                        translation.result().keys().stream().anyMatch(column.getName()::equalsIgnoreCase)
                                 ? Column.Role.KEY
                                 : Column.Role.VALUE))
                 .toList();
-        for (String key : translation.keys()) {
+        for (String key : translation.result().keys()) {
             if (columns.stream().noneMatch(column -> column.name().equalsIgnoreCase(key))) {
                 throw new SqlError(Values.shown(key) + " is part of the key; add it to the select list");
             }
@@ -76,19 +82,59 @@ final class PersistentPlan {
 
     /** The plan that writes the result to the relation. */
     String into(Relation sink) {
-        Table rows = result();
+        List<Column> columns = call.session().followsKsqlDb() ? byRole(sink) : columns();
+        Table ordered = columns.equals(columns())
+                ? result()
+                : result().select(Stream.concat(
+                                columns.stream().map(Column::name),
+                                translation.result().trailing().stream().map(trailing -> trailing.column))
+                        .map(Expressions::$)
+                        .toArray(Expression[]::new));
+        // Under another key, a tombstone would delete something else.
+        boolean keepsKey = IntStream.range(0, columns.size())
+                .allMatch(i -> columns.get(i).role() == sink.columns().get(i).role());
         prepareToWrite(sink);
         Schema.Builder schema = TopicCatalog.columns(sink);
-        for (int i = 0; i < translation.trailing(); i++) {
-            schema.column("LOGRAFT_TRAILING_" + i, i == 0 ? DataTypes.BIGINT() : DataTypes.BYTES());
+        for (Trailing trailing : translation.result().trailing()) {
+            schema.column(trailing.column, trailing.source.dataType());
         }
+        Table rows = keepsKey || !translation.result().trailing().contains(Trailing.TOMBSTONE)
+                ? ordered
+                : ordered.filter(Expressions.$(Trailing.TOMBSTONE.column).isFalse());
         TableDescriptor descriptor = TableDescriptor.forConnector(RelationFactory.IDENTIFIER)
                 .schema(schema.build())
                 .option(RelationFactory.RELATION, Json.write(sink))
+                .option(RelationFactory.STAMPS, sink.time() != null)
+                .option(RelationFactory.FUTURE_MS, futureMs(sink.topic()))
                 .build();
         return FlinkErrors.translating(
                 translation.sql(),
                 () -> rows.insertInto(descriptor).compilePlan().asJsonString());
+    }
+
+    /** The result's columns in the sink's order. ksqlDB matches key columns with key columns, and value columns with value columns. */
+    private List<Column> byRole(Relation sink) {
+        List<Column> unmatched = new ArrayList<>(columns());
+        List<Column> ordered = new ArrayList<>();
+        for (Column wanted : sink.columns()) {
+            Column next = unmatched.stream()
+                    .filter(column -> column.role() == wanted.role())
+                    .findFirst()
+                    .orElseThrow(() -> new SqlError("the query has no " + wanted.role() + " column for " + wanted.name()
+                            + " of " + sink.name() + "; see DESCRIBE, and PARTITION BY"));
+            unmatched.remove(next);
+            ordered.add(next);
+        }
+        return ordered;
+    }
+
+    /** How far ahead the topic lets a record's time be. One that a statement creates has no limit. */
+    private long futureMs(String topic) {
+        Topics topics = call.services().topics();
+        return topics.describe(topic)
+                .flatMap(exists -> topics.config(topic, "message.timestamp.after.max.ms"))
+                .map(Long::valueOf)
+                .orElse(Long.MAX_VALUE);
     }
 
     /** Throws {@code SqlError} unless it is an INSERT with one sink. */

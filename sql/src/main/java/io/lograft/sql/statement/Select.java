@@ -26,8 +26,7 @@ record Select(Call call) {
             return;
         }
         try (TransientQueries.Query admitted = call.admit(query.emit != null)) {
-            Translation translation =
-                    QueryTranslator.translate(query, QueryTranslator.Target.CLIENT, call.relations()::find);
+            Translation translation = QueryTranslator.translate(query, QueryTranslator.Target.CLIENT, call.context());
             call.notices(translation);
             call.services().runner().run(call.request(translation, admitted), call.out());
         }

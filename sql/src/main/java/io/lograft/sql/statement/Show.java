@@ -18,12 +18,10 @@ import io.lograft.sql.translate.Functions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** SHOW and DESCRIBE. */
@@ -41,6 +39,18 @@ record Show(Call call) {
             case DialectParser.QUERIES -> queries();
             case DialectParser.PROPERTIES -> properties();
             case DialectParser.FUNCTIONS -> functions();
+            case DialectParser.TYPES ->
+                call.table(
+                        List.of("name", "type"),
+                        call.services().metastore().types.all().stream()
+                                .map(type -> row(type.name(), Types.shown(Types.parse(type.type()))))
+                                .toList());
+            case DialectParser.VARIABLES ->
+                call.table(
+                        List.of("name", "value"),
+                        call.session().variables().entrySet().stream()
+                                .map(variable -> row(variable.getKey(), variable.getValue()))
+                                .toList());
             default -> new Connectors(call).show(show);
         }
     }
@@ -141,13 +151,10 @@ record Show(Call call) {
     }
 
     private void functions() throws IOException {
-        Set<String> names = new TreeSet<>(Functions.names());
-        for (String name : call.services()
+        Set<String> names = Functions.names(List.of(call.services()
                 .planner()
                 .open(call.session().setup(), call.relations(), TopicCatalog.Range.ALL, Map.of())
-                .listFunctions()) {
-            names.add(name.toUpperCase(Locale.ROOT));
-        }
+                .listFunctions()));
         List<List<@Nullable Object>> rows = new ArrayList<>();
         names.forEach(name -> rows.add(row(name)));
         call.table(List.of("name"), rows);

@@ -8,9 +8,12 @@ import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Column.Role;
 import io.lograft.sql.schema.Encoding;
 import io.lograft.sql.schema.Encoding.Format;
+import io.lograft.sql.schema.Relation;
+import io.lograft.sql.syntax.SqlError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.apache.flink.table.types.logical.BigIntType;
 
 /** Completes the columns and formats of a declaration, from the topic's schemas or records. */
 final class SourceColumns {
@@ -25,22 +28,27 @@ final class SourceColumns {
         TopicSubject values = relations.subject(topic, false);
         Encoding named = value(values, with.value(Encoding.of(Format.JSON)));
         boolean infers = !has(Role.VALUE);
-        List<Column> inferred =
-                infers && exists && named.format() == Format.JSON ? relations.sampledColumns(topic) : List.of();
-        value = infers && inferred.isEmpty() && !with.namesFormat("value")
-                ? values.latest().orElse(named)
-                : named;
+        List<Column> inferred = infers
+                        && exists
+                        && named.format() == Format.JSON
+                        && !named.layout().unwrapped()
+                ? relations.sampledColumns(topic)
+                : List.of();
+        value = !inferred.isEmpty()
+                ? named.with(named.layout().asInferred())
+                : infers && !with.namesFormat("value") ? values.latest().orElse(named) : named;
 
-        Encoding namedKey = with.key(keyFormat(columns));
+        Encoding namedKey = with.key(Encoding.of(with.followsKsqlDb() ? Format.KAFKA : keyFormat(columns)));
         boolean findsKey = table
                 && !has(Role.KEY)
                 && !with.namesFormat("key")
                 && value.format().usesRegistry();
         Encoding bound = findsKey ? keys.latest().orElse(namedKey) : keys.bind(namedKey);
         // With format = 'AVRO', the key's subject may be registered later than the value's.
-        key = bound.format() == Format.AVRO && value.format().usesRegistry()
-                ? bound.registered(Format.AVRO_SR, null)
-                : bound;
+        key = (bound.format() == Format.AVRO && value.format().usesRegistry()
+                        ? bound.registered(Format.AVRO_SR, null)
+                        : bound)
+                .with(namedKey.layout().windowed(with.windowMs().orElse(null)));
         List<Column> fields = !infers
                 ? List.of()
                 : value.avroSchema() == null ? values.columns(value) : avroColumns(value.avroSchema());
@@ -51,6 +59,12 @@ final class SourceColumns {
         }
         add(fields);
         add(inferred);
+        if (key.layout().windowMs() != null && has(Role.KEY)) {
+            if (columns.stream().anyMatch(column -> Relation.isWindowBound(column.name()))) {
+                throw new SqlError("window_type adds the columns WINDOWSTART and WINDOWEND; do not declare them");
+            }
+            Relation.WINDOW_BOUNDS.forEach(name -> columns.add(Column.of(name, new BigIntType(), Role.KEY)));
+        }
     }
 
     /** With a column that the latest schema lacks, the first write registers a new version. */

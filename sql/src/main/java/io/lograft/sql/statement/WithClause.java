@@ -7,6 +7,7 @@ import io.lograft.sql.grammar.DialectParser.PropertyContext;
 import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Encoding;
 import io.lograft.sql.schema.Encoding.Format;
+import io.lograft.sql.schema.Layout;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.schema.Types;
 import io.lograft.sql.syntax.SqlError;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.common.internals.Topic;
@@ -41,14 +43,22 @@ final class WithClause {
             "key_schema_full_name",
             "value_schema_full_name",
             "timestamp",
-            "timestamp_format");
+            "timestamp_format",
+            "wrap_single_value",
+            "window_type",
+            "window_size");
 
     private final Map<String, PropertyContext> properties = new HashMap<>();
 
-    WithClause(@Nullable PropertiesContext node) {
+    private final boolean ksqlDb;
+
+    /** @param ksqlDb whether formats and their defaults are ksqlDB's */
+    WithClause(@Nullable PropertiesContext node, boolean ksqlDb) {
+        this.ksqlDb = ksqlDb;
         if (node != null) {
             Words.properties(node).forEach((typed, property) -> {
-                String name = typed.toLowerCase(Locale.ROOT);
+                String name =
+                        typed.toLowerCase(Locale.ROOT).replace("value_avro_schema_full_name", "value_schema_full_name");
                 if (!NAMES.contains(name)) {
                     throw new SqlError(
                             property,
@@ -77,6 +87,10 @@ final class WithClause {
         return name;
     }
 
+    boolean followsKsqlDb() {
+        return ksqlDb;
+    }
+
     Optional<Integer> partitions() {
         return number("partitions", 1, Integer.MAX_VALUE).map(Long::intValue);
     }
@@ -93,8 +107,57 @@ final class WithClause {
         return Stream.of("format", part + "_format", part + "_avro_schema").anyMatch(properties::containsKey);
     }
 
-    Encoding key(Format absent) {
-        return encoding("key", Encoding.of(absent));
+    Encoding key(Encoding absent) {
+        return encoding("key", absent);
+    }
+
+    /** See {@link Layout#windowMs}. */
+    Optional<Long> windowMs() {
+        Optional<Long> size = get("window_size", text -> {
+            String[] parts = text.strip().split("\\s+", -1);
+            if (!text.strip().matches("(?i)[1-9][0-9]{0,8}\\s+(MILLISECOND|SECOND|MINUTE|HOUR|DAY)S?")
+                    || !properties.containsKey("window_type")) {
+                throw new IllegalArgumentException("use a size such as '10 SECONDS', beside window_type");
+            }
+            return TimeUnit.valueOf(parts[1].toUpperCase(Locale.ROOT).replaceFirst("S?$", "S"))
+                    .toMillis(Long.parseLong(parts[0]));
+        });
+        return get("window_type", type -> {
+            if (!type.matches(size.filter(ms -> ms > 0).isPresent() ? "(?i)TUMBLING|HOPPING" : "(?i)SESSION")) {
+                throw new IllegalArgumentException("use TUMBLING or HOPPING with window_size, or SESSION without it");
+            }
+            return size.orElse(0L);
+        });
+    }
+
+    /** Throws {@code SqlError} if a property does not apply to these columns. */
+    void check(List<Column> columns, boolean derived) {
+        long values = columns.stream()
+                .filter(column -> column.role() == Column.Role.VALUE)
+                .count();
+        refuseIf("wrap_single_value", values != 1, "it applies to a value of one column, and this one has " + values);
+        refuseIf("window_type", derived, "a query's result has the windows of its WINDOW clause or source");
+        boolean keyless = columns.stream().noneMatch(column -> column.role() == Column.Role.KEY);
+        refuseIf("window_type", keyless, "a window is part of a key; declare the key's columns");
+        refuseIf(
+                "key_format",
+                ksqlDb
+                        && derived
+                        && keyless
+                        && !get("key_format", WithClause::format).equals(Optional.of(Format.NONE)),
+                "the result has no key");
+        for (String part : List.of("key", "value")) {
+            refuseIf(part + "_format", ksqlDb && properties.containsKey("format"), "format names it already");
+        }
+    }
+
+    private void refuseIf(String name, boolean refused, String reason) {
+        var unused = get(name, text -> {
+            if (refused) {
+                throw new IllegalArgumentException(reason);
+            }
+            return text;
+        });
     }
 
     Encoding value(Encoding absent) {
@@ -117,14 +180,37 @@ final class WithClause {
             }
         }
         Optional<String> schemaName = get(part + "_schema_full_name", Function.identity());
+        boolean unwrapped = part.equals("value")
+                && !get("wrap_single_value", text -> isWrapped(text, format)).orElse(true)
+                && format != Format.DELIMITED
+                && format != Format.KAFKA;
         return new Encoding(
-                format == Format.AVRO && schemaName.isPresent() ? Format.AVRO_SR : format,
-                get(part + "_delimiter", WithClause::delimiter).orElse(declared.isPresent() ? ',' : absent.delimiter()),
-                schema.orElse(null),
-                number(part + "_schema_id", 1, Integer.MAX_VALUE)
-                        .map(Long::intValue)
-                        .orElse(null),
-                schemaName.orElse(null));
+                        format == Format.AVRO && (schemaName.isPresent() || unwrapped || (ksqlDb && schema.isEmpty()))
+                                ? Format.AVRO_SR
+                                : format,
+                        get(part + "_delimiter", WithClause::delimiter)
+                                .orElse(declared.isPresent() ? ',' : absent.delimiter()),
+                        schema.orElse(null),
+                        number(part + "_schema_id", 1, Integer.MAX_VALUE)
+                                .map(Long::intValue)
+                                .orElse(null),
+                        schemaName.orElse(null),
+                        null)
+                .with(new Layout(unwrapped, ksqlDb, false, null));
+    }
+
+    private boolean isWrapped(String text, Format format) {
+        boolean wrapped = Values.bool(text);
+        boolean fixed = wrapped
+                ? format == Format.DELIMITED || format == Format.KAFKA
+                : format == Format.PROTOBUF
+                        || format == Format.PROTOBUF_NOSR
+                        || format.isDebezium()
+                        || properties.containsKey("value_avro_schema");
+        if (fixed) {
+            throw new IllegalArgumentException("the format " + format + " cannot be written so; remove the property");
+        }
+        return wrapped;
     }
 
     private void requireFormat(String name, Format actual, Format required) {

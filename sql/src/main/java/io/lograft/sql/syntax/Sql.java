@@ -2,30 +2,51 @@ package io.lograft.sql.syntax;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
+import org.jspecify.annotations.Nullable;
 
 /** Flink SQL whose pieces know where in the script they came from, so that Flink's errors point at what the user typed. */
 public final class Sql {
     public static final Sql EMPTY = new Sql(List.of());
 
     private static final int PIECES_MAX = 200_000;
+    private static final int CHARACTERS_MAX = 8 << 20;
 
     private final List<Piece> pieces;
 
-    private record Piece(String text, int origin, boolean verbatim) {}
+    /** A column, or another value that comes from outside an expression. Its type is in Flink's syntax. */
+    public record Operand(String text, String type) {
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+
+    private record Piece(
+            String text,
+            int origin,
+            boolean verbatim,
+            @Nullable Operand operand) {}
 
     private Sql(List<Piece> pieces) {
         // A rewrite may repeat its operand, so nesting can multiply the size.
-        if (pieces.size() > PIECES_MAX) {
+        if (pieces.size() > PIECES_MAX
+                || pieces.stream()
+                                .mapToLong(piece -> piece.text.length()
+                                        + (piece.operand == null ? 0L : piece.operand.type.length()))
+                                .sum()
+                        > CHARACTERS_MAX) {
             throw new SqlError("the statement is too complex; simplify it");
         }
         this.pieces = pieces;
     }
 
     public static Sql verbatim(int origin, String text) {
-        return new Sql(List.of(new Piece(text, origin, true)));
+        return new Sql(List.of(new Piece(text, origin, true, null)));
     }
 
     public static Sql of(Token token) {
@@ -50,12 +71,28 @@ public final class Sql {
                 add(pieces, origin, list.get(i));
             }
         } else {
-            pieces.add(new Piece(part.toString(), origin, false));
+            pieces.add(new Piece(part.toString(), origin, false, part instanceof Operand operand ? operand : null));
         }
     }
 
     public static Sql join(List<Sql> parts) {
-        return new Sql(parts.stream().flatMap(part -> part.pieces.stream()).toList());
+        return parts.size() == 1
+                ? parts.get(0)
+                : new Sql(parts.stream().flatMap(part -> part.pieces.stream()).toList());
+    }
+
+    public List<Operand> operands() {
+        return pieces.stream()
+                .flatMap(piece -> Stream.ofNullable(piece.operand))
+                .distinct()
+                .toList();
+    }
+
+    /** The text, with something else in the place of each operand. */
+    public String replacing(Function<Operand, String> replacement) {
+        return pieces.stream()
+                .map(piece -> piece.operand == null ? piece.text : replacement.apply(piece.operand))
+                .collect(Collectors.joining(" "));
     }
 
     /** A quoted identifier. */

@@ -4,12 +4,14 @@ import io.lograft.base.text.Values;
 import io.lograft.sql.grammar.DialectLexer;
 import io.lograft.sql.grammar.DialectParser;
 import io.lograft.sql.grammar.DialectParser.StatementContext;
+import io.lograft.sql.grammar.DialectParser.TypeContext;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.antlr.v4.runtime.BailErrorStrategy;
+import org.antlr.v4.runtime.CommonToken;
 import org.antlr.v4.runtime.CommonTokenStream;
 import org.antlr.v4.runtime.ListTokenSource;
 import org.antlr.v4.runtime.RecognitionException;
@@ -24,7 +26,11 @@ public record Statement(List<Token> tokens) {
     private static final List<String> UNSUPPORTED = List.of(
             "ALTER STREAM",
             "ALTER SYSTEM",
-            "ASSERT", "BEGIN STATEMENT SET", "DESCRIBE FUNCTION", "EXECUTE STATEMENT SET", "SPOOL");
+            "ASSERT",
+            "BEGIN STATEMENT SET",
+            "DESCRIBE FUNCTION",
+            "EXECUTE STATEMENT SET",
+            "SPOOL");
 
     private static final Set<String> QUERY_STARTS = Set.of("SELECT", "WITH", "VALUES", "(", "INSERT");
 
@@ -70,6 +76,37 @@ public record Statement(List<Token> tokens) {
     public Optional<String> unsupportedKind() {
         String start = word(0) + " " + word(1) + " " + word(2) + " ";
         return UNSUPPORTED.stream().filter(kind -> start.startsWith(kind + " ")).findFirst();
+    }
+
+    /** With its unquoted words in upper case, as ksqlDB reads names. Those of topics and connectors keep their case. */
+    public Statement inUpperCase() {
+        boolean keepsCase = word(0).equals("PRINT") || word(1).equals("CONNECTOR") || word(2).equals("CONNECTOR");
+        return keepsCase
+                ? this
+                : new Statement(tokens.stream()
+                        .<Token>map(token -> {
+                            CommonToken copy = new CommonToken(token);
+                            boolean quoted =
+                                    token.getType() == DialectLexer.STRING || token.getType() == DialectLexer.QUOTED;
+                            copy.setText(
+                                    quoted ? token.getText() : token.getText().toUpperCase(Locale.ROOT));
+                            return copy;
+                        })
+                        .toList());
+    }
+
+    /** Parses a type that stands in the place of a token. */
+    public static TypeContext type(String text, Token place) {
+        List<Token> tokens = new Script(text)
+                .next().tokens().stream()
+                        .<Token>map(token -> {
+                            CommonToken copy = new CommonToken(token);
+                            copy.setText(token.getText());
+                            copy.setStartIndex(place.getStartIndex());
+                            return copy;
+                        })
+                        .toList();
+        return new DialectParser(new CommonTokenStream(new ListTokenSource(tokens))).type();
     }
 
     /** Throws {@code SqlError} if the statement is not in the grammar. */

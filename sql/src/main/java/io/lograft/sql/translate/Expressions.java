@@ -1,61 +1,78 @@
 package io.lograft.sql.translate;
 
 import io.lograft.base.text.Values;
-import io.lograft.sql.format.TimeParser;
 import io.lograft.sql.grammar.DialectBaseVisitor;
+import io.lograft.sql.grammar.DialectParser.AndContext;
 import io.lograft.sql.grammar.DialectParser.ArithmeticContext;
 import io.lograft.sql.grammar.DialectParser.BareAliasContext;
 import io.lograft.sql.grammar.DialectParser.BetweenContext;
 import io.lograft.sql.grammar.DialectParser.CallContext;
+import io.lograft.sql.grammar.DialectParser.CaseContext;
 import io.lograft.sql.grammar.DialectParser.CastContext;
+import io.lograft.sql.grammar.DialectParser.CollectionContext;
 import io.lograft.sql.grammar.DialectParser.ComparisonContext;
 import io.lograft.sql.grammar.DialectParser.ElementContext;
 import io.lograft.sql.grammar.DialectParser.ExpressionContext;
 import io.lograft.sql.grammar.DialectParser.FieldContext;
 import io.lograft.sql.grammar.DialectParser.IdentifierContext;
+import io.lograft.sql.grammar.DialectParser.InContext;
+import io.lograft.sql.grammar.DialectParser.IsContext;
+import io.lograft.sql.grammar.DialectParser.ItemContext;
 import io.lograft.sql.grammar.DialectParser.LiteralContext;
 import io.lograft.sql.grammar.DialectParser.MapContext;
+import io.lograft.sql.grammar.DialectParser.NotContext;
 import io.lograft.sql.grammar.DialectParser.ObjectNameContext;
 import io.lograft.sql.grammar.DialectParser.OneColumnContext;
+import io.lograft.sql.grammar.DialectParser.OrContext;
 import io.lograft.sql.grammar.DialectParser.OrderByContext;
+import io.lograft.sql.grammar.DialectParser.ParenthesesContext;
 import io.lograft.sql.grammar.DialectParser.QueryContext;
 import io.lograft.sql.grammar.DialectParser.ReferenceContext;
 import io.lograft.sql.grammar.DialectParser.SelectContext;
+import io.lograft.sql.grammar.DialectParser.SignContext;
+import io.lograft.sql.grammar.DialectParser.SortKeyContext;
 import io.lograft.sql.grammar.DialectParser.StructContext;
 import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Types;
 import io.lograft.sql.syntax.Sql;
-import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
-import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.antlr.v4.runtime.tree.RuleNode;
 import org.antlr.v4.runtime.tree.TerminalNode;
+import org.apache.flink.table.types.logical.BigIntType;
 import org.apache.flink.table.types.logical.LogicalType;
-import org.apache.flink.table.types.logical.RowType;
+import org.apache.flink.table.types.logical.LogicalTypeFamily;
+import org.apache.flink.table.types.logical.LogicalTypeRoot;
+import org.apache.flink.table.types.logical.VarCharType;
 
 /** Translates the expressions of one scope. What is not overridden is copied, with every identifier quoted. */
 final class Expressions extends DialectBaseVisitor<Sql> {
     private static final Set<String> WITHOUT_PARENTHESES =
             Set.of("CURRENT_DATE", "CURRENT_TIME", "CURRENT_TIMESTAMP", "LOCALTIME", "LOCALTIMESTAMP");
-    private static final Set<String> TIMES_IN_MILLIS = Set.of("ROWTIME", Window.START, Window.END);
+    final Scope scope;
+    final Context context;
 
-    private final Scope scope;
+    /** The parameters of the lambdas around the current expression. */
+    final Map<String, Sql> parameters = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+    private final Typing typing;
     private final Function<QueryContext, Sql> subqueries;
-    private final Set<String> resultColumns = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, ExpressionContext> resultColumns = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private boolean inAlias;
 
-    Expressions(Scope scope, Function<QueryContext, Sql> subqueries) {
+    Expressions(Scope scope, Context context, Function<QueryContext, Sql> subqueries) {
         this.scope = scope;
+        this.context = context;
+        typing = context.typing;
         this.subqueries = subqueries;
     }
 
@@ -63,10 +80,85 @@ final class Expressions extends DialectBaseVisitor<Sql> {
     Sql orderBy(OrderByContext order, SelectContext select) {
         select.item().forEach(item -> {
             if (item instanceof OneColumnContext column) {
-                SelectList.alias(column).ifPresent(resultColumns::add);
+                SelectList.alias(column).ifPresent(alias -> resultColumns.put(alias, column.expression()));
             }
         });
         return visit(order);
+    }
+
+    /** For a place in which text makes no sense. */
+    Sql narrowed(ParserRuleContext node) {
+        return typing.narrow(node, visit(node));
+    }
+
+    private Sql narrowedChildren(ParserRuleContext node) {
+        return Sql.join(node.children.stream()
+                .map(child -> child instanceof ParserRuleContext rule ? narrowed(rule) : visit(child))
+                .toList());
+    }
+
+    @Override
+    public Sql visitSortKey(SortKeyContext key) {
+        String first = key.expression().getText();
+        ItemContext numbered = first.matches("[1-9][0-9]{0,3}")
+                        && key.getParent().getParent() instanceof QueryContext query
+                        && query.term().size() == 1
+                        && query.term(0).select() != null
+                ? query.term(0).select().item(Integer.parseInt(first) - 1)
+                : null;
+        if (numbered instanceof OneColumnContext column
+                && scope.resolve(column.expression())
+                        .flatMap(Scope.Field::column)
+                        .map(Column::usual)
+                        .isPresent()) {
+            return Sql.of(
+                    key,
+                    narrowed(column.expression()),
+                    Sql.join(key.children.stream().skip(1).map(this::visit).toList()));
+        }
+        return narrowedChildren(key);
+    }
+
+    @Override
+    public Sql visitIs(IsContext test) {
+        return test.TRUE() == null && test.FALSE() == null ? visitChildren(test) : narrowedChildren(test);
+    }
+
+    @Override
+    public Sql visitAnd(AndContext and) {
+        return narrowedChildren(and);
+    }
+
+    @Override
+    public Sql visitOr(OrContext or) {
+        return narrowedChildren(or);
+    }
+
+    @Override
+    public Sql visitNot(NotContext not) {
+        return narrowedChildren(not);
+    }
+
+    @Override
+    public Sql visitSign(SignContext sign) {
+        return narrowedChildren(sign);
+    }
+
+    @Override
+    public Sql visitParentheses(ParenthesesContext parentheses) {
+        if (parentheses.getChildCount() != 3) {
+            return visitChildren(parentheses);
+        }
+        Sql inner = visit(parentheses.expression(0));
+        return typing.like(Sql.of(parentheses, "(", inner, ")"), inner);
+    }
+
+    @Override
+    public Sql visitLiteral(LiteralContext literal) {
+        Sql sql = visitChildren(literal);
+        return literal.STRING() == null
+                ? typing.known(sql, Literals.type(literal))
+                : typing.string(sql, Words.text(literal));
     }
 
     @Override
@@ -108,29 +200,57 @@ final class Expressions extends DialectBaseVisitor<Sql> {
     @Override
     public Sql visitReference(ReferenceContext reference) {
         boolean bare = reference.identifier().size() == 1;
-        if (bare && resultColumns.contains(Words.text(reference))) {
-            return visitChildren(reference);
+        if (bare && parameters.get(Words.text(reference)) != null) {
+            return parameters.get(Words.text(reference));
+        }
+        if (bare && resultColumns.containsKey(Words.text(reference))) {
+            Sql alias = visitChildren(reference);
+            return scope.resolve(resultColumns.get(Words.text(reference)))
+                    .map(field -> column(alias, field))
+                    .orElse(alias);
         }
         if (scope.window != null && isWindowBound(reference)) {
-            return Sql.of(reference, scope.window.bound(lastName(reference)));
+            return typing.known(
+                    Sql.of(reference, new Sql.Operand(scope.window.bound(lastName(reference)), "BIGINT")),
+                    new BigIntType());
+        }
+        if (scope.joinKey != null && scope.isSyntheticKey(reference)) {
+            return scope.joinKey.value();
         }
         Optional<Scope.Field> field = scope.resolve(reference);
         if (field.isPresent()) {
             // A pseudocolumn is in every source of a join.
-            return bare && scope.sources.size() > 1 && field.get().column().isEmpty()
-                    ? Sql.of(reference, field.get())
-                    : visitChildren(reference);
+            boolean qualifies = reference.getParent() instanceof FieldContext
+                    || (bare && scope.sources.size() > 1 && field.get().column().isEmpty());
+            Sql.Operand operand = field.get().operand();
+            return column(
+                    Sql.of(
+                            reference,
+                            qualifies
+                                    ? operand
+                                    : new Sql.Operand(visitChildren(reference).toString(), operand.type())),
+                    field.get());
         }
         Optional<ExpressionContext> aliased = aliased(reference);
         if (aliased.isPresent()) {
             inAlias = true;
             Sql value = visit(aliased.get());
             inAlias = false;
-            return Sql.of(reference, "(", value, ")");
+            return typing.like(Sql.of(reference, "(", value, ")"), value);
         }
         return bare && WITHOUT_PARENTHESES.contains(Words.upper(reference))
                 ? Sql.of(reference, Words.upper(reference))
                 : visitChildren(reference);
+    }
+
+    /** Notes that the SQL is this field. */
+    Sql column(Sql sql, Scope.Field field) {
+        Optional<LogicalType> usual = field.column().map(Column::usual).map(Types::parse);
+        LogicalType type = Types.parse(field.operand().type());
+        usual.ifPresent(narrow -> context.notices.add("the values of " + Values.shown(field.name())
+                + " differ in type, so it is " + Types.shown(type) + "; where " + Types.shown(narrow)
+                + " is needed, other values count as NULL, but a subquery or a derived stream passes it on as text"));
+        return typing.known(sql, type, usual.orElse(null));
     }
 
     boolean isWindowBound(ParseTree node) {
@@ -138,7 +258,7 @@ final class Expressions extends DialectBaseVisitor<Sql> {
                 && Set.of(Window.START, Window.END).contains(lastName(reference));
     }
 
-    private static String lastName(ReferenceContext reference) {
+    static String lastName(ReferenceContext reference) {
         return Words.upper(reference.getChild(reference.getChildCount() - 1));
     }
 
@@ -158,26 +278,38 @@ final class Expressions extends DialectBaseVisitor<Sql> {
 
     @Override
     public Sql visitField(FieldContext access) {
-        Sql struct = visit(access.primary());
-        Optional<Scope.Field> column = scope.resolve(access.primary());
-        if (column.isPresent()) {
-            struct = Sql.of(access, column.get());
-        } else if (!(access.primary() instanceof ReferenceContext
-                || access.primary() instanceof FieldContext
-                || access.primary() instanceof ElementContext)) {
-            struct = Sql.of(access, "(", struct, ")");
-        }
-        return Sql.of(access, struct, ".", visit(access.identifier()));
+        return field(access, narrowed(access.primary()), access.primary(), Words.text(access.identifier()));
+    }
+
+    Sql field(ParserRuleContext node, Sql struct, ParseTree origin, String name) {
+        boolean path = (origin instanceof ReferenceContext
+                        || origin instanceof FieldContext
+                        || origin instanceof ElementContext)
+                && !struct.toString().endsWith(")");
+        Sql field = path ? Sql.of(node, struct, ".", Sql.name(name)) : Sql.of(node, "(", struct, ") .", Sql.name(name));
+        return typing.part(field, struct, type -> Coercion.field(type, name));
     }
 
     /** A negative index counts from the end. */
     @Override
     public Sql visitElement(ElementContext element) {
-        if (!element.expression().getText().matches("-[0-9]+")) {
-            return visitChildren(element);
+        Sql whole = narrowed(element.primary());
+        Sql index = visit(element.expression());
+        Sql length = Sql.of(element, "CARDINALITY(", whole, ") + 1");
+        if (element.expression().getText().matches("-[0-9]+")) {
+            index = Sql.of(element, length, index);
+        } else if (context.ksqlDb
+                && !(Scope.unwrap(element.expression()) instanceof LiteralContext)
+                && typing.is(whole, LogicalTypeFamily.COLLECTION)) {
+            index = Sql.of(element, "CAST(CASE WHEN", index, "< 0 THEN", length, "ELSE 0 END +", index, "AS INT)");
         }
-        Sql array = visit(element.primary());
-        return Sql.of(element, array, "[CARDINALITY(", array, ") + 1", visit(element.expression()), "]");
+        return typing.part(Sql.of(element, whole, "[", index, "]"), whole, Expressions::elementType);
+    }
+
+    static Optional<LogicalType> elementType(LogicalType type) {
+        return type.isAnyOf(LogicalTypeRoot.ARRAY, LogicalTypeRoot.MAP)
+                ? Optional.of(type.getChildren().get(type.getChildren().size() - 1))
+                : Optional.empty();
     }
 
     @Override
@@ -191,109 +323,103 @@ final class Expressions extends DialectBaseVisitor<Sql> {
     }
 
     @Override
-    public Sql visitMap(MapContext map) {
-        return Sql.of(map, "MAP[", map.expression().stream().map(this::visit).toList(), "]");
+    public Sql visitCollection(CollectionContext array) {
+        return array.ARRAY() == null
+                ? visitChildren(array)
+                : Sql.of(array, "ARRAY[", common(array, array.expression(), true), "]");
     }
 
-    /** One bad value must not stop a query for ever, so a failed cast gives NULL. */
+    @Override
+    public Sql visitMap(MapContext map) {
+        List<List<Sql>> sides = IntStream.of(0, 1)
+                .mapToObj(side -> common(
+                        map,
+                        IntStream.range(0, map.expression().size() / 2)
+                                .mapToObj(i -> map.expression(2 * i + side))
+                                .toList(),
+                        true))
+                .toList();
+        return Sql.of(
+                map,
+                "MAP[",
+                IntStream.range(0, map.expression().size())
+                        .mapToObj(i -> sides.get(i % 2).get(i / 2))
+                        .toList(),
+                "]");
+    }
+
+    @Override
+    public Sql visitCase(CaseContext choice) {
+        List<ExpressionContext> results = choice.expression().stream()
+                .filter(part -> choice.getChild(choice.children.indexOf(part) - 1)
+                        .getText()
+                        .matches("(?i)THEN|ELSE"))
+                .toList();
+        List<Sql> converted = common(choice, results, false);
+        return Sql.join(choice.children.stream()
+                .map(child -> !(child instanceof ExpressionContext part)
+                        ? visit(child)
+                        : results.contains(part) ? converted.get(results.indexOf(part)) : narrowed(part))
+                .toList());
+    }
+
+    private List<Sql> common(ParserRuleContext node, List<ExpressionContext> values, boolean parsesLiterals) {
+        return new Coercion(context)
+                .common(node, values.stream().map(this::visit).toList(), parsesLiterals);
+    }
+
     @Override
     public Sql visitCast(CastContext cast) {
-        boolean isNull = cast.expression().getText().equalsIgnoreCase("NULL");
-        if (!isNull && Types.flink(cast.type()).equals("TIMESTAMP(3)")) {
-            return Functions.timestamp(cast, Sql.of(cast, "KSQL_MILLIS(", visit(cast.expression()), ")"));
-        }
-        String function = isNull ? "CAST(" : "TRY_CAST(";
-        return Sql.of(
-                cast, function, visit(cast.expression()), "AS", Sql.of(cast.type(), Types.flink(cast.type())), ")");
+        return new Coercion(context).cast(cast, visit(cast.expression()));
     }
 
     @Override
     public Sql visitArithmetic(ArithmeticContext arithmetic) {
         String operator = arithmetic.operator.getText();
-        if (operator.equals("+") && isString(arithmetic)) {
-            return Sql.of(arithmetic, "(", visit(arithmetic.value(0)), "||", visit(arithmetic.value(1)), ")");
+        List<Sql> sides = arithmetic.value().stream().map(this::visit).toList();
+        if (operator.equals("||")) {
+            return Sql.of(arithmetic, sides.get(0), operator, sides.get(1));
         }
-        if ("/%".contains(operator) && !arithmetic.value(1).getText().matches("[0-9.]*[1-9][0-9.]*")) {
-            return Sql.of(
-                    arithmetic, visit(arithmetic.value(0)), operator, "NULLIF(", visit(arithmetic.value(1)), ", 0)");
+        List<Sql> numbers =
+                sides.stream().map(side -> typing.narrow(arithmetic, side)).toList();
+        if (operator.equals("+") && concatenates(numbers)) {
+            return typing.known(
+                    Sql.of(arithmetic, "(", sides.get(0), "||", sides.get(1), ")"), VarCharType.STRING_TYPE);
         }
-        return visitChildren(arithmetic);
+        boolean guarded =
+                "/%".contains(operator) && !arithmetic.value(1).getText().matches("[0-9.]*[1-9][0-9.]*");
+        return Sql.of(
+                arithmetic,
+                numbers.get(0),
+                Sql.of(arithmetic.operator),
+                guarded ? Sql.of(arithmetic, "NULLIF(", numbers.get(1), ", 0)") : numbers.get(1));
     }
 
-    /** False if the type is not evident; Flink then refuses {@code +} on strings. */
-    private boolean isString(ParseTree expression) {
-        ParseTree node = Scope.unwrap(expression);
-        if (node instanceof ArithmeticContext sum) {
-            return "+||".contains(sum.operator.getText())
-                    && sum.value().stream().anyMatch(this::isString);
-        }
-        if (node instanceof CastContext cast) {
-            return Types.flink(cast.type()).equals("STRING");
-        }
-        return isStringLiteral(node) || type(node).filter(Types::isString).isPresent();
-    }
-
-    private Optional<LogicalType> type(ParseTree node) {
-        if (node instanceof FieldContext access) {
-            return type(access.primary()).stream()
-                    .flatMap(type -> type instanceof RowType row ? row.getFields().stream() : Stream.empty())
-                    .filter(field -> field.getName().equalsIgnoreCase(Words.text(access.identifier())))
-                    .map(RowType.RowField::getType)
-                    .findFirst();
-        }
-        return scope.resolve(node).flatMap(Scope.Field::column).map(Column::logicalType);
-    }
-
-    static boolean isStringLiteral(ParseTree node) {
-        return Scope.unwrap(node) instanceof LiteralContext literal && literal.STRING() != null;
+    private boolean concatenates(List<Sql> sides) {
+        List<LogicalType> evident =
+                sides.stream().flatMap(side -> typing.evident(side).stream()).toList();
+        return evident.isEmpty()
+                ? typing.is(sides.get(1), LogicalTypeFamily.CHARACTER_STRING)
+                : evident.stream().anyMatch(Types::isString);
     }
 
     @Override
     public Sql visitComparison(ComparisonContext comparison) {
-        return Sql.of(
-                comparison,
-                comparedTo(comparison.value(0), comparison.value(1)),
-                Sql.of(comparison.operator),
-                comparedTo(comparison.value(1), comparison.value(0)));
+        return new Predicates(this, context).comparison(comparison);
     }
 
     @Override
     public Sql visitBetween(BetweenContext between) {
-        return Sql.of(
-                between,
-                visit(between.value()),
-                between.NOT() == null ? "BETWEEN" : "NOT BETWEEN",
-                comparedTo(between.bound(0), between.value()),
-                "AND",
-                comparedTo(between.bound(1), between.value()));
+        return new Predicates(this, context).between(between);
     }
 
-    /** An ISO 8601 string beside a time is that time. */
-    private Sql comparedTo(ParserRuleContext value, ParseTree other) {
-        if (!isStringLiteral(value) || !(Scope.unwrap(other) instanceof ReferenceContext reference)) {
-            return visit(value);
-        }
-        Optional<LogicalType> type = type(reference);
-        if (TIMES_IN_MILLIS.contains(lastName(reference))
-                && type.filter(Types::isString).isEmpty()) {
-            return Sql.of(value, millis(value));
-        }
-        return type.filter(known -> Types.shown(known).equals("TIMESTAMP")).isPresent()
-                ? Functions.timestamp(value, Sql.of(value, "CAST(" + millis(value) + " AS BIGINT)"))
-                : visit(value);
-    }
-
-    private static long millis(ParserRuleContext literal) {
-        String text = Words.text(Scope.unwrap(literal));
-        try {
-            return TimeParser.iso(text);
-        } catch (DateTimeException malformed) {
-            throw new SqlError(literal, Values.shown(text) + " is not a time; write it like '2001-01-31T08:00:00'");
-        }
+    @Override
+    public Sql visitIn(InContext in) {
+        return new Predicates(this, context).in(in);
     }
 
     @Override
     public Sql visitCall(CallContext call) {
-        return new Functions(call, scope, this).translate();
+        return Functions.translate(new Invocation(call, this));
     }
 }

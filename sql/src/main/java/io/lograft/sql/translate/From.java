@@ -9,6 +9,7 @@ import io.lograft.sql.grammar.DialectParser.WithinContext;
 import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Pseudocolumn;
 import io.lograft.sql.schema.Relation;
+import io.lograft.sql.schema.Types;
 import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
@@ -17,10 +18,12 @@ import io.lograft.sql.translate.Scope.Source;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.ParseTree;
 
 /** A FROM clause. WITHIN becomes an interval join, and a stream-table join a lookup. Other joins are Flink's regular ones. */
@@ -77,7 +80,8 @@ final class From {
             return Sql.of(join, join.CROSS() == null ? "," : "CROSS JOIN", source(right, ""));
         }
         String kind = join.side == null ? "JOIN" : join.side.getText() + " JOIN";
-        Sql condition = Sql.of(join.expression(), "ON (", expressions.visit(join.expression()), ")");
+        Sql condition =
+                Sql.of(join.expression(), "ON (", expressions.visit(join.expression()), ")" + sameWindow(join, right));
         if (join.within() != null) {
             return Sql.of(join, kind, source(right, ""), condition, within(join, index));
         }
@@ -92,13 +96,36 @@ final class From {
                             + right.keys().stream().map(Field::name).collect(Collectors.joining(", ")));
         }
         if (timing.push && scope.sources.get(0).isStream() && right.isStream()) {
-            timing.notices.add("a join of streams without WITHIN or a range of ROWTIMESTAMP keeps all their records");
+            expressions.context.notices.add(
+                    "a join of streams without WITHIN or a range of ROWTIMESTAMP keeps all their records");
         }
         if (timing.push && scope.sources.get(0).relation() == null && right.isTable()) {
-            timing.notices.add(
+            expressions.context.notices.add(
                     "a subquery's join with a table keeps all its rows, and updates them when the table changes");
         }
         return Sql.of(join, kind, source(right, ""), condition);
+    }
+
+    /** As in Kafka Streams, a window is part of the key that is compared. */
+    private String sameWindow(JoinContext join, Source right) {
+        Source left = scope.sources.get(0);
+        if (!left.isWindowed() || !right.isWindowed()) {
+            return "";
+        }
+        List<Boolean> sessions = Stream.of(left, right)
+                .map(source -> Long.valueOf(0)
+                        .equals(Objects.requireNonNull(source.relation())
+                                .key()
+                                .layout()
+                                .windowMs()))
+                .toList();
+        if (!sessions.get(0).equals(sessions.get(1))) {
+            throw new SqlError(join, "sessions can be joined only with sessions, not with windows of a fixed size");
+        }
+        return Relation.WINDOW_BOUNDS.stream()
+                .limit(sessions.get(0) ? 2 : 1)
+                .map(bound -> " AND " + left.field(bound) + " = " + right.field(bound))
+                .collect(Collectors.joining());
     }
 
     private boolean isLookup(int index) {
@@ -107,6 +134,7 @@ final class From {
         return scope.sources.get(0).isStream()
                 && right.isTable()
                 && join.within() == null
+                && !right.isWindowed()
                 && (join.side == null || join.side.getType() == DialectParser.LEFT)
                 && joinsOnKey(scope, join, right);
     }
@@ -117,7 +145,13 @@ final class From {
         for (Field key : table.keys()) {
             ParseTree value = equalTo(scope, join.expression(), key).orElseThrow();
             String type = key.column().orElseThrow().type();
-            conditions.add(Sql.of(join, "AND " + key + " = CAST(", expressions.visit(value), "AS " + type + ")"));
+            conditions.add(Sql.of(
+                    join,
+                    "AND " + key + " = CAST(",
+                    Types.isString(Types.parse(type))
+                            ? expressions.visit(value)
+                            : expressions.narrowed((ParserRuleContext) value),
+                    "AS " + type + ")"));
         }
         conditions.add(Sql.of(
                 join,
@@ -152,7 +186,9 @@ final class From {
     static boolean joinsOnKey(Scope scope, JoinContext join, Source table) {
         return join.expression() != null
                 && table.keys().stream()
-                        .allMatch(key -> equalTo(scope, join.expression(), key).isPresent());
+                        .allMatch(key -> equalTo(scope, join.expression(), key).isPresent()
+                                || (Relation.isWindowBound(key.name())
+                                        && scope.sources.stream().allMatch(Source::isWindowed)));
     }
 
     /** An expression over other sources that the condition requires to be equal to the field. */

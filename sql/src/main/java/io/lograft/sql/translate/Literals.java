@@ -19,6 +19,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.antlr.v4.runtime.tree.ParseTree;
+import org.apache.flink.table.types.logical.BigIntType;
+import org.apache.flink.table.types.logical.BooleanType;
+import org.apache.flink.table.types.logical.DecimalType;
+import org.apache.flink.table.types.logical.DoubleType;
+import org.apache.flink.table.types.logical.IntType;
+import org.apache.flink.table.types.logical.LogicalType;
+import org.apache.flink.table.types.logical.NullType;
 
 /** Evaluates literals, and arrays, maps and structs of them, without a job. */
 public final class Literals {
@@ -58,6 +65,22 @@ public final class Literals {
                 .flatMap(expression -> json(expression).stream())
                 .toList();
         return values.size() == expressions.size() ? Optional.of(values) : Optional.empty();
+    }
+
+    /** The type of any literal but a string. */
+    static LogicalType type(LiteralContext literal) {
+        if (!(scalar(literal) instanceof DecimalNode number)) {
+            return literal.NULL() == null ? new BooleanType() : new NullType();
+        }
+        BigDecimal value = number.decimalValue();
+        int digits = Math.max(value.precision(), value.scale());
+        if (literal.getText().matches(".*[eE].*") || digits > DecimalType.MAX_PRECISION) {
+            return new DoubleType();
+        }
+        int bits = value.scale() > 0 ? Long.SIZE : value.unscaledValue().bitLength();
+        return bits < Integer.SIZE
+                ? new IntType()
+                : bits < Long.SIZE ? new BigIntType() : new DecimalType(digits, value.scale());
     }
 
     private static JsonNode scalar(LiteralContext literal) {

@@ -19,11 +19,9 @@ import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.antlr.v4.runtime.tree.ParseTree;
 
@@ -40,27 +38,25 @@ public final class QueryTranslator {
 
     private final TopQueryContext top;
     private final Target target;
-    private final Function<String, Optional<Relation>> relations;
+    private final Context context;
     private final Timing timing;
     private final Set<String> namedQueries = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-    private List<String> keys = List.of();
-    private int trailing;
+    private Translation.Result sink = Translation.Result.NONE;
 
-    private QueryTranslator(TopQueryContext top, Target target, Function<String, Optional<Relation>> relations) {
+    private QueryTranslator(TopQueryContext top, Target target, Context context) {
         this.top = top;
         this.target = target;
-        this.relations = relations;
+        this.context = context;
         timing = new Timing(top.emit != null || target != Target.CLIENT);
     }
 
-    public static Translation translate(
-            TopQueryContext query, Target target, Function<String, Optional<Relation>> relations) {
-        return new QueryTranslator(query, target, relations).translate();
+    public static Translation translate(TopQueryContext query, Target target, Context context) {
+        return new QueryTranslator(query, target, context).translate();
     }
 
     /** A name, a list of names, or an expression without columns. */
-    public static Sql standalone(ParseTree node) {
-        return new Expressions(new Scope(List.of()), query -> {
+    public static Sql standalone(ParseTree node, Context context) {
+        return new Expressions(new Scope(List.of()), context, query -> {
                     throw new SqlError(query, "a subquery is not supported in VALUES; use INSERT INTO ... SELECT");
                 })
                 .visit(node);
@@ -76,16 +72,16 @@ public final class QueryTranslator {
         if (isFinal() && !timing.windows) {
             throw new SqlError(top.emit, "EMIT FINAL needs a WINDOW; use EMIT CHANGES");
         }
-        if (target == Target.TABLE && keys.isEmpty()) {
+        if (target == Target.TABLE && sink.keys().isEmpty()) {
             throw new SqlError(
                     top, "a table's key cannot be derived from a compound query; aggregate it in an outer SELECT");
         }
-        if (target == Target.STREAM && trailing == 0) {
-            timing.notices.add(
+        if (target == Target.STREAM && sink.trailing().isEmpty()) {
+            context.notices.add(
                     "the records get the time of writing as their ROWTIME, and a key only from PARTITION BY");
         }
         if (timing.push && timing.sessions && !isFinal()) {
-            timing.notices.add("a session window emits one row, when it closes");
+            context.notices.add("a session window emits one row, when it closes");
         }
         return new Translation(
                 sql,
@@ -96,9 +92,8 @@ public final class QueryTranslator {
                 timing.grace(),
                 timing.push && timing.windows && !timing.sessions && !isFinal(),
                 timing.sessions,
-                keys,
-                trailing,
-                timing.notices);
+                sink,
+                List.copyOf(context.notices));
     }
 
     private boolean isFinal() {
@@ -126,7 +121,7 @@ public final class QueryTranslator {
         query.namedQuery().forEach(named -> namedQueries.add(Words.text(named.identifier())));
         SelectContext only = query.term().size() == 1 ? query.term(0).select() : null;
         Scope scope = only == null ? new Scope(List.of()) : scope(only);
-        Expressions expressions = new Expressions(scope, this::query);
+        Expressions expressions = new Expressions(scope, context, this::query);
         List<Sql> parts = new ArrayList<>();
         for (ParseTree child : query.children) {
             if (child instanceof DialectParser.TermContext term && term.select() != null) {
@@ -162,19 +157,21 @@ public final class QueryTranslator {
         }
         // Hints, periods and column lists have Flink's meaning.
         boolean plain = table.getChildCount() == 1 && node.columnList() == null && !namedQueries.contains(name);
-        Relation relation = plain ? relations.apply(name).orElse(null) : null;
+        Relation relation = plain ? context.relations.apply(name).orElse(null) : null;
         String last = Words.text(table.objectName().getChild(table.objectName().getChildCount() - 1));
         return new Scope.Source(node, alias.isEmpty() ? (relation == null ? last : name) : alias, relation);
     }
 
     private Sql select(SelectContext select, Scope scope, boolean result) {
-        Expressions expressions = new Expressions(scope, this::query);
+        Expressions expressions = new Expressions(scope, context, this::query);
         Sql from = select.source() == null
                 ? Sql.EMPTY
                 : Sql.of(select.source(), "FROM", new From(select, scope, expressions, timing).translate());
-        Sql where = select.where == null ? Sql.EMPTY : Sql.of(select.where, "WHERE", expressions.visit(select.where));
+        scope.joinKey = context.ksqlDb ? JoinKey.of(select, expressions) : null;
+        Sql where =
+                select.where == null ? Sql.EMPTY : Sql.of(select.where, "WHERE", expressions.narrowed(select.where));
         window(select, scope);
-        SelectList list = new SelectList(select, scope, expressions);
+        SelectList list = new SelectList(select, expressions);
         select.item().forEach(item -> {
             if (item instanceof OneColumnContext column) {
                 SelectList.alias(column).ifPresent(alias -> scope.aliases.put(alias, column.expression()));
@@ -187,9 +184,7 @@ public final class QueryTranslator {
                 select.having == null ? Sql.EMPTY : Sql.of(select.having, "HAVING", expressions.visit(select.having));
         scope.aliases.clear();
         if (result && (target == Target.STREAM || target == Target.TABLE)) {
-            SinkColumns sink = new SinkColumns(select, scope, list, groups);
-            keys = target == Target.STREAM ? sink.forStream() : sink.forTable();
-            trailing = sink.trailing();
+            sink = new SinkColumns(select, expressions, list, groups).find(target == Target.TABLE);
         } else if (!select.partitions.isEmpty() && (!result || target != Target.CLIENT)) {
             throw new SqlError(select.partitions.get(0), "PARTITION BY applies only to the query that writes a stream");
         }
@@ -204,22 +199,11 @@ public final class QueryTranslator {
                 select.DISTINCT() == null ? "" : "DISTINCT",
                 list.sql(),
                 from,
-                exploded(select, scope),
+                ContainerRules.exploded(select, scope.exploded),
                 where,
                 grouping.isEmpty() ? "" : "GROUP BY",
                 grouping,
                 having);
-    }
-
-    private static Sql exploded(SelectContext select, Scope scope) {
-        return scope.exploded == null
-                ? Sql.EMPTY
-                : Sql.of(
-                        select,
-                        select.source() == null ? "FROM" : "CROSS JOIN",
-                        "LATERAL TABLE(KSQL_EXPLODE(",
-                        scope.exploded,
-                        ")) AS LOGRAFT_EXPLODED(" + Functions.EXPLODED + ")");
     }
 
     private void window(SelectContext select, Scope scope) {
@@ -240,7 +224,7 @@ public final class QueryTranslator {
         if (Scope.unwrap(group) instanceof LiteralContext literal
                 && literal.getText().matches("[1-9][0-9]{0,3}")) {
             return select.item(Integer.parseInt(literal.getText()) - 1) instanceof OneColumnContext column
-                            && !Functions.hasAggregate(column)
+                            && !AggregateRules.hasAggregate(column)
                             && !expressions.isWindowBound(column.expression())
                     ? column.expression()
                     : group;

@@ -1,6 +1,8 @@
 package io.lograft.sql.translate;
 
+import io.lograft.base.text.Values;
 import io.lograft.sql.grammar.DialectParser.ExpressionContext;
+import io.lograft.sql.grammar.DialectParser.NamedTableContext;
 import io.lograft.sql.grammar.DialectParser.ParenthesesContext;
 import io.lograft.sql.grammar.DialectParser.ReferenceContext;
 import io.lograft.sql.grammar.DialectParser.SourceContext;
@@ -10,11 +12,13 @@ import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
@@ -29,15 +33,22 @@ final class Scope {
 
     @Nullable
     Window window;
-    /** The argument of EXPLODE. */
+    /** The arguments of EXPLODE. */
+    final List<Sql> exploded = new ArrayList<>();
+
+    /** Only with ksqlDB's semantics. */
     @Nullable
-    Sql exploded;
+    JoinKey joinKey;
 
     /** @param relation null for a subquery, a function, or one of Flink's tables */
     record Source(
             SourceContext node, String alias, @Nullable Relation relation) {
         boolean isStream() {
             return relation != null && !relation.table();
+        }
+
+        boolean isWindowed() {
+            return relation != null && relation.windowed();
         }
 
         boolean isTable() {
@@ -82,6 +93,16 @@ final class Scope {
             return Optional.ofNullable(source.relation).flatMap(relation -> relation.column(name));
         }
 
+        Sql.Operand operand() {
+            return new Sql.Operand(
+                    toString(),
+                    column().map(Column::type)
+                            .orElseGet(() -> Pseudocolumn.valueOf(name.toUpperCase(Locale.ROOT))
+                                    .dataType()
+                                    .getLogicalType()
+                                    .asSerializableString()));
+        }
+
         /** Equal for all spellings of a reference to this field. */
         String identity() {
             return toString().toLowerCase(Locale.ROOT);
@@ -99,6 +120,15 @@ final class Scope {
 
     /** The first source, whose time, key and position a row keeps. */
     Source first(ParserRuleContext user, String feature) {
+        if (!sources.isEmpty()
+                && sources.get(0).relation == null
+                && sources.get(0).node.table() instanceof NamedTableContext named
+                && named.getChildCount() == 1) {
+            throw new SqlError(
+                    sources.get(0).node,
+                    "Object " + Values.shown(Words.text(named.objectName())) + " not found as a stream or topic, which "
+                            + feature + " needs");
+        }
         if (sources.isEmpty() || sources.get(0).relation == null) {
             throw new SqlError(
                     user, feature + " needs a stream, table or topic first in FROM, not a subquery or a Flink table");
@@ -114,6 +144,9 @@ final class Scope {
         }
         List<String> parts = reference.identifier().stream().map(Words::text).toList();
         String name = parts.get(parts.size() - 1);
+        if (isSyntheticKey(reference)) {
+            return Optional.empty();
+        }
         List<Field> found = sources.stream()
                 .filter(source ->
                         source.has(name) && (parts.size() == 1 || source.alias.equalsIgnoreCase(parts.get(0))))
@@ -122,6 +155,36 @@ final class Scope {
         boolean ambiguous = found.size() > 1
                 && found.stream().anyMatch(field -> field.column().isPresent());
         return ambiguous ? Optional.empty() : found.stream().findFirst();
+    }
+
+    /** The name, or else the name with a number that is higher than any that a column has after it. */
+    String unusedName(String name) {
+        int next = nextNumber(name);
+        return next == 0 ? name : name + "_" + next;
+    }
+
+    /** One more than the highest number after this name in a column's name; the name alone counts as 0. */
+    int nextNumber(String name) {
+        return sources.stream()
+                .flatMap(source -> source.columns().stream())
+                .map(column -> column.name().toUpperCase(Locale.ROOT))
+                .filter(column -> column.matches(Pattern.quote(name.toUpperCase(Locale.ROOT)) + "(_[0-9]{1,9})?"))
+                .mapToInt(column -> column.length() == name.length()
+                        ? 1
+                        : Integer.parseInt(column.substring(name.length() + 1)) + 1)
+                .max()
+                .orElse(0);
+    }
+
+    /** How many sources have a column or pseudocolumn of this name. */
+    long count(String name) {
+        return sources.stream().filter(source -> source.has(name)).count();
+    }
+
+    boolean isSyntheticKey(ReferenceContext reference) {
+        return joinKey != null
+                && reference.identifier().size() == 1
+                && Words.text(reference).equalsIgnoreCase(joinKey.synthetic());
     }
 
     /** The fields that an expression refers to. */

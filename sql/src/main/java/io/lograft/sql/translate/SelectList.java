@@ -8,34 +8,56 @@ import io.lograft.sql.grammar.DialectParser.OneColumnContext;
 import io.lograft.sql.grammar.DialectParser.ReferenceContext;
 import io.lograft.sql.grammar.DialectParser.SelectContext;
 import io.lograft.sql.schema.Column;
+import io.lograft.sql.schema.Types;
 import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
 import io.lograft.sql.translate.Scope.Source;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.ParseTree;
+import org.apache.flink.table.types.logical.LogicalType;
+import org.apache.flink.table.types.logical.RowType;
 
 /** A select list with its stars expanded and every column named. */
 final class SelectList {
+    private static final String UNNAMED = "KSQL_COL";
+
+    private final SelectContext select;
     private final Scope scope;
+    private final Expressions expressions;
+    private final boolean ksqlDb;
     private final List<Item> items = new ArrayList<>();
     private int unnamed;
 
-    /** @param name empty for a star that only Flink can expand */
-    private record Item(String name, String identity, Sql sql) {}
+    /**
+     * @param name empty for a star that only Flink can expand
+     * @param qualified the name to use if another column has the same
+     */
+    private record Item(ParserRuleContext node, String name, String qualified, String identity, Sql value) {
+        Item with(String newName, Sql newValue) {
+            return new Item(node, newName, qualified, identity, newValue);
+        }
+    }
 
-    SelectList(SelectContext select, Scope scope, Expressions expressions) {
-        this.scope = scope;
+    SelectList(SelectContext select, Expressions expressions) {
+        this.select = select;
+        this.expressions = expressions;
+        scope = expressions.scope;
+        ksqlDb = expressions.context.ksqlDb;
+        unnamed = ksqlDb ? scope.nextNumber(UNNAMED) : 0;
         for (ItemContext item : select.item()) {
             if (item instanceof OneColumnContext column) {
-                add(column, name(column), scope.identity(column.expression()), expressions.visit(column.expression()));
+                add(column);
             } else if (item instanceof AllColumnsContext star) {
                 expand(star);
-            } else if (item instanceof AllFieldsContext) {
-                throw new SqlError(item, "->* is not supported; name the struct's fields");
+            } else if (item instanceof AllFieldsContext star) {
+                expand(star);
             }
         }
     }
@@ -46,14 +68,61 @@ final class SelectList {
                 : Optional.of(Words.text(column.getChild(column.getChildCount() - 1)));
     }
 
-    private String name(OneColumnContext column) {
+    private void add(OneColumnContext column) {
         ParseTree value = Scope.unwrap(column.expression());
-        return alias(column).orElseGet(() -> {
-            if (value instanceof ReferenceContext || value instanceof FieldContext) {
-                return Words.text(value.getChild(value.getChildCount() - 1));
-            }
-            return "KSQL_COL_" + unnamed++;
-        });
+        String name = alias(column)
+                .orElseGet(() -> value instanceof ReferenceContext || value instanceof FieldContext
+                        ? Words.text(value.getChild(value.getChildCount() - 1))
+                        : generatedName());
+        String qualified = name;
+        if (alias(column).isEmpty() && value instanceof FieldContext) {
+            name = fieldName(name);
+            qualified = name;
+        } else if (alias(column).isEmpty()
+                && value instanceof ReferenceContext reference
+                && reference.identifier().size() == 2
+                && scope.count(name) > 1) {
+            qualified = Words.text(reference.identifier(0)) + "_" + name;
+        }
+        items.add(new Item(
+                column,
+                ksqlDb ? qualified : name,
+                qualified,
+                scope.identity(column.expression()),
+                expressions.visit(column.expression())));
+    }
+
+    String generatedName() {
+        return UNNAMED + "_" + unnamed++;
+    }
+
+    /** ksqlDB numbers a struct's field whose name is taken. */
+    private String fieldName(String field) {
+        String name = field;
+        for (int number = 1; ksqlDb && (scope.count(name) > 0 || has(name)); number++) {
+            name = field + "_" + number;
+        }
+        return name;
+    }
+
+    private void expand(AllFieldsContext star) {
+        Sql struct = expressions.narrowed(star.expression());
+        LogicalType type = expressions.context.typing.require(struct, star);
+        if (!(type instanceof RowType row)) {
+            throw new SqlError(star, "->* needs a STRUCT, got " + Types.shown(type));
+        }
+        // Without its qualifier, Flink would take a column's name for a table's.
+        Sql qualified = scope.resolve(star.expression())
+                .filter(field -> !struct.toString().endsWith(")"))
+                .map(field -> Sql.of(star, field.operand()))
+                .orElse(struct);
+        for (String field : row.getFieldNames()) {
+            add(
+                    star,
+                    fieldName(field),
+                    scope.identity(star.expression()) + " -> " + field.toUpperCase(Locale.ROOT),
+                    expressions.field(star, qualified, Scope.unwrap(star.expression()), field));
+        }
     }
 
     private void expand(AllColumnsContext star) {
@@ -64,27 +133,72 @@ final class SelectList {
         if (sources.stream().allMatch(source -> source.relation() == null)
                 || sources.stream().anyMatch(source -> source.alias().isEmpty())) {
             String qualifier = star.identifier() == null ? "" : Sql.name(Words.text(star.identifier())) + ".";
-            items.add(new Item("", "", Sql.of(star, qualifier + "*")));
+            add(star, "", "", Sql.of(star, qualifier + "*"));
             return;
+        }
+        JoinKey key = scope.joinKey;
+        if (star.identifier() == null && key != null && key.synthetic() != null) {
+            add(star, key.synthetic(), key.synthetic(), key.value());
         }
         for (Source source : sources) {
             if (source.relation() == null) {
-                items.add(new Item("", "", Sql.of(star, Sql.name(source.alias()) + ".*")));
+                add(star, "", "", Sql.of(star, Sql.name(source.alias()) + ".*"));
             }
-            for (Column column : source.columns()) {
+            for (Column column : ordered(source)) {
                 boolean shared = sources.stream()
                                 .flatMap(other -> other.columns().stream())
                                 .filter(other -> other.name().equalsIgnoreCase(column.name()))
                                 .count()
                         > 1;
+                String qualified = (scope.sources.size() > 1 ? source.alias() + "_" : "") + column.name();
                 Scope.Field field = source.field(column.name());
-                add(star, (shared ? source.alias() + "_" : "") + column.name(), field.identity(), Sql.of(star, field));
+                items.add(new Item(
+                        star,
+                        shared || ksqlDb ? qualified : column.name(),
+                        qualified,
+                        field.identity(),
+                        expressions.column(Sql.of(star, field), field)));
             }
         }
     }
 
+    /** In ksqlDB, the columns of a key that PARTITION BY replaces follow the others. */
+    private List<Column> ordered(Source source) {
+        return source.columns().stream()
+                .sorted(Comparator.comparing(
+                        column -> ksqlDb && !select.partitions.isEmpty() && column.role() == Column.Role.KEY))
+                .toList();
+    }
+
+    /** Gives columns of a join that have the same name the prefix of their source. */
+    void qualifyDuplicates() {
+        List<String> names = names();
+        items.replaceAll(
+                item -> names.stream().filter(item.name::equalsIgnoreCase).count() > 1
+                        ? item.with(item.qualified, item.value)
+                        : item);
+    }
+
     void add(ParserRuleContext node, String name, String identity, Sql value) {
-        items.add(new Item(name, identity, Sql.of(node, value, "AS " + Sql.name(name))));
+        items.add(new Item(node, name, name, identity, value));
+    }
+
+    void replace(String name, UnaryOperator<Sql> change) {
+        items.replaceAll(item -> item.name.equals(name) ? item.with(name, change.apply(item.value)) : item);
+    }
+
+    /** Moves some columns to the front and others to the end, each in the given order. */
+    void order(List<String> first, List<String> last) {
+        items.sort(Comparator.comparingInt(item ->
+                first.contains(item.name) ? first.indexOf(item.name) - first.size() : last.indexOf(item.name) + 1));
+    }
+
+    boolean hasStar() {
+        return select.item().stream().anyMatch(AllColumnsContext.class::isInstance);
+    }
+
+    boolean has(String name) {
+        return names().stream().anyMatch(name::equalsIgnoreCase);
     }
 
     /** The name of the first column that is this expression. */
@@ -95,11 +209,18 @@ final class SelectList {
                 .findFirst();
     }
 
+    long count(List<String> identities) {
+        return items.stream().filter(item -> identities.contains(item.identity)).count();
+    }
+
     List<String> names() {
         return items.stream().map(Item::name).toList();
     }
 
     List<Sql> sql() {
-        return items.stream().map(Item::sql).toList();
+        return items.stream()
+                .map(item ->
+                        item.name.isEmpty() ? item.value : Sql.of(item.node, item.value, "AS " + Sql.name(item.name)))
+                .toList();
     }
 }

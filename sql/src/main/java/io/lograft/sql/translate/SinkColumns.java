@@ -3,11 +3,15 @@ package io.lograft.sql.translate;
 import io.lograft.base.text.Values;
 import io.lograft.sql.grammar.DialectParser;
 import io.lograft.sql.grammar.DialectParser.ExpressionContext;
+import io.lograft.sql.grammar.DialectParser.FieldContext;
 import io.lograft.sql.grammar.DialectParser.JoinContext;
 import io.lograft.sql.grammar.DialectParser.LiteralContext;
+import io.lograft.sql.grammar.DialectParser.OverContext;
 import io.lograft.sql.grammar.DialectParser.ReferenceContext;
 import io.lograft.sql.grammar.DialectParser.SelectContext;
 import io.lograft.sql.schema.Pseudocolumn;
+import io.lograft.sql.schema.Relation;
+import io.lograft.sql.schema.Trailing;
 import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
@@ -15,10 +19,14 @@ import io.lograft.sql.translate.Scope.Field;
 import io.lograft.sql.translate.Scope.Source;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.antlr.v4.runtime.tree.ParseTree;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the key of a persistent query's result, and adds the columns that its sink needs to the select list. */
 final class SinkColumns {
@@ -27,16 +35,22 @@ final class SinkColumns {
     private final SelectList list;
     private final List<ExpressionContext> groups;
     private final boolean aggregates;
-    private int trailing;
+    private final Expressions expressions;
+    private final boolean ksqlDb;
+    private final List<Trailing> trailing = new ArrayList<>();
+    private @Nullable Long windowMs;
 
-    SinkColumns(SelectContext select, Scope scope, SelectList list, List<ExpressionContext> groups) {
+    SinkColumns(SelectContext select, Expressions expressions, SelectList list, List<ExpressionContext> groups) {
         this.select = select;
-        this.scope = scope;
+        this.expressions = expressions;
+        scope = expressions.scope;
+        ksqlDb = expressions.context.ksqlDb;
+        list.qualifyDuplicates();
         this.list = list;
         this.groups = groups;
         aggregates = !select.groups.isEmpty()
                 || scope.window != null
-                || select.item().stream().anyMatch(Functions::hasAggregate);
+                || select.item().stream().anyMatch(AggregateRules::hasAggregate);
         Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         for (String name : list.names()) {
             if (!name.isEmpty() && !names.add(name)) {
@@ -45,11 +59,21 @@ final class SinkColumns {
         }
     }
 
-    int trailing() {
-        return trailing;
+    Translation.Result find(boolean table) {
+        List<String> keys = table ? forTable() : forStream();
+        if (ksqlDb) {
+            if (list.names().size() == keys.size() + trailing.size() && !list.has("")) {
+                throw new SqlError(select, "the result has only key columns; add another, or copy one with AS_VALUE");
+            }
+        }
+        list.order(
+                ksqlDb ? keys : List.of(),
+                trailing.stream().map(kind -> kind.column).toList());
+        return new Translation.Result(
+                keys, trailing, windowMs, Optional.ofNullable(scope.window).flatMap(Window::retention));
     }
 
-    List<String> forStream() {
+    private List<String> forStream() {
         if (scope.window != null) {
             throw new SqlError(select.window(0), "a windowed aggregation gives a table; use CREATE TABLE");
         }
@@ -60,20 +84,120 @@ final class SinkColumns {
         List<String> keys = new ArrayList<>();
         for (ExpressionContext key : select.partitions) {
             if (!key.getText().equalsIgnoreCase("NULL")) {
+                if (ksqlDb && list.hasStar() && list.nameOf(scope.identity(key)).isEmpty()) {
+                    list.add(
+                            key,
+                            Scope.unwrap(key) instanceof FieldContext field
+                                    ? scope.unusedName(Words.text(field.identifier()))
+                                    : list.generatedName(),
+                            scope.identity(key),
+                            expressions.visit(key));
+                }
                 keys.add(selected(key, "PARTITION BY"));
+            } else if (select.partitions.size() > 1 && ksqlDb) {
+                throw new SqlError(key, "PARTITION BY NULL removes the key, and cannot have other expressions");
             }
         }
         if (rowPerRecord) {
-            List<Field> times = scope.sources.stream()
-                    .filter(Source::isStream)
-                    .map(source -> source.field(Pseudocolumn.ROWTIME))
-                    .toList();
-            addTrailing(times.size() == 1 ? Sql.of(select, times) : Sql.of(select, "ARRAY_MAX(ARRAY[", times, "])"));
+            Sql time = time(Source::isStream);
             if (select.partitions.isEmpty()) {
-                keys.addAll(joinKey().map(List::of).orElseGet(this::inheritedKey));
+                keys.addAll(
+                        scope.joinKey == null
+                                ? joinKey().map(List::of).orElseGet(this::inheritedKey)
+                                : keyOf(scope.joinKey));
             }
+            addTrailing(Trailing.TIME, time);
+            passTombstones(keys);
         }
         return keys;
+    }
+
+    /** The latest ROWTIME of these sources. */
+    private Sql time(Predicate<Source> wanted) {
+        List<Field> times = scope.sources.stream()
+                .filter(wanted)
+                .map(source -> source.field(Pseudocolumn.ROWTIME))
+                .toList();
+        return times.size() == 1 ? Sql.of(select, times) : Sql.of(select, "ARRAY_MAX(ARRAY[", times, "])");
+    }
+
+    /** A record without a value is a deletion to many consumers. It has no value columns to filter or join by, or to take a new key from. */
+    private void passTombstones(List<String> keys) {
+        List<String> own =
+                scope.sources.get(0).keys().stream().map(Field::identity).toList();
+        boolean fromKey =
+                select.partitions.stream().flatMap(scope::fields).allMatch(field -> own.contains(field.identity()));
+        boolean keepsKey = select.partitions.isEmpty()
+                || (fromKey
+                        && (ksqlDb
+                                || (!own.isEmpty()
+                                        && select.partitions.stream()
+                                                .map(scope::identity)
+                                                .toList()
+                                                .containsAll(own))));
+        if (scope.sources.size() > 1
+                || select.where != null
+                || !scope.exploded.isEmpty()
+                || hasWindowFunction(select)
+                || !(keepsKey || ksqlDb)) {
+            return;
+        }
+        Field tombstone = scope.sources.get(0).field(Pseudocolumn.LOGRAFT_TOMBSTONE);
+        addTrailing(Trailing.TOMBSTONE, Sql.of(select, tombstone));
+        if (!keepsKey) {
+            keys.forEach(key ->
+                    list.replace(key, value -> Sql.of(select, "CASE WHEN NOT " + tombstone + " THEN", value, "END")));
+        }
+    }
+
+    private static boolean hasWindowFunction(ParseTree node) {
+        return node instanceof OverContext
+                || IntStream.range(0, node.getChildCount())
+                        .mapToObj(node::getChild)
+                        .anyMatch(SinkColumns::hasWindowFunction);
+    }
+
+    /** The column gets the key's value, which it would lack in a row without its side. */
+    private List<String> keyOf(JoinKey key) {
+        String name = key.identities().stream()
+                .flatMap(identity -> list.nameOf(identity).stream())
+                .findFirst()
+                .orElseThrow(() -> keyMissing(
+                        key.synthetic() == null
+                                ? key.columns().get(0).source().alias() + "."
+                                        + key.columns().get(0).name()
+                                : key.synthetic()));
+        list.replace(name, value -> key.value());
+        return withBounds(List.of(name));
+    }
+
+    /** Adds the window of a source whose keys have one. */
+    private List<String> withBounds(List<String> keys) {
+        Source source = scope.sources.get(0);
+        if (!source.isWindowed()) {
+            return keys;
+        }
+        windowMs = Objects.requireNonNull(source.relation()).key().layout().windowMs();
+        List<String> all = new ArrayList<>(keys);
+        Relation.WINDOW_BOUNDS.forEach(
+                bound -> all.add(bound(bound, source.field(bound).identity(), Sql.of(select, source.field(bound)))));
+        return all;
+    }
+
+    private String bound(String name, String identity, Sql value) {
+        if (!list.has(name)) {
+            list.add(select, name, "", value);
+        } else if (list.nameOf(identity).filter(name::equalsIgnoreCase).isEmpty()) {
+            throw new SqlError(select, name + " is part of a windowed table's key; give this column another name");
+        }
+        return name;
+    }
+
+    /** The key columns that the select list must have. */
+    private static List<Field> ownKeys(Source source) {
+        return source.keys().stream()
+                .filter(key -> !source.isWindowed() || !Relation.isWindowBound(key.name()))
+                .toList();
     }
 
     /** The selected column on which two streams are joined, if no row lacks it. */
@@ -98,27 +222,48 @@ final class SinkColumns {
     /** The source's key columns if all are selected. Otherwise records keep their raw key. */
     private List<String> inheritedKey() {
         Source source = scope.sources.get(0);
-        List<String> keys = source.keys().stream()
+        List<Field> own = ownKeys(source);
+        List<String> keys = own.stream()
                 .flatMap(key -> list.nameOf(key.identity()).stream())
                 .toList();
-        if (!keys.isEmpty() && keys.size() == source.keys().size()) {
-            return keys;
+        if (ksqlDb) {
+            own.forEach(this::requireOnce);
         }
-        addTrailing(Sql.of(select, source.field(Pseudocolumn.LOGRAFT_KEY_BYTES)));
+        if (!keys.isEmpty() && keys.size() == own.size()) {
+            return withBounds(keys);
+        }
+        if (!ksqlDb) {
+            addTrailing(Trailing.RAW_KEY, Sql.of(select, source.field(Pseudocolumn.LOGRAFT_KEY_BYTES)));
+        }
         return List.of();
     }
 
-    private void addTrailing(Sql value) {
-        list.add(select, "LOGRAFT_TRAILING_" + trailing++, "", value);
+    private void requireOnce(Field key) {
+        long count = list.count(List.of(key.identity()));
+        if (count != 1) {
+            throw count == 0
+                    ? keyMissing(key.name())
+                    : new SqlError(
+                            select, "the key column " + key.name() + " is selected twice; copy it with AS_VALUE");
+        }
     }
 
-    List<String> forTable() {
+    private void addTrailing(Trailing kind, Sql value) {
+        trailing.add(kind);
+        list.add(select, kind.column, "", value);
+    }
+
+    private List<String> forTable() {
         if (!select.partitions.isEmpty()) {
             throw new SqlError(
                     select.partitions.get(0), "PARTITION BY applies to streams; a table's key is its GROUP BY");
         }
         if (!aggregates) {
-            return primaryKey();
+            List<String> keys = primaryKey();
+            if (ksqlDb) {
+                addTrailing(Trailing.TIME, time(source -> true));
+            }
+            return keys;
         }
         List<String> keys = new ArrayList<>();
         for (ExpressionContext group : groups) {
@@ -129,19 +274,22 @@ final class SinkColumns {
         }
         Window window = scope.window;
         if (window != null) {
-            for (String bound : List.of(Window.START, Window.END)) {
-                if (list.names().stream().noneMatch(bound::equalsIgnoreCase)) {
-                    list.add(select, bound, "", Sql.of(select, window.bound(bound)));
-                } else if (list.nameOf(bound).filter(bound::equalsIgnoreCase).isEmpty()) {
-                    throw new SqlError(
-                            select, bound + " is part of a windowed table's key; give this column another name");
-                }
-                keys.add(bound);
-            }
+            windowMs = ksqlDb && !keys.isEmpty() ? (Long) window.keySizeMs() : null;
+            Relation.WINDOW_BOUNDS.forEach(bound -> keys.add(bound(bound, bound, Sql.of(select, window.bound(bound)))));
         }
         if (keys.isEmpty()) {
             list.add(select, "ROWKEY", "", Sql.of(select, "1"));
             keys.add("ROWKEY");
+        }
+        if (ksqlDb && scope.sources.stream().allMatch(source -> source.relation() != null)) {
+            addTrailing(
+                    Trailing.TIME,
+                    Sql.of(
+                            select,
+                            "MAX(",
+                            time(source ->
+                                    source.isStream() || scope.sources.get(0).isTable()),
+                            ")"));
         }
         return keys;
     }
@@ -153,7 +301,7 @@ final class SinkColumns {
                     select,
                     "this query has no key: it neither aggregates nor reads only tables; use CREATE STREAM, or add GROUP BY");
         }
-        if (scope.exploded != null) {
+        if (!scope.exploded.isEmpty()) {
             throw new SqlError(
                     select, "EXPLODE gives several rows per key, which a table cannot hold; explode a stream");
         }
@@ -173,7 +321,12 @@ final class SinkColumns {
                                 + "a RIGHT or FULL join must be the only one, and compare only the two keys");
             }
         }
-        return first.keys().stream().map(this::keyColumn).toList();
+        if (ksqlDb && select.join().isEmpty()) {
+            ownKeys(first).forEach(this::requireOnce);
+        }
+        return scope.joinKey == null
+                ? withBounds(ownKeys(first).stream().map(this::keyColumn).toList())
+                : keyOf(scope.joinKey);
     }
 
     private String keyColumn(Field key) {
@@ -200,7 +353,7 @@ final class SinkColumns {
     }
 
     private SqlError keyMissing(String expression) {
-        return new SqlError(select, "the table's key is missing from the select list; add " + expression);
+        return new SqlError(select, "the result's key is missing from the select list; add " + expression);
     }
 
     private String selected(ExpressionContext key, String clause) {

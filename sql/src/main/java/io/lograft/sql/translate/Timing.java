@@ -15,7 +15,7 @@ final class Timing {
     private static final Duration DEFAULT_GRACE = Duration.ofHours(24);
 
     final boolean push;
-    final List<String> notices = new ArrayList<>();
+
     boolean windows;
     boolean sessions;
 

@@ -1,10 +1,12 @@
 package io.lograft.sql.translate;
 
+import io.lograft.sql.schema.Trailing;
 import io.lograft.sql.syntax.Sql;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A query in Flink SQL, and how it has to be run.
@@ -14,8 +16,7 @@ import java.util.OptionalLong;
  * @param grace how long windows and joins wait for late records; empty if it has none
  * @param windowUpdates whether a window emits a row per record instead of one at its close
  * @param sessions whether it has a session window, which Flink's batch mode lacks
- * @param keys the names of the result's key columns, if it is written to a topic
- * @param trailing the number of columns at the end that hold the record's time and raw key
+ * @param result how its rows become records, if they are written to a topic
  */
 public record Translation(
         Sql sql,
@@ -24,11 +25,24 @@ public record Translation(
         Optional<Duration> grace,
         boolean windowUpdates,
         boolean sessions,
-        List<String> keys,
-        int trailing,
+        Result result,
         List<String> notices) {
+    /**
+     * @param keys the names of the key columns
+     * @param trailing what the select list has beside the result's columns
+     * @param windowMs see {@link Layout#windowMs}
+     * @param retention that its window asks for
+     */
+    public record Result(
+            List<String> keys,
+            List<Trailing> trailing,
+            @Nullable Long windowMs,
+            Optional<Duration> retention) {
+        static final Result NONE = new Result(List.of(), List.of(), null, Optional.empty());
+    }
+
     /** A query that is Flink SQL already. */
     public static Translation verbatim(Sql sql, OptionalLong limit, boolean push) {
-        return new Translation(sql, limit, push, Optional.empty(), false, false, List.of(), 0, List.of());
+        return new Translation(sql, limit, push, Optional.empty(), false, false, Result.NONE, List.of());
     }
 }

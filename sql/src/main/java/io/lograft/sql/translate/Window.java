@@ -8,6 +8,7 @@ import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 
 /** A WINDOW clause as one of Flink's group windows. Unlike its window table functions, they can emit a row per record. */
 final class Window {
@@ -19,17 +20,25 @@ final class Window {
     private final String function;
     private final String arguments;
     private final Duration size;
+    private final Optional<Duration> retention;
 
     Window(WindowContext node, Scope scope) {
         Scope.Source source = scope.first(node, "WINDOW");
         if (!source.isStream()) {
             throw new SqlError(node, "WINDOW needs a stream, but " + source.alias() + " is a table");
         }
-        if (!node.retention.isEmpty()) {
-            throw new SqlError(
-                    node.retention.get(0), "a window's RETENTION is not supported; use WITH (retention_ms = ...)");
+        if (source.isWindowed()) {
+            throw new SqlError(node, source.alias() + " has windows already; group by its WINDOWSTART instead");
         }
         size = positive(node.size);
+        retention = node.retention.stream().map(Words::duration).findFirst();
+        Duration open = node.grace().isEmpty()
+                ? size
+                : size.plus(Words.duration(node.grace(0).duration()));
+        if (retention.filter(kept -> kept.compareTo(open) < 0).isPresent()) {
+            throw new SqlError(
+                    node.retention.get(0), "RETENTION must be at least the window's size plus its grace period");
+        }
         String advance = "";
         if (node.advance != null) {
             Duration step = positive(node.advance);
@@ -64,6 +73,15 @@ final class Window {
                 duration.toMinutesPart(),
                 duration.toSecondsPart(),
                 duration.toMillisPart());
+    }
+
+    Optional<Duration> retention() {
+        return retention;
+    }
+
+    /** See {@link Layout#windowMs}. */
+    long keySizeMs() {
+        return isSession() ? 0 : size.toMillis();
     }
 
     boolean isSession() {

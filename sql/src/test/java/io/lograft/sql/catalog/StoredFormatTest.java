@@ -2,6 +2,7 @@ package io.lograft.sql.catalog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.lograft.sql.schema.Encoding;
 import io.lograft.sql.schema.Json;
 import io.lograft.sql.schema.Relation;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,12 @@ final class StoredFormatTest {
         {"name":"t","kind":"TABLE","topic":"a.b","columns":[{"name":"k","type":"INT","role":"KEY","header":null}],\
         "key":{"format":"KAFKA","delimiter":",","avroSchema":null},"value":{"format":"DELIMITED","delimiter":";","avroSchema":null},\
         "time":{"column":"k","pattern":null},"readOnly":false,"statement":"CREATE TABLE ..."}""");
+    }
+
+    @Test
+    void theLayoutOfAFormat() {
+        assertStable(Encoding.class, """
+                {"format":"JSON","delimiter":",","avroSchema":null,"options":{"unwrapped":true,"ksqlDb":true,"inferred":true,"windowMs":0}}""");
     }
 
     @Test

@@ -11,8 +11,10 @@ import io.lograft.sql.Fixtures;
 import io.lograft.sql.MemoryRegistry;
 import io.lograft.sql.schema.Encoding;
 import io.lograft.sql.schema.Encoding.Format;
+import io.lograft.sql.schema.Layout;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.schema.Relation.Kind;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.apache.flink.table.data.GenericRowData;
@@ -107,7 +109,7 @@ final class RecordDecoderTest {
         String schema = """
         {"type":"record","name":"r","fields":[{"name":"a","type":"long"},{"name":"b","type":"string"}]}""";
         Relation relation = Fixtures.relation(
-                "s", Kind.STREAM, new Encoding(Format.AVRO, ',', schema, null, null), "a BIGINT", "b STRING");
+                "s", Kind.STREAM, new Encoding(Format.AVRO, ',', schema, null, null, null), "a BIGINT", "b STRING");
         // The example of Avro's specification.
         byte[] bytes = {0x36, 0x06, 'f', 'o', 'o'};
         GenericRowData row = GenericRowData.of(27L, StringData.fromString("foo"));
@@ -122,7 +124,7 @@ final class RecordDecoderTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Format.class)
+    @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
     void randomBytesGiveARowOrABadRecordAndNothingElse(Format format) {
         String[] columns = format == Format.KAFKA ? new String[] {"a BIGINT"} : new String[] {"a BIGINT", "b STRING"};
         RecordDecoder decoder = new RecordDecoder(
@@ -139,6 +141,80 @@ final class RecordDecoderTest {
             }
         }
         assertTrue(refused > 1_000, "refused " + refused);
+    }
+
+    @Test
+    void aHeaderRowIsLeftOutUnlessItsOrderIsAnother() {
+        Relation relation = Fixtures.relation(
+                "s", Kind.TABLE, Encoding.of(Format.DELIMITED), "*k INT", "name STRING", "city STRING");
+        assertNull(decode(relation, null, "Name, city".getBytes(UTF_8)));
+        String message = assertThrows(BadRecord.class, () -> decode(relation, null, "city,name".getBytes(UTF_8)))
+                .getMessage();
+        assertTrue(
+                message.endsWith("header row with the order city, name; declare the columns in that order"), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            {"a":1,"b":"n/a"}                  | 0 | +I(1,null,null)
+            {"a":"01067"}                      | 0 | a is '01067', which is not BIGINT; the type was inferred from a sample
+            {"b":9007199254740993}             | 1 | which is not DOUBLE
+            {"c":{"d":0.10000000000000000001}} | 2 | +I(null,null,{"d":0.10000000000000000001})
+            """)
+    void inferredColumnsChangeNoValueAndOnlyUsedOnesCanFail(String json, int used, String expected) {
+        Relation relation = Fixtures.relation(
+                "s",
+                Kind.TOPIC,
+                Encoding.of(Format.JSON).with(Layout.PLAIN.asInferred()),
+                "a BIGINT",
+                "b DOUBLE",
+                "c STRING");
+        String outcome;
+        try {
+            outcome = String.valueOf(
+                    new RecordDecoder(relation, column -> column == used, List.of(), new MemoryRegistry())
+                            .decode(new ConsumerRecord<>("s", 0, 0, null, json.getBytes(UTF_8))));
+        } catch (BadRecord bad) {
+            outcome = bad.getMessage();
+        }
+        assertTrue(outcome.contains(expected), outcome);
+    }
+
+    @Test
+    void aWindowedKeyHasTheBytesOfKafkaStreams() {
+        Relation plain =
+                Fixtures.json("s", Kind.TABLE, "*k STRING", "v DATE", "*WINDOWSTART BIGINT", "*WINDOWEND BIGINT");
+        Layout layout = new Layout(false, true, false, null);
+        Relation sessions = new Relation(
+                "s",
+                Kind.TABLE,
+                "s",
+                plain.columns(),
+                Encoding.of(Format.KAFKA).with(layout.windowed(0L)),
+                plain.value().with(layout),
+                null,
+                false,
+                "",
+                null);
+        GenericRowData row = GenericRowData.ofKind(RowKind.UPDATE_AFTER, StringData.fromString("a"), 3, 1L, 2L);
+        var record = new RecordEncoder(sessions, new MemoryRegistry()).encode(row, null, null);
+        assertEquals(
+                "61" + "0000000000000002" + "0000000000000001", HexFormat.of().formatHex(record.key()));
+        assertEquals("{\"v\":3}", new String(record.value(), UTF_8));
+        assertEquals(row, decode(sessions, record.key(), record.value()));
+    }
+
+    @Test
+    void protobufWithoutARegistryNumbersTheColumnsByPosition() {
+        Relation relation = Fixtures.relation("s", Kind.STREAM, Encoding.of(Format.PROTOBUF_NOSR), "a INT", "b STRING");
+        // The example of Protobuf's encoding guide.
+        byte[] bytes = {0x08, (byte) 0x96, 0x01};
+        assertEquals(GenericRowData.of(150, StringData.fromString("")), decode(relation, null, bytes));
+        assertArrayEquals(
+                bytes,
+                new RecordEncoder(relation, new MemoryRegistry())
+                        .encode(GenericRowData.of(150, null), null, null)
+                        .value());
     }
 
     private static GenericRowData decode(Relation relation, byte[] key, byte[] value) {

@@ -114,8 +114,8 @@ final class RegistryFormatsTest {
     void avroUsesTheRegistryOnlyForATopicWithASubject() {
         TopicSubject subject = new TopicSubject(registry, "t", false);
         assertEquals(Encoding.of(Format.AVRO), subject.bind(Encoding.of(Format.AVRO)));
-        assertEquals(new Encoding(Format.AVRO_SR, ',', null, 1, null), payment());
-        Encoding inline = new Encoding(Format.AVRO, ',', "{}", null, null);
+        assertEquals(new Encoding(Format.AVRO_SR, ',', null, 1, null, null), payment());
+        Encoding inline = new Encoding(Format.AVRO, ',', "{}", null, null, null);
         assertEquals(inline, subject.bind(inline));
         assertThrows(SqlError.class, () -> subject.bind(Encoding.of(Format.PROTOBUF)));
     }

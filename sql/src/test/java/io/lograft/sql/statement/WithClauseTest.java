@@ -27,14 +27,14 @@ final class WithClauseTest {
 
     private static WithClause with(String properties) {
         return new WithClause(
-                Statements.parse(CreateContext.class, START + properties + ")").properties());
+                Statements.parse(CreateContext.class, START + properties + ")").properties(), false);
     }
 
     @Test
     void theTopicIsTheNameAsTypedUnlessOneIsGiven() {
-        assertEquals("PageViews", new WithClause(null).topic("PageViews"));
+        assertEquals("PageViews", new WithClause(null, false).topic("PageViews"));
         assertEquals("page.views", with("KAFKA_TOPIC = 'page.views'").topic("page views"));
-        assertRefused("add WITH (kafka_topic", () -> new WithClause(null).topic("page views"));
+        assertRefused("add WITH (kafka_topic", () -> new WithClause(null, false).topic("page views"));
     }
 
     @Test
@@ -51,15 +51,16 @@ final class WithClauseTest {
     @Test
     void theFormatOfOnePartWinsOverTheFormatOfBoth() {
         WithClause with = with("format = 'avro', value_format = 'Debezium-Json'");
-        assertEquals(Format.AVRO, with.key(Format.KAFKA).format());
+        assertEquals(Format.AVRO, with.key(Encoding.of(Format.KAFKA)).format());
         assertEquals(Format.DEBEZIUM_JSON, with.value(JSON).format());
         assertEquals(
-                Format.KAFKA, with("value_format = 'AVRO'").key(Format.KAFKA).format());
+                Format.KAFKA,
+                with("value_format = 'AVRO'").key(Encoding.of(Format.KAFKA)).format());
     }
 
     @Test
     void aDerivedStreamKeepsItsSourcesDelimiterUnlessItNamesOne() {
-        Encoding source = new Encoding(Format.DELIMITED, ';', null, null, null);
+        Encoding source = new Encoding(Format.DELIMITED, ';', null, null, null, null);
         assertEquals(source, with("partitions = 1").value(source));
         assertEquals('\t', with("value_delimiter = 'TAB'").value(source).delimiter());
         assertEquals(' ', with("value_delimiter = 'SPACE'").value(source).delimiter());
@@ -69,13 +70,13 @@ final class WithClauseTest {
     @Test
     void anAvroSchemaImpliesItsFormatAndIsNotInherited() {
         Encoding declared = with("value_avro_schema = '{}'").value(JSON);
-        assertEquals(new Encoding(Format.AVRO, ',', "{}", null, null), declared);
-        assertEquals(Encoding.of(Format.AVRO), new WithClause(null).value(declared));
+        assertEquals(new Encoding(Format.AVRO, ',', "{}", null, null, null), declared);
+        assertEquals(Encoding.of(Format.AVRO), new WithClause(null, false).value(declared));
     }
 
     @Test
     void theTimestampColumnIsFoundInAnyCase() {
-        assertNull(new WithClause(null).time(COLUMNS));
+        assertNull(new WithClause(null, false).time(COLUMNS));
         assertEquals(
                 new Relation.EventTime("millis", null),
                 with("timestamp = 'MILLIS'").time(COLUMNS));
@@ -89,7 +90,10 @@ final class WithClauseTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-        wrap_single_value = true                           | is not supported
+        colour = 'red'                                     | is not supported
+            wrap_single_value = false, format = 'PROTOBUF'     | cannot be written so
+            window_type = 'TUMBLING'                           | with window_size
+            window_size = '1 week', window_type = 'HOPPING'    | such as '10 SECONDS'
         PARTITIONS = 2                                     | given twice
         kafka_topic = 'a b'                                | up to 249 letters
         kafka_topic = ''                                   | up to 249 letters
@@ -119,9 +123,10 @@ final class WithClauseTest {
             with.topic("s");
             with.replicas();
             with.retentionMs();
-            with.key(Format.KAFKA);
+            with.key(Encoding.of(Format.KAFKA));
             with.value(JSON);
             with.time(COLUMNS);
+            with.windowMs();
         });
         assertEquals(START.length() + valid.length(), error.position());
     }

@@ -9,6 +9,7 @@ import io.lograft.sql.grammar.DialectParser.SelectStatementContext;
 import io.lograft.sql.grammar.DialectParser.TopQueryContext;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.schema.Relation.Kind;
+import io.lograft.sql.schema.Trailing;
 import io.lograft.sql.syntax.Script;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.translate.QueryTranslator.Target;
@@ -42,7 +43,7 @@ final class QueryTranslatorTest {
         TABLE  | SELECT uid, name FROM u LEFT JOIN t ON u.other = t.id                | [uid]
         """)
     void aPersistentResultHasAKey(Target target, String query, String keys) {
-        assertEquals(keys, translate(query, target).keys().toString());
+        assertEquals(keys, translate(query, target).result().keys().toString());
     }
 
     @ParameterizedTest
@@ -65,8 +66,11 @@ final class QueryTranslatorTest {
         CLIENT | SELECT * FROM s JOIN t WITHIN 1 HOUR ON v = id                       | joins two streams
         CLIENT | SELECT COUNT(*) FROM t WINDOW TUMBLING (SIZE 1 HOUR)                 | needs a stream
         CLIENT | SELECT COUNT(*) FROM s WINDOW TUMBLING (SIZE 1 WEEK)                 | unknown time unit WEEK
-        CLIENT | SELECT LATEST_BY_OFFSET(v, 3) FROM s                                 | number of values is not supported
-        CLIENT | SELECT TRANSFORM(v, x => x) FROM s                                   | lambda are not supported
+        CLIENT | SELECT LATEST_BY_OFFSET(v, 0) FROM s                                 | must be within 1..1000
+        CLIENT | SELECT TRANSFORM(v, x => x) FROM s                                   | takes an ARRAY or a MAP, got INT
+            CLIENT | SELECT LOGRAFT_LAMBDA('FILTER', 'INT', 'x', '', v) FROM s            | is internal
+            CLIENT | SELECT LATEST_BY_OFFSET(v) FROM misspelt                             | 'misspelt' not found
+            CLIENT | SELECT COUNT(*) FROM s WINDOW TUMBLING (SIZE 2 HOURS, RETENTION 1 HOUR) | RETENTION must be at least
         CLIENT | SELECT TIMESTAMPTOSTRING(v, 'ffff') FROM s                           | Unknown pattern letter
         """)
     void whatCannotKeepItsMeaningIsRefused(Target target, String query, String reason) {
@@ -113,8 +117,39 @@ final class QueryTranslatorTest {
                         .orElse("job"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            STREAM | SELECT a.k, b.k, a.v FROM s a JOIN s b WITHIN 1 HOUR ON a.k = b.k    | [a_k]
+            STREAM | SELECT v, name FROM s JOIN t ON v = id                               | [v]
+            STREAM | SELECT * FROM s a FULL JOIN s b WITHIN 1 HOUR ON a.k = b.k           | [ROWKEY]
+            STREAM | SELECT * FROM s PARTITION BY v + 1                                   | [KSQL_COL_0]
+            TABLE  | SELECT uid, name FROM t LEFT JOIN u ON t.id = u.uid                  | [uid]
+            """)
+    void ksqlDbKeysAJoinByWhatItCompares(Target target, String query, String keys) {
+        assertEquals(
+                keys,
+                QueryTranslator.translate(
+                                parse(query), target, new Context(QueryTranslatorTest::find, true, LocalFlink::open))
+                        .result()
+                        .keys()
+                        .toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            SELECT v FROM s                       | true
+            SELECT * FROM s PARTITION BY k        | true
+            SELECT * FROM s PARTITION BY v        | false
+            SELECT LEN(k) FROM s PARTITION BY LEN(k) | false
+            SELECT * FROM s WHERE v IS NULL       | false
+            """)
+    void aTombstonePassesOnlyUnderItsOwnKey(String query, boolean passes) {
+        assertEquals(passes, translate(query, Target.STREAM).result().trailing().contains(Trailing.TOMBSTONE));
+    }
+
     private static Translation translate(String query, Target target) {
-        return QueryTranslator.translate(parse(query), target, QueryTranslatorTest::find);
+        return QueryTranslator.translate(
+                parse(query), target, new Context(QueryTranslatorTest::find, false, LocalFlink::open));
     }
 
     private static TopQueryContext parse(String query) {

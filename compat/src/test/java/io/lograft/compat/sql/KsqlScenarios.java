@@ -1,0 +1,85 @@
+package io.lograft.compat.sql;
+
+import static io.lograft.compat.service.Workspace.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.lograft.compat.service.Topics;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.DynamicTest;
+
+/** KSQL's meaning of records, and what inference does outside its sample. */
+record KsqlScenarios(SqlCluster cluster) {
+    Stream<DynamicTest> all() {
+        return Stream.of(
+                dynamicTest(
+                        "a derived stream keeps deletions, and takes its time from a column", this::tombstonesAndTimes),
+                dynamicTest("with ksqlDB's semantics, records are those of ksqlDB", this::ksqlDbRecords),
+                dynamicTest(
+                        "what the sample lacked is reported, and hides no record from other queries",
+                        this::outsideTheSample));
+    }
+
+    private void tombstonesAndTimes() throws Exception {
+        cluster.workspace.run("./lograft topic create edits --partitions 1");
+        try (var producer = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", cluster.local.bootstrapServer()),
+                new StringSerializer(),
+                new StringSerializer())) {
+            for (String value : Arrays.asList("{\"t\":5000,\"tags\":[1]}", "{\"t\":-1}", null)) {
+                producer.send(new ProducerRecord<>("edits", 0, 9000L, "k", value));
+            }
+        }
+        cluster.rows("""
+                SET 'auto.offset.reset' = 'earliest'; DEFINE source = 'edits'; CREATE TYPE numbers_type AS ARRAY<INT>;
+                CREATE STREAM ${source} (k STRING KEY, t BIGINT, tags numbers_type) WITH (kafka_topic='${source}');
+                CREATE STREAM stamped WITH (timestamp='t', retention_ms=-1) AS SELECT k, t, TRANSFORM(tags, x => x + t) AS sums FROM edits;
+                """);
+        awaitRecords("stamped", "k@5000={\"k\":\"k\",\"t\":5000,\"sums\":[5001]}", "k@9000=null");
+        cluster.terminateQueryOf("stamped");
+    }
+
+    private void ksqlDbRecords() throws Exception {
+        cluster.rows("""
+                SET 'sql.semantics' = 'ksqldb'; SET 'auto.offset.reset' = 'earliest';
+                CREATE STREAM taps (k STRING KEY, n INT) WITH (partitions=1, wrap_single_value=false, retention_ms=-1);
+                INSERT INTO taps (ROWTIME, k, n) VALUES (65, 'a', NULL), (65, 'a', 3);
+                CREATE TABLE tap_sums AS SELECT k, SUM(n) AS total FROM taps WINDOW TUMBLING (SIZE 65 MILLISECONDS) GROUP BY k;
+                CREATE TABLE tap_windows (k STRING PRIMARY KEY, total INT) WITH (kafka_topic='TAP_SUMS', window_type='TUMBLING', window_size='65 MILLISECONDS');
+                """);
+        awaitRecords("TAP_SUMS", "a\0\0\0\0\0\0\0A@65={\"TOTAL\":3}");
+        cluster.awaitTexts(
+                "SELECT * FROM tap_windows WHERE k = 'a'", "{'K':'a','TOTAL':3,'WINDOWSTART':65,'WINDOWEND':130}");
+        cluster.terminateQueryOf("TAP_SUMS");
+    }
+
+    private void outsideTheSample() throws Exception {
+        String output = cluster.workspace.run("""
+                ./lograft topic create wide --partitions 1
+                seq 11000 | sed -e '5000c{"a":"01067","b":1}' -e '6000c{"a":1,"b":1,"rare":2}' -e 's/^[0-9]*$/{"a":1,"b":1}/' | ./lograft produce wide
+                ./lograft sql --output json -e 'SELECT COUNT(*) AS records FROM wide; SELECT * FROM wide' 2>&1 | grep -v '{"a":1,"b":1}'
+                """).output();
+        for (String expected : List.of(
+                "{\"records\":11000}",
+                "a is '01067', which is not BIGINT; the type was inferred",
+                "the field 'rare' of topic wide")) {
+            assertTrue(output.contains(expected), output);
+        }
+    }
+
+    private void awaitRecords(String topic, String... expected) {
+        eventually()
+                .untilAsserted(() -> assertEquals(
+                        List.of(expected),
+                        Topics.read(cluster.local.bootstrapServer(), topic).stream()
+                                .map(record -> record.key() + "@" + record.timestamp() + "=" + record.value())
+                                .toList()));
+    }
+}

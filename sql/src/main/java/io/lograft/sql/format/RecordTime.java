@@ -1,0 +1,58 @@
+package io.lograft.sql.format;
+
+import io.lograft.base.text.Values;
+import io.lograft.sql.schema.Relation;
+import java.time.DateTimeException;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import org.apache.flink.table.data.RowData;
+import org.apache.flink.table.data.TimestampData;
+import org.jspecify.annotations.Nullable;
+
+/** Takes a row's time from its relation's timestamp column. */
+public final class RecordTime {
+    private final String column;
+    private final RowData.FieldGetter getter;
+    private final @Nullable DateTimeFormatter pattern;
+
+    private RecordTime(Relation relation, Relation.EventTime time) {
+        int index = relation.indexOf(time.column());
+        column = time.column();
+        getter = RowData.createFieldGetter(relation.columns().get(index).logicalType(), index);
+        pattern = time.pattern() == null ? null : TimeParser.formatter(time.pattern());
+    }
+
+    /** Null if the relation has no such column. */
+    public static @Nullable RecordTime of(Relation relation) {
+        Relation.EventTime time = relation.time();
+        return time == null ? null : new RecordTime(relation, time);
+    }
+
+    /** Throws {@code BadRecord} if the row has no valid time. */
+    public long millis(RowData row) {
+        Object value = getter.getFieldOrNull(row);
+        long timeMs = -1;
+        try {
+            if (value instanceof Long number) {
+                timeMs = number;
+            } else if (value instanceof TimestampData timestamp) {
+                timeMs = timestamp.getMillisecond();
+            } else if (value != null) {
+                timeMs = pattern == null
+                        ? TimeParser.iso(value.toString())
+                        : TimeParser.parse(pattern, value.toString(), ZoneOffset.UTC);
+            }
+        } catch (DateTimeException | ArithmeticException malformed) {
+            throw bad(value, "does not match timestamp_format");
+        }
+        if (timeMs < 0 || timeMs > TimeParser.MILLIS_MAX) {
+            throw bad(value, "is not within the years 1970 to 9999 as milliseconds");
+        }
+        return timeMs;
+    }
+
+    private BadRecord bad(@Nullable Object value, String problem) {
+        return new BadRecord(
+                "the timestamp column " + column + " is " + Values.shown(String.valueOf(value)) + ", which " + problem);
+    }
+}

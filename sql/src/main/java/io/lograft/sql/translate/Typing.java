@@ -1,0 +1,151 @@
+package io.lograft.sql.translate;
+
+import io.lograft.sql.engine.FlinkErrors;
+import io.lograft.sql.function.KsqlModule;
+import io.lograft.sql.schema.Types;
+import io.lograft.sql.syntax.Sql;
+import io.lograft.sql.syntax.SqlError;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.antlr.v4.runtime.ParserRuleContext;
+import org.apache.flink.table.api.internal.TableEnvironmentInternal;
+import org.apache.flink.table.operations.QueryOperation;
+import org.apache.flink.table.types.logical.LogicalType;
+import org.apache.flink.table.types.logical.LogicalTypeFamily;
+import org.apache.flink.table.types.logical.NullType;
+import org.apache.flink.table.types.logical.VarCharType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The types of translated expressions. Those of columns and literals are evident. For any other, Flink validates the expression with a
+ * typed NULL in the place of each column.
+ */
+final class Typing {
+    private final Supplier<TableEnvironmentInternal> opener;
+    private final IdentityHashMap<Sql, Facts> facts = new IdentityHashMap<>();
+    private final IdentityHashMap<Sql, Optional<LogicalType>> asked = new IdentityHashMap<>();
+    private @Nullable TableEnvironmentInternal flink;
+
+    /**
+     * @param usual see {@link Column#usual}
+     * @param text the value of a string literal
+     */
+    private record Facts(
+            LogicalType type,
+            @Nullable LogicalType usual,
+            @Nullable String text) {}
+
+    Typing(Supplier<TableEnvironmentInternal> opener) {
+        this.opener = opener;
+    }
+
+    Sql known(Sql sql, LogicalType type) {
+        return known(sql, type, null);
+    }
+
+    Sql known(Sql sql, LogicalType type, @Nullable LogicalType usual) {
+        facts.put(sql, new Facts(type, type.equals(usual) ? null : usual, null));
+        return sql;
+    }
+
+    Sql string(Sql literal, String text) {
+        facts.put(literal, new Facts(VarCharType.STRING_TYPE, null, text));
+        return literal;
+    }
+
+    /** Notes that two expressions have the same value. */
+    Sql like(Sql sql, Sql model) {
+        Optional.ofNullable(facts.get(model)).ifPresent(found -> facts.put(sql, found));
+        return sql;
+    }
+
+    /** Notes that an expression is a part of another's value, if that one's type is evident. */
+    Sql part(Sql sql, Sql whole, Function<LogicalType, Optional<LogicalType>> select) {
+        return evident(whole)
+                .flatMap(select)
+                .map(type -> known(sql, type, usual(whole).flatMap(select).orElse(null)))
+                .orElse(sql);
+    }
+
+    Optional<String> text(Sql literal) {
+        return Optional.ofNullable(facts.get(literal)).map(Facts::text);
+    }
+
+    Optional<LogicalType> usual(Sql sql) {
+        return Optional.ofNullable(facts.get(sql)).map(Facts::usual);
+    }
+
+    Optional<LogicalType> evident(Sql sql) {
+        return Optional.ofNullable(facts.get(sql)).map(Facts::type);
+    }
+
+    boolean isNull(Sql sql) {
+        return evident(sql).filter(NullType.class::isInstance).isPresent();
+    }
+
+    /** Empty if the expression is invalid, or uses a column of a subquery or of a Flink table. */
+    Optional<LogicalType> of(Sql sql) {
+        return evident(sql)
+                .or(() -> asked.computeIfAbsent(sql, unused -> {
+                    try {
+                        return Optional.of(ask(probe(sql)));
+                    } catch (RuntimeException | AssertionError invalid) {
+                        // The statement's own validation reports it, with its position.
+                        return Optional.empty();
+                    }
+                }));
+    }
+
+    boolean is(Sql sql, LogicalTypeFamily family) {
+        return of(sql).filter(type -> type.is(family)).isPresent();
+    }
+
+    /** Throws {@code SqlError} with Flink's reason if there is none. */
+    LogicalType require(Sql sql, ParserRuleContext node) {
+        try {
+            return evident(sql).orElseGet(() -> ask(probe(sql)));
+        } catch (RuntimeException | AssertionError invalid) {
+            String cause =
+                    String.valueOf(FlinkErrors.translate(Sql.EMPTY, invalid).getMessage());
+            throw new SqlError(
+                    node,
+                    cause
+                            + (cause.contains("not found")
+                                    ? "; here only columns of a stream, table or topic can be used, not those of a subquery"
+                                    : ""));
+        }
+    }
+
+    private static String probe(Sql sql) {
+        return "SELECT " + sql.replacing(operand -> "(CAST(NULL AS " + operand.type() + "))");
+    }
+
+    private LogicalType ask(String probe) {
+        if (flink == null) {
+            flink = opener.get();
+        }
+        QueryOperation query = (QueryOperation) flink.getParser().parse(probe).get(0);
+        return Types.loose(query.getResolvedSchema().getColumnDataTypes().get(0).getLogicalType());
+    }
+
+    /** A value that inference has widened to STRING, as the type that it usually has. Any other value stays as it is. */
+    Sql narrow(ParserRuleContext node, Sql value) {
+        return usual(value)
+                .filter(usual -> evident(value).filter(Types::isString).isPresent())
+                .map(usual -> typed(node, "NARROW", usual, List.of(value)))
+                .orElse(value);
+    }
+
+    /** A call of a library function that is told its result's type. */
+    Sql typed(ParserRuleContext node, String function, LogicalType result, List<Sql> arguments) {
+        return known(
+                Sql.of(node, KsqlModule.INTERNAL + function + "(" + literal(result) + ",", arguments, ")"), result);
+    }
+
+    static String literal(LogicalType type) {
+        return Sql.string(type.asSerializableString());
+    }
+}

@@ -1,0 +1,176 @@
+package io.lograft.sql.translate;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.lograft.sql.Fixtures;
+import io.lograft.sql.format.JsonWriter;
+import io.lograft.sql.grammar.DialectParser.SelectStatementContext;
+import io.lograft.sql.schema.Column;
+import io.lograft.sql.schema.Relation;
+import io.lograft.sql.schema.Relation.Kind;
+import io.lograft.sql.syntax.Script;
+import io.lograft.sql.syntax.Sql;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.flink.table.api.internal.TableEnvironmentInternal;
+import org.apache.flink.table.api.internal.TableResultInternal;
+import org.apache.flink.table.data.RowData;
+import org.apache.flink.table.types.logical.LogicalType;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs translated expressions on one row. */
+@Tag("integration")
+final class ExpressionsTest {
+    private static final String ROW =
+            "SELECT CAST(NULL AS INT) AS n, ARRAY[2, 5] AS a, CAST(ARRAY[2, 5] AS ARRAY<BIGINT>) AS b, CAST(NULL AS ARRAY<INT>) AS nothing,"
+                    + " MAP['x', 1] AS m, CAST('1067' AS STRING) AS mixed, CAST('01067' AS STRING) AS zip, CAST(x'616263' AS BYTES) AS raw3, CAST(ROW(1, 2) AS ROW<lo INT, hi INT>) AS range2, i FROM (VALUES (10), (20)) v(i) WHERE i + RAND() < 15";
+
+    private static final Relation RELATION = withMixed(Fixtures.json(
+            "s",
+            Kind.STREAM,
+            "n INT",
+            "a ARRAY<INT>",
+            "b ARRAY<BIGINT>",
+            "nothing ARRAY<INT>",
+            "m MAP<STRING, INT>",
+            "raw3 BYTES",
+            "range2 ROW<lo INT, hi INT>",
+            "i INT"));
+
+    /** An expression, its JSON, and its JSON with ksqlDB's semantics if that is another. */
+    private static final String CASES = """
+            n > 1                                              | null | false
+            i NOT IN (1, NULL)                                 | null | true
+            TRIM(CONCAT(CHR(9), 'hi'))                         | "\\thi" | "hi"
+            CAST(i > 1 AS STRING)                              | "TRUE" | "true"
+            ROUND(i * -0.15E0)                                 | -2.0 | -1
+            CHR(8354 + i)                                      | "€"
+            a IN (b)                                           | true
+            i IN ('10', 11)                                    | true
+            LEAST(i, '3')                                      | 3
+            ARRAY[STRUCT(lo := i, hi := 2), STRUCT(hi := 2, lo := i)] | [{"lo":10,"hi":2},{"lo":10,"hi":2}]
+            CAST(range2 AS STRING)                             | "Struct{lo=1,hi=2}"
+            CAST(range2 AS STRUCT<hi BIGINT, lo INT>)          | {"hi":2,"lo":1}
+            ARRAY_CONCAT(a, nothing)                           | [2,5]
+            MAP_UNION(m, MAP('y' := i))['y']                   | 10
+            ARRAY_JOIN(ARRAY[i > 1, NULL])                     | "true,null"
+            ARRAY_SORT(ARRAY[TRUE, i < 1])                     | [false,true]
+            ARRAY_MAX(ARRAY[TRUE, i < 1])                      | true
+            SLICE(GENERATE_SERIES(1, i, 3), 2, 3)              | [4,7]
+            GENERATE_SERIES(1, i * 100000)                     | null
+            ENTRIES(AS_MAP(ARRAY['q', 'p'], a), TRUE)          | [{"K":"p","V":5},{"K":"q","V":2}]
+            TRANSFORM(a, x => x * i)                           | [20,50]
+            TRANSFORM(a, x => FILTER(b, y => y > x))           | [[5],[]]
+            TRANSFORM(a, x => ARRAY[NULL, STRUCT(p := x), STRUCT(q := 'it''s')])[1] | [null,{"p":2,"q":null},{"p":null,"q":"it's"}]
+            TRANSFORM(m, (k, v) => UCASE(k), (k, v) => v + i)  | {"X":11}
+            REDUCE(a, 0, (sum1, x) => sum1 + x / 2E0)          | 3.5
+            REDUCE(nothing, 7, (sum1, x) => sum1 + x)          | 7
+            CONCAT_WS('-', 'a', NULL, 'b')                     | "a-b"
+            LEN(raw3)                                          | 3
+            FROM_BYTES(LPAD(SUBSTRING(raw3, 2), 3, raw3), 'utf8') | "abc"
+            INT_FROM_BYTES(TO_BYTES('01020000', 'hex'), 'LITTLE_ENDIAN') | 513
+            ENCODE('6869', 'hex', 'base64')                    | "aGk="
+            INSTR('banana', 'an', -1, 2)                       | 2
+            MASK_KEEP_RIGHT('Ab 1234', 2)                      | "Xx-nn34"
+            FIELD('b', 'a', NULL, 'b')                         | 3
+            SPLIT_TO_MAP('a=1&b', '&', '=')                    | {"a":"1"}
+            URL_EXTRACT_PARAMETER('https://example.org/?a=x%26y&b=2', 'a') | "x&y"
+            URL_EXTRACT_PORT('not a URL')                      | null
+            JSON_CONCAT('[1.10]', '{}')                        | "[1.10,{}]"
+            TO_JSON_STRING(range2)                             | "{\\"lo\\":1,\\"hi\\":2}"
+            PARSE_DATE('2024-03-04 10:00', 'yyyy-MM-dd')       | "2024-03-04"
+            PARSE_DATE('2024-02-30', 'yyyy-MM-dd')             | null
+            TIMEADD(MILLISECONDS, i, PARSE_TIME('23:59:59.995', 'HH:mm:ss.SSS')) | "00:00:00.005"
+            CONVERT_TZ(FROM_UNIXTIME(i), 'UTC', 'Asia/Tokyo')  | "1970-01-01T09:00:00.01"
+            TRUNC(i * -1.99, 1)                                | -19.90
+            zip                                                | "01067"
+            zip + 1                                            | null
+            COALESCE(i + 1) * 2                                | 22
+            REDUCE(GENERATE_SERIES(1, 40), 'x', (t, x) => t + t) | null
+            mixed + 1                                          | 1068
+            mixed > 999                                        | true
+            zip = '01067'                                      | true
+            """;
+
+    private static final String AGGREGATES = """
+            COLLECT_SET(a)                                     | [[2,5]]
+            COLLECT_LIST(NULLIF(i, 10))                        | [null,null]
+            SUM(n)                                             | null | 0
+            SUM(mixed)                                         | 2134
+            TOPK(i, raw3, 1)                                   | [{"sort_col":10,"col0":"YWJj"}]
+            LATEST_BY_OFFSET(ROWOFFSET, 1)                     | [1]
+            EARLIEST_BY_OFFSET(ROWOFFSET, 5)                   | [0,1]
+            CORRELATION(ROWOFFSET, 1E9 - ROWOFFSET)            | -1.0
+            """;
+
+    private static Relation withMixed(Relation plain) {
+        List<Column> columns = new ArrayList<>(plain.columns());
+        List.of("mixed", "zip")
+                .forEach(name -> columns.add(new Column(name, "STRING", Column.Role.VALUE, null, "BIGINT")));
+        return new Relation("s", Kind.STREAM, "s", columns, plain.key(), plain.value(), null, false, "", null);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachExpressionHasItsValue(boolean ksqlDb) throws Exception {
+        for (String table : List.of(CASES, AGGREGATES)) {
+            List<String[]> cases =
+                    table.lines().map(line -> line.split(" +\\| ", -1)).toList();
+            List<String> values = rows(cases.stream().map(line -> line[0]).collect(Collectors.joining(", ")), ksqlDb)
+                    .get(0);
+            assertAll(IntStream.range(0, cases.size())
+                    .mapToObj(i -> () -> assertEquals(
+                            cases.get(i)[ksqlDb ? cases.get(i).length - 1 : 1], values.get(i), cases.get(i)[0])));
+        }
+    }
+
+    @Test
+    void severalExplodesAreZipped() throws Exception {
+        assertEquals(
+                "[[2, [null], 1, 2], [5, [10], 1, 2], [null, null, 1, 2]]",
+                rows("EXPLODE(a), CUBE_EXPLODE(ARRAY[i]), range2->*, EXPLODE(ARRAY[1, 2, 3])", false).stream()
+                        .limit(3)
+                        .map(row -> row.subList(0, 4))
+                        .toList()
+                        .toString());
+    }
+
+    /** The table has the row twice. */
+    private static List<List<String>> rows(String select, boolean ksqlDb) throws Exception {
+        TableEnvironmentInternal flink = LocalFlink.open();
+        flink.executeSql("CREATE VIEW s AS SELECT *, 0 AS ROWPARTITION, ROWOFFSET AS ROWTIME FROM (" + ROW
+                + "), UNNEST(CAST(ARRAY[0, 1] AS ARRAY<BIGINT>)) o(ROWOFFSET)");
+        var query = ((SelectStatementContext)
+                        new Script("SELECT " + select + " FROM s").next().parse())
+                .topQuery();
+        Sql sql = QueryTranslator.translate(
+                        query,
+                        QueryTranslator.Target.CLIENT,
+                        new Context(name -> Optional.of(RELATION), ksqlDb, () -> flink))
+                .sql();
+        var result = (TableResultInternal) flink.executeSql(sql.toString());
+        List<LogicalType> types = result.getResolvedSchema()
+                .toSourceRowDataType()
+                .getLogicalType()
+                .getChildren();
+        List<List<String>> rows = new ArrayList<>();
+        result.collectInternal()
+                .forEachRemaining(row -> rows.add(IntStream.range(0, types.size())
+                        .mapToObj(i -> new String(
+                                new JsonWriter(types.get(i))
+                                        .write(RowData.createFieldGetter(
+                                                        types.get(i).copy(true), i)
+                                                .getFieldOrNull(row)),
+                                UTF_8))
+                        .toList()));
+        return rows;
+    }
+}

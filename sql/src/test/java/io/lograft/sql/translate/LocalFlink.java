@@ -1,0 +1,24 @@
+package io.lograft.sql.translate;
+
+import io.lograft.sql.engine.Planner;
+import io.lograft.sql.function.KsqlModule;
+import org.apache.flink.table.api.EnvironmentSettings;
+import org.apache.flink.table.api.TableEnvironment;
+import org.apache.flink.table.api.internal.TableEnvironmentInternal;
+import org.apache.flink.table.planner.calcite.CalciteConfigBuilder;
+
+/** Flink without a broker. */
+final class LocalFlink {
+    private LocalFlink() {}
+
+    static TableEnvironmentInternal open() {
+        TableEnvironment flink = TableEnvironment.create(EnvironmentSettings.inBatchMode());
+        flink.getConfig().set("parallelism.default", "1").set("table.local-time-zone", "UTC");
+        flink.getConfig()
+                .setPlannerConfig(new CalciteConfigBuilder()
+                        .replaceSqlParserConfig(Planner.PARSER)
+                        .build());
+        flink.loadModule("ksql", new KsqlModule());
+        return (TableEnvironmentInternal) flink;
+    }
+}

@@ -3,6 +3,7 @@ package io.lograft.connect;
 import io.lograft.connect.migrate.KafkaMigration;
 import io.lograft.connect.plugin.PluginInstaller;
 import io.lograft.connect.worker.Worker;
+import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.Terminal;
 import io.lograft.service.connect.ConnectClient;
 import io.lograft.service.connect.ConnectRuntime;
@@ -16,6 +17,11 @@ public final class KafkaConnectRuntime implements ConnectRuntime {
     @Override
     public void runWorker(Map<String, String> settings) throws IOException {
         Worker.run(settings);
+    }
+
+    @Override
+    public void validateWorker(Map<String, String> settings) throws CommandFailure {
+        Worker.validate(settings);
     }
 
     @Override

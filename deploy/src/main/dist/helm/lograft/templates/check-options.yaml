@@ -1,4 +1,4 @@
-{{- if or .Values.config .Values.env .Values.sql.enabled }}
+{{- if or .Values.config .Values.env .Values.connect.enabled .Values.sql.enabled }}
 # Only the programs can validate their options, so they do that before anything is changed.
 apiVersion: v1
 kind: Pod
@@ -25,6 +25,16 @@ spec:
         requests: {cpu: 50m, memory: 128Mi}
         limits: {{ toJson .Values.resources.limits }}
       volumeMounts: [{name: config, mountPath: /etc/lograft, readOnly: true}]
+    {{- if .Values.connect.enabled }}
+    - name: connect
+      {{- include "lograft.container" . | nindent 6 }}
+      {{- include "lograft.worker" (list . true) | nindent 6 }}
+      # With the workers' limit, since it loads their plugins.
+      resources:
+        requests: {cpu: 50m, memory: 128Mi}
+        limits: {{ toJson .Values.connect.resources.limits }}
+      volumeMounts: [{name: tmp, mountPath: /tmp}]
+    {{- end }}
     {{- if .Values.sql.enabled }}
     - name: sql
       {{- include "lograft.container" . | nindent 6 }}
@@ -36,6 +46,7 @@ spec:
       resources: {{- toYaml .Values.admin.resources | nindent 8 }}
     {{- end }}
   volumes:
+    {{- include "lograft.tmp" . | nindent 4 }}
     - name: config
       downwardAPI:
         items: [{path: node.properties, fieldRef: {fieldPath: "metadata.annotations['lograft.io/properties']"}}]

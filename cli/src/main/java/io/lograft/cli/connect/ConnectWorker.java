@@ -62,6 +62,11 @@ public final class ConnectWorker implements Callable<Integer> {
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Set a worker property.")
     private Map<String, String> overrides = new TreeMap<>();
 
+    @Option(
+            names = "--dry-run",
+            description = "Validate the settings and exit, without reading tls.certificate or contacting the cluster.")
+    private boolean dryRun;
+
     @Override
     public Integer call() throws IOException, CommandFailure {
         if (port != null && (port < 0 || port > 65_535)) {
@@ -84,7 +89,13 @@ public final class ConnectWorker implements Callable<Integer> {
                     plugins.directory().toString(),
                     (own, installed) -> own.isBlank() ? installed : own + "," + installed);
         }
-        Launcher.load(Service.CONNECT, ConnectRuntime.class).runWorker(settings);
+        ConnectRuntime runtime = Launcher.load(Service.CONNECT, ConnectRuntime.class);
+        if (dryRun) {
+            runtime.validateWorker(settings);
+            System.out.println("the settings are valid");
+        } else {
+            runtime.runWorker(settings);
+        }
         return ExitCode.DONE;
     }
 }

@@ -29,13 +29,18 @@ public final class SecureWorker {
     private SecureWorker() {}
 
     /** Throws {@code ConfigException} for properties that would leave the REST API open, or expose passwords. */
-    public static void configure(Map<String, String> properties) {
+    public static void configureLogins(Map<String, String> properties) {
         var unused = Forwarders.subjects(properties);
         if (Logins.areRequired(properties)) {
             requireProtectedApi(properties);
             shareLogin(properties);
             append(properties, "rest.extension.classes", LoginExtension.class.getName());
         }
+    }
+
+    /** As {@link #configureLogins}, and loads the certificate. */
+    public static void configure(Map<String, String> properties) {
+        configureLogins(properties);
         ServiceTls.watch(properties).ifPresent(tls -> {
             boolean anyHost = properties
                     .getOrDefault("listeners.https.ssl.endpoint.identification.algorithm", "https")

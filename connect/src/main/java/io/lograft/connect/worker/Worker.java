@@ -1,8 +1,11 @@
 package io.lograft.connect.worker;
 
+import io.lograft.base.LograftException;
 import io.lograft.connect.converter.RegistryConverter;
 import io.lograft.connect.security.SecureWorker;
 import io.lograft.security.SecretMask;
+import io.lograft.service.command.CommandFailure;
+import io.lograft.service.command.ExitCode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -10,10 +13,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.exception.ExceptionUtils;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.cli.ConnectDistributed;
 import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.runtime.Connect;
+import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
+import org.apache.kafka.connect.runtime.isolation.Plugins;
+import org.apache.kafka.connect.runtime.rest.RestServerConfig;
 
 /** Kafka's distributed worker with defaults that work on a cluster of any size. */
 public final class Worker {
@@ -41,6 +52,63 @@ public final class Worker {
         SecureWorker.acceptEncodedSlashes(connect.rest());
         System.err.println("the worker listens on " + connect.rest().serverUrl());
         connect.awaitStop();
+    }
+
+    /** Parses the settings as Kafka's worker does when it starts, and those that it passes on to the connectors' clients. */
+    public static void validate(Map<String, String> settings) throws CommandFailure {
+        Map<String, String> properties = withDefaults(settings);
+        try {
+            SecureWorker.configureLogins(properties);
+            Plugins plugins = new Plugins(properties);
+            plugins.withClassLoader(plugins.delegatingLoader(), () -> parse(properties, plugins))
+                    .run();
+        } catch (KafkaException | LograftException invalid) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "the worker's settings are invalid: "
+                            + new SecretMask(settings, Set.of()).apply(String.valueOf(invalid.getMessage())));
+        }
+    }
+
+    private static void parse(Map<String, String> properties, Plugins plugins) {
+        DistributedConfig config = new DistributedConfig(properties);
+        RestServerConfig rest = RestServerConfig.forPublic(config.rebalanceTimeout(), config.originals());
+        // Kafka checks these two only after it has connected to the cluster.
+        for (String listener : rest.listeners()) {
+            if (!listener.matches("(?i)https?://.*:[0-9]+")) {
+                throw new ConfigException("listeners", listener, "write http://HOST:PORT or https://HOST:PORT");
+            }
+        }
+        int heartbeatMs = config.getInt(DistributedConfig.HEARTBEAT_INTERVAL_MS_CONFIG);
+        if (heartbeatMs >= config.getInt(DistributedConfig.SESSION_TIMEOUT_MS_CONFIG)) {
+            throw new ConfigException("heartbeat.interval.ms", heartbeatMs, "it must be below session.timeout.ms");
+        }
+        requirePlugin(plugins, config.getString(DistributedConfig.CONNECTOR_CLIENT_POLICY_CLASS_CONFIG));
+        rest.restExtensions().forEach(extension -> requirePlugin(plugins, extension));
+        validateClient(config, "producer.", ProducerConfig.configDef());
+        validateClient(config, "consumer.", ConsumerConfig.configDef());
+        validateClient(config, "admin.", AdminClientConfig.configDef());
+    }
+
+    private static void requirePlugin(Plugins plugins, String name) {
+        try {
+            plugins.pluginClass(name);
+        } catch (ClassNotFoundException missing) {
+            throw new ConfigException("there is no plugin " + name + "; correct the name, or install it");
+        }
+    }
+
+    private static void validateClient(DistributedConfig config, String prefix, ConfigDef client) {
+        config.originalsWithPrefix(prefix).forEach((name, value) -> {
+            ConfigDef.ConfigKey key = client.configKeys().get(name);
+            // A class may come with a connector's plugin, and only that connector can load it.
+            if (key != null && key.type != ConfigDef.Type.CLASS) {
+                Object parsed = ConfigDef.parseType(prefix + name, value, key.type);
+                if (key.validator != null) {
+                    key.validator.ensureValid(prefix + name, parsed);
+                }
+            }
+        });
     }
 
     static Map<String, String> withDefaults(Map<String, String> settings) {

@@ -110,3 +110,8 @@ EOF
 
 # The UIDs of the named pods.
 uids() { kubectl get pods "$@" --output 'jsonpath={..metadata.uid}'; }
+
+# evict POD [All]: asks for an eviction, as `kubectl drain` does. With All, it is a dry run.
+evict() {
+  kubectl create --raw "/api/v1/namespaces/shop/pods/$1/eviction${2:+?dryRun=$2}" -f - <<<"{\"apiVersion\": \"policy/v1\", \"kind\": \"Eviction\", \"metadata\": {\"name\": \"$1\"}}"
+}

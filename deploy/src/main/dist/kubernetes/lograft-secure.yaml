@@ -41,7 +41,8 @@ metadata:
   name: lograft
   labels: {app.kubernetes.io/name: lograft}
 spec:
-  maxUnavailable: 1
+  # lograft-admin sets maxUnavailable: 1 while any node may stop, otherwise 0. Until then no pod can be evicted.
+  # A value here would reopen the budget with each upgrade, or conflict with that of the admin pod.
   selector:
     matchLabels: {app.kubernetes.io/name: lograft}
 ---
@@ -248,6 +249,7 @@ metadata:
 rules:
   - {apiGroups: [apps], resources: [statefulsets], resourceNames: [lograft], verbs: [get]}
   - {apiGroups: [apps], resources: [statefulsets/status], resourceNames: [lograft], verbs: [patch]}
+  - {apiGroups: [policy], resources: [poddisruptionbudgets], resourceNames: [lograft], verbs: [get, patch]}
   - apiGroups: [""]
     resources: [pods]
     resourceNames: [lograft-0, lograft-1, lograft-2, lograft-3, lograft-4, lograft-5, lograft-6, lograft-7, lograft-8, lograft-9, lograft-10, lograft-11, lograft-12, lograft-13, lograft-14, lograft-15]
@@ -265,7 +267,7 @@ metadata:
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: lograft-admin}
 subjects: [{kind: ServiceAccount, name: lograft-admin}]
 ---
-# Performs the nodes' rolling updates. Run commands in it: kubectl exec deployment/lograft-admin -- lograft cluster health
+# Performs the nodes' rolling updates, and guards drains. Run commands in it: kubectl exec deployment/lograft-admin -- lograft cluster health
 apiVersion: apps/v1
 kind: Deployment
 metadata:

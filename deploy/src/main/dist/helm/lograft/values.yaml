@@ -91,7 +91,7 @@ scalePolicy:
   # Applies it to the StatefulSets of this name in all namespaces.
   allNamespaces: false
 
-# The pod that performs rolling updates, and in which you run commands. The chart's jobs use the same resources.
+# The pod that performs rolling updates and guards drains, and in which you run commands. The chart's jobs use the same resources.
 admin:
   resources:
     requests: {cpu: 50m, memory: 256Mi}

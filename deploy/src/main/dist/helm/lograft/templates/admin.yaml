@@ -2,7 +2,7 @@
 {{- $admin := print $name "-admin" }}
 {{- $pods := list }}
 {{- range until (max 16 .Values.replicas | int) }}{{ $pods = append $pods (printf "%s-%d" $name .) }}{{ end -}}
-# Performs the nodes' rolling updates. Run commands in it: kubectl exec deployment/{{ $admin }} -- lograft cluster health
+# Performs the nodes' rolling updates, and guards drains. Run commands in it: kubectl exec deployment/{{ $admin }} -- lograft cluster health
 apiVersion: apps/v1
 kind: Deployment
 {{ include "lograft.metadata" $admin }}
@@ -33,6 +33,7 @@ kind: Role
 rules:
   - {apiGroups: [apps], resources: [statefulsets], resourceNames: [{{ $name }}], verbs: [get]}
   - {apiGroups: [apps], resources: [statefulsets/status], resourceNames: [{{ $name }}], verbs: [patch]}
+  - {apiGroups: [policy], resources: [poddisruptionbudgets], resourceNames: [{{ $name }}], verbs: [get, patch]}
   - apiGroups: [""]
     resources: [pods]
     resourceNames: [{{ join ", " $pods }}]

@@ -114,6 +114,7 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 {{ include "lograft.metadata" $name }}
 spec:
-  maxUnavailable: 1
+  # {{ $name }}-admin sets maxUnavailable: 1 while any node may stop, otherwise 0. Until then no pod can be evicted.
+  # A value here would reopen the budget with each upgrade, or conflict with that of the admin pod.
   selector:
     matchLabels: {app.kubernetes.io/name: {{ $name }}}

@@ -28,7 +28,8 @@ record ClusterState(ClusterDescription cluster, Supplier<List<TopicDescription>>
             }
         }
         if (cluster.voters().size() == 2 && cluster.voters().contains(node)) {
-            return Optional.of("a quorum of two voters needs both; add a third with `lograft quorum add`");
+            return Optional.of(
+                    "a quorum of two voters needs both; add a third with `lograft quorum add`, or finish `lograft quorum replace`");
         }
         for (TopicDescription topic : topics.get()) {
             for (PartitionDescription partition : topic.partitions()) {
@@ -48,9 +49,6 @@ record ClusterState(ClusterDescription cluster, Supplier<List<TopicDescription>>
 
     /** What is wrong although all of these pods are ready. */
     Optional<String> warning(int pods) {
-        if (cluster.voters().size() == 2) {
-            return Optional.of("a quorum of two voters does not survive a drain; finish `lograft quorum replace`");
-        }
         return topics.get().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .flatMap(partition -> partition.replicas().stream()

@@ -79,7 +79,11 @@ final class KubernetesApi {
 
     private HttpResponse<String> send(String method, String object, String body)
             throws IOException, InterruptedException {
-        String group = object.startsWith("statefulsets/") ? "/apis/apps/v1" : "/api/v1";
+        String group = switch (object.substring(0, object.indexOf('/'))) {
+            case "statefulsets" -> "/apis/apps/v1";
+            case "poddisruptionbudgets" -> "/apis/policy/v1";
+            default -> "/api/v1";
+        };
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create(server + group + "/namespaces/" + namespace + "/" + object))
                 .timeout(TIMEOUT)

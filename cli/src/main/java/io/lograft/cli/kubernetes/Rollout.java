@@ -19,7 +19,7 @@ final class Rollout {
 
     record Wait(String reason) implements Step {}
 
-    /** The pod's node is not running, so deleting it stops nothing. */
+    /** The pod's node is not running, or the disruption budget is closed, so no drain can interfere. */
     record Delete(Pod pod) implements Step {}
 
     /** Eviction obeys the disruption budget, which serializes it with drains. */

@@ -13,8 +13,11 @@ import io.lograft.cli.kubernetes.Rollout.Wait;
 import io.lograft.client.Admin;
 import io.lograft.service.command.Terminal;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -29,7 +32,8 @@ import picocli.CommandLine.Parameters;
         name = "supervise",
         description = {
             "Replace the outdated pods of the nodes' StatefulSet, one at a time and only while all other nodes are in sync.",
-            "Also records on the StatefulSet how far it may be scaled down. Runs until it is stopped."
+            "Closes their disruption budget while a drain would be unsafe, and records on the StatefulSet how far it may be "
+                    + "scaled down. Runs until it is stopped."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft kubernetes supervise lograft"})
@@ -55,17 +59,20 @@ public final class Supervise implements Callable<Integer> {
         Target cluster = target.resolved();
         StatusLog log = new StatusLog();
         while (true) {
-            log.reportAndPause(poll(api, () -> describe(cluster)));
+            log.reportAndPause(poll(api, once(() -> describe(cluster))));
         }
     }
 
     private String poll(KubernetesApi api, Supplier<ClusterState> cluster) throws InterruptedException {
         try {
+            // Before the pods; see DisruptionBudget.adapt.
+            DisruptionBudget budget = DisruptionBudget.read(api, name);
             NodePods set = NodePods.read(api, name);
             try {
-                return advance(api, set, cluster);
+                return advance(api, budget, set, cluster);
             } catch (LograftException | CompletionException failure) {
                 // What is known about the brokers is no longer current.
+                limitEvictions(api, budget, DisruptionBudget.CLOSED);
                 record(api, set, Map.of(CHECKED, ""));
                 return "waiting: "
                         + Objects.requireNonNullElse(
@@ -77,17 +84,19 @@ public final class Supervise implements Callable<Integer> {
         }
     }
 
-    private String advance(KubernetesApi api, NodePods set, Supplier<ClusterState> cluster)
+    private String advance(KubernetesApi api, DisruptionBudget budget, NodePods set, Supplier<ClusterState> cluster)
             throws IOException, InterruptedException {
         Step step = Rollout.next(set, cluster);
+        // Replacing a stopped pod must not depend on the cluster, which may be down without it.
         if (step instanceof Delete delete) {
-            Pod pod = delete.pod();
-            // The version fails the request if the node has started since.
-            api.change(
-                    "DELETE",
-                    "pods/" + set.podName(pod.ordinal()),
-                    Map.of("preconditions", Map.of("uid", pod.uid(), "resourceVersion", pod.version())));
-            return "replacing " + set.podName(pod.ordinal()) + ", which is not running";
+            return delete(api, set, delete.pod()) + ", which is not running";
+        }
+        Optional<String> obstacle = DisruptionBudget.obstacleToOpening(set, cluster);
+        DisruptionBudget wanted = obstacle.isEmpty() ? DisruptionBudget.OPEN : DisruptionBudget.CLOSED;
+        limitEvictions(api, budget, wanted);
+        step = budget.adapt(step, wanted);
+        if (step instanceof Delete delete) {
+            return delete(api, set, delete.pod());
         }
         if (step instanceof Evict evict) {
             evict(api, set.podName(evict.pod().ordinal()), evict.pod().uid());
@@ -102,8 +111,28 @@ public final class Supervise implements Callable<Integer> {
         return step instanceof Wait wait
                 ? "waiting: " + wait.reason()
                 : state.warning(set.replicas())
+                        .or(() -> obstacle.map(reason -> "no pod may be evicted: " + reason))
                         .map(warning -> "warning: " + warning)
                         .orElse("all pods are up to date and ready");
+    }
+
+    private void limitEvictions(KubernetesApi api, DisruptionBudget budget, DisruptionBudget wanted)
+            throws IOException, InterruptedException {
+        if (budget.mustBecome(wanted)) {
+            api.change(
+                    "PATCH",
+                    "poddisruptionbudgets/" + name,
+                    Map.of("spec", Map.of("maxUnavailable", wanted == DisruptionBudget.OPEN ? 1 : 0)));
+        }
+    }
+
+    private static String delete(KubernetesApi api, NodePods set, Pod pod) throws IOException, InterruptedException {
+        // The version fails the request if the node has started since.
+        api.change(
+                "DELETE",
+                "pods/" + set.podName(pod.ordinal()),
+                Map.of("preconditions", Map.of("uid", pod.uid(), "resourceVersion", pod.version())));
+        return "replacing " + set.podName(pod.ordinal());
     }
 
     private static void evict(KubernetesApi api, String pod, String uid) throws IOException, InterruptedException {
@@ -149,6 +178,18 @@ public final class Supervise implements Callable<Integer> {
         }
         Admin admin = connection.admin();
         return new ClusterState(
-                connection.describeWithQuorum(), () -> admin.describeTopics().join());
+                connection.describeWithQuorum(),
+                once(() -> admin.describeTopics().join()));
+    }
+
+    /** All decisions of a poll see the same answer. */
+    private static <T> Supplier<T> once(Supplier<T> source) {
+        List<T> answer = new ArrayList<>();
+        return () -> {
+            if (answer.isEmpty()) {
+                answer.add(source.get());
+            }
+            return answer.get(0);
+        };
     }
 }

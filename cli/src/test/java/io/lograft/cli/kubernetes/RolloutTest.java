@@ -73,7 +73,19 @@ final class RolloutTest {
     }
 
     private String next(NodePods pods) {
-        Rollout.Step step = Rollout.next(pods, this::cluster);
+        return shown(Rollout.next(pods, this::cluster));
+    }
+
+    private String next(String states, DisruptionBudget budget) {
+        DisruptionBudget wanted = drain(states).equals("open") ? DisruptionBudget.OPEN : DisruptionBudget.CLOSED;
+        return shown(budget.adapt(Rollout.next(pods(states), this::cluster), wanted));
+    }
+
+    private String drain(String states) {
+        return DisruptionBudget.obstacleToOpening(pods(states), this::cluster).orElse("open");
+    }
+
+    private static String shown(Rollout.Step step) {
         if (step instanceof Rollout.Evict evict) {
             return "evict " + evict.pod().ordinal();
         }
@@ -129,6 +141,60 @@ final class RolloutTest {
         assertTrue(next(pods("old old old")).contains("two voters"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        new new new                     | open
+        new new-stopped new             | open
+        new new-unready new             | these pods are not ready: n-1
+        new gone new                    | these pods are not ready: n-1
+        new-stopped new-stopped new     | these pods are not ready: n-0, n-1
+        """)
+    void aDrainTakesAReadyPodOrTheOnlyStoppedOne(String states, String expected) {
+        assertEquals(expected, drain(states));
+    }
+
+    @Test
+    void aDrainWaitsForAFollowerThatFellBehindInAReadyPod() {
+        isr = List.of(1, 2);
+        assertEquals("replicas [0] of t:0 are not in sync", drain("new new new"));
+        assertEquals("open", drain("new-stopped new new"));
+        adding = List.of(0);
+        assertEquals("open", drain("new new new"));
+    }
+
+    @Test
+    void aDrainWaitsForTheThirdVoter() {
+        silent = 0;
+        assertEquals("voter 0 is not responding", drain("new new new"));
+        voters = List.of(1, 2);
+        assertTrue(drain("new new new").contains("two voters"));
+    }
+
+    @Test
+    void aSingleNodeMayBeDrainedBecauseWaitingWouldNeverEnd() {
+        voters = List.of(0);
+        replicas = voters;
+        isr = voters;
+        assertEquals("open", drain("new"));
+    }
+
+    @Test
+    void aClosedBudgetDoesNotKeepTheRolloutFromThePodThatClosedIt() {
+        assertEquals("evict 1", next("old old old", DisruptionBudget.OPEN));
+        assertEquals("delete 0", next("old-unready old old", DisruptionBudget.CLOSED));
+        isr = List.of(1, 2);
+        assertEquals("delete 0", next("old new new", DisruptionBudget.CLOSED));
+        assertEquals("evict 0", next("old new new", DisruptionBudget.MISSING));
+        assertTrue(next("new old new", DisruptionBudget.CLOSED).contains("may not stop"));
+    }
+
+    @Test
+    void aRolloutLooksAgainAfterClosingTheBudgetBecauseADrainMayHaveComeFirst() {
+        isr = List.of(1, 2);
+        assertEquals("the disruption budget has only just changed", next("old new new", DisruptionBudget.OPEN));
+        assertEquals("the disruption budget has only just changed", next("old new new", DisruptionBudget.UNSET));
+    }
+
     @Test
     void onlyEmptyDecommissionedOrUnregisteredPodsMayGo() {
         brokers = List.of(
@@ -141,14 +207,12 @@ final class RolloutTest {
     }
 
     @Test
-    void readyPodsDoNotHideAMissingVoterOrBroker() {
+    void readyPodsDoNotHideAMissingBroker() {
         assertEquals(Optional.empty(), cluster().warning(3));
         replicas = List.of(0, 1, 4);
         assertTrue(cluster().warning(3).orElseThrow().contains("node 4"));
         isr = replicas;
         assertEquals(Optional.empty(), cluster().warning(3), "a broker outside Kubernetes");
-        voters = List.of(0, 2);
-        assertTrue(cluster().warning(3).orElseThrow().contains("two voters"));
     }
 
     private static BrokerDescription broker(int id, Maintenance maintenance) {

@@ -30,6 +30,8 @@ public final class Progress implements SimpleAccumulator<Progress>, Serializable
     private long written;
     private long skipped;
     private long late;
+    private long gaps;
+    private volatile String lastGap = "";
     private volatile String[] reasons = new String[0];
 
     /** The task's instance, which its chained operators share. */
@@ -51,6 +53,11 @@ public final class Progress implements SimpleAccumulator<Progress>, Serializable
 
     void countLate() {
         late++;
+    }
+
+    void countGaps(long count, String last) {
+        lastGap = count == 0 ? lastGap : last;
+        gaps += count;
     }
 
     void countWritten() {
@@ -96,6 +103,16 @@ public long read() {
         return late;
     }
 
+    /** How often records were deleted before the query read them. A persistent query keeps this across restarts. */
+    public long gaps() {
+        return gaps;
+    }
+
+    /** Empty if there is none. */
+    public String lastGap() {
+        return lastGap;
+    }
+
     /** The offsets and causes of the last skipped records. */
     public List<String> reasons() {
         return List.of(reasons);
@@ -103,6 +120,7 @@ public long read() {
 
     @Override
     public void add(Progress other) {
+        countGaps(other.gaps, other.lastGap);
         read += other.read;
         written += other.written;
         skipped += other.skipped;
@@ -117,6 +135,8 @@ public long read() {
 
     @Override
     public void resetLocal() {
+        gaps = 0;
+        lastGap = "";
         read = 0;
         written = 0;
         skipped = 0;

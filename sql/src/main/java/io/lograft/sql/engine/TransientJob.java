@@ -49,6 +49,7 @@ final class TransientJob implements AutoCloseable {
     private long reportedNs = System.nanoTime();
     private long reportedSkipped;
     private long reportedLate;
+    private long reportedGaps;
 
     static final class Change {
         final RowKind kind;
@@ -160,6 +161,10 @@ final class TransientJob implements AutoCloseable {
             return;
         } finally {
             reportedNs = System.nanoTime();
+        }
+        if (progress.gaps() > reportedGaps) {
+            reportedGaps = progress.gaps();
+            out.warning(progress.lastGap());
         }
         if (progress.late() > reportedLate) {
             reportedLate = progress.late();

@@ -1,10 +1,11 @@
 package io.lograft.sql.connector;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.apache.flink.api.common.state.ListState;
 import org.apache.flink.api.common.state.ListStateDescriptor;
+import org.apache.flink.api.common.typeutils.base.LongSerializer;
+import org.apache.flink.api.common.typeutils.base.StringSerializer;
 import org.apache.flink.api.common.typeutils.base.array.LongPrimitiveArraySerializer;
 import org.apache.flink.runtime.state.StateInitializationContext;
 import org.apache.flink.runtime.state.StateSnapshotContext;
@@ -15,22 +16,25 @@ import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
 import org.apache.flink.streaming.runtime.watermarkstatus.WatermarkStatus;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.types.Either;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Counts what a source emits, and keeps event time across restarts. Flink does not checkpoint a source's watermark, so a late record could
- * reopen a closed window and overwrite its result, and a window that was due could stay open.
+ * reopen a closed window and overwrite its result, and a window that was due could stay open. It also keeps the gaps in the input,
+ * because the result lacks those records for good.
  */
 final class AfterSource extends AbstractStreamOperator<RowData>
         implements OneInputStreamOperator<Either<RowData, String>, RowData> {
     private static final long serialVersionUID = 1L;
+    private static final Logger GAPS = LogManager.getLogger(AfterSource.class);
     // A subtask's checkpointed values.
     private static final int WATERMARK = 0;
     private static final int DUE = 1;
     private static final int IDLE = 2;
 
-    private final long graceMs;
-    private final boolean countsLate;
+    private final Lateness lateness;
     private Progress progress = new Progress();
     private transient @Nullable ListState<long[]> state;
     private long watermark = Long.MIN_VALUE;
@@ -39,9 +43,17 @@ final class AfterSource extends AbstractStreamOperator<RowData>
 
     private boolean idle;
 
-    AfterSource(Duration grace, boolean countsLate) {
-        graceMs = grace.toMillis();
-        this.countsLate = countsLate;
+    private transient @Nullable ListState<Long> gapCounts;
+    private transient @Nullable ListState<String> lastGaps;
+    private long gaps;
+    private String lastGap = "";
+
+    AfterSource(Lateness lateness) {
+        this.lateness = lateness;
+    }
+
+    Lateness lateness() {
+        return lateness;
     }
 
     @Override
@@ -55,16 +67,25 @@ final class AfterSource extends AbstractStreamOperator<RowData>
             slowestActive = subtask[IDLE] == 0 ? Math.min(slowestActive, subtask[WATERMARK]) : slowestActive;
         }
         watermark = Math.min(watermark, slowestActive);
+        gapCounts = context.getOperatorStateStore()
+                .getListState(new ListStateDescriptor<>("gaps", LongSerializer.INSTANCE));
+        lastGaps = context.getOperatorStateStore()
+                .getListState(new ListStateDescriptor<>("last-gap", StringSerializer.INSTANCE));
+        gapCounts.get().forEach(count -> gaps += count);
+        lastGaps.get().forEach(gap -> lastGap = gap);
     }
 
     @Override
     public void snapshotState(StateSnapshotContext context) throws Exception {
         Objects.requireNonNull(state).update(List.of(new long[] {watermark, due, idle ? 1 : 0}));
+        Objects.requireNonNull(gapCounts).update(gaps == 0 ? List.of() : List.of(gaps));
+        Objects.requireNonNull(lastGaps).update(gaps == 0 ? List.of() : List.of(lastGap));
     }
 
     @Override
     public void open() {
         progress = Progress.of(getRuntimeContext());
+        progress.countGaps(gaps, lastGap);
         if (watermark > Long.MIN_VALUE) {
             output.emitWatermark(new Watermark(watermark));
         }
@@ -73,17 +94,34 @@ final class AfterSource extends AbstractStreamOperator<RowData>
     @Override
     public void processElement(StreamRecord<Either<RowData, String>> record) {
         if (record.getValue().isRight()) {
-            progress.report(record.getValue().right());
+            report(record.getValue().right());
             return;
         }
         progress.countRead();
         if (record.hasTimestamp()) {
-            due = Math.max(due, record.getTimestamp() - graceMs - 1);
-            if (countsLate && record.getTimestamp() <= watermark) {
+            due = Math.max(due, lateness.watermark(record.getTimestamp()));
+            if (lateness.missesAny(record.getValue().left(), record.getTimestamp(), watermark)) {
                 progress.countLate();
             }
         }
         output.collect(record.replace(record.getValue().left()));
+    }
+
+    private void report(String text) {
+        if (text.equals(RowEmitter.LATE)) {
+            progress.countRead();
+            progress.countLate();
+        } else if (text.startsWith(RowEmitter.GAP)) {
+            gaps++;
+            lastGap = text.substring(RowEmitter.GAP.length());
+            progress.countGaps(1, lastGap);
+            GAPS.warn(
+                    "{} has a gap in its input: {}",
+                    getRuntimeContext().getJobInfo().getJobName(),
+                    lastGap);
+        } else {
+            progress.report(text);
+        }
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.connector.kafka.source.KafkaSource;
@@ -17,6 +18,8 @@ import org.apache.flink.table.connector.ProviderContext;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.types.Either;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
  * Reads a relation's topic with Flink's Kafka source. The source emits a row or the reason for skipping a record, because only a
@@ -33,6 +36,8 @@ record TopicRead(
         String group,
         Optional<Duration> grace,
         Duration idleTimeout) {
+    static final String COMMIT_OFFSETS = "commit.offsets.on.checkpoint";
+
     boolean bounded() {
         return !end.isEmpty();
     }
@@ -46,32 +51,54 @@ record TopicRead(
         Decoding decoding = new Decoding(projection, type, positions, clients);
         // A bounded read has no watermark before its end, so none of its records is late.
         int timeField = bounded() || relation.table() ? -1 : projection.indexOf(Pseudocolumn.ROWTIMESTAMP);
+        Lateness lateness = new Lateness(grace);
+        Properties properties = properties();
         var records = environment.fromSource(
-                timeField < 0 || idleTimeout.isZero()
-                        ? source(decoding)
-                        : new IdleAwareSource<>(source(decoding), positions, clients, idleTimeout),
+                new TopicSource(
+                        partitions(decoding, properties),
+                        properties,
+                        new RowEmitter(decoding, positions, timeField, lateness),
+                        positions,
+                        clients,
+                        timeField < 0 ? Duration.ZERO : idleTimeout),
                 timeField < 0 ? WatermarkStrategy.noWatermarks() : watermarks(timeField, grace.orElse(Duration.ZERO)),
                 relation.topic(),
                 decoding.getProducedType());
-        var rows = records.transform("count", type, new AfterSource(grace.orElse(Duration.ZERO), grace.isPresent()));
+        var rows = records.transform("count", type, new AfterSource(lateness));
         context.generateUid("kafka").ifPresent(records::uid);
         context.generateUid("count").ifPresent(rows::uid);
         return rows;
     }
 
-    private KafkaSource<Either<RowData, String>> source(Decoding decoding) {
+    private Properties properties() {
+        Properties properties = clients.consumerProperties(!bounded());
+        properties.putAll(Map.of(
+                "auto.offset.reset",
+                "none",
+                "key.deserializer",
+                ByteArrayDeserializer.class.getName(),
+                "value.deserializer",
+                ByteArrayDeserializer.class.getName(),
+                "client.id.prefix",
+                group.isEmpty() ? "lograft-sql-" + Uuid.randomUuid() : group,
+                "partition.discovery.interval.ms",
+                "10000",
+                "register.consumer.metrics",
+                "false"));
+        properties.setProperty(COMMIT_OFFSETS, Boolean.toString(!group.isEmpty()));
+        if (!group.isEmpty()) {
+            properties.setProperty("group.id", group);
+        }
+        return properties;
+    }
+
+    private KafkaSource<Either<RowData, String>> partitions(Decoding decoding, Properties properties) {
         KafkaSourceBuilder<Either<RowData, String>> source = KafkaSource.<Either<RowData, String>>builder()
                 .setTopics(relation.topic())
                 .setDeserializer(decoding)
-                .setProperties(clients.consumerProperties(!bounded()))
-                .setProperty("partition.discovery.interval.ms", "10000")
-                .setProperty("register.consumer.metrics", "false")
-                .setProperty("commit.offsets.on.checkpoint", Boolean.toString(!group.isEmpty()))
+                .setProperties(properties)
                 .setStartingOffsets(
                         start.isEmpty() ? OffsetsInitializer.earliest() : OffsetsInitializer.offsets(offsets(start)));
-        if (!group.isEmpty()) {
-            source.setGroupId(group);
-        }
         if (bounded()) {
             source.setBounded(OffsetsInitializer.offsets(offsets(end)));
         }

@@ -1,5 +1,6 @@
 package io.lograft.sql.engine;
 
+import io.lograft.sql.connector.Lateness;
 import io.lograft.sql.connector.Progress;
 import io.lograft.sql.syntax.SqlError;
 import java.io.File;
@@ -179,6 +180,7 @@ public final class FlinkCluster implements AutoCloseable {
         public CompletableFuture<JobClient> execute(Pipeline pipeline, Configuration configuration, ClassLoader loader)
                 throws Exception {
             StreamGraph graph = PipelineExecutorUtils.getStreamGraph(pipeline, configuration);
+            Lateness.findWindows(graph);
             if (client instanceof MiniClusterClient && configuration.get(LocalResults.WANTED)) {
                 LocalResults.redirect(graph);
             }

@@ -1,0 +1,212 @@
+package io.lograft.sql.connector;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.flink.api.connector.source.Boundedness;
+import org.apache.flink.api.connector.source.SourceReaderContext;
+import org.apache.flink.connector.base.source.reader.RecordsBySplits;
+import org.apache.flink.connector.base.source.reader.RecordsWithSplitIds;
+import org.apache.flink.connector.base.source.reader.splitreader.SplitsChange;
+import org.apache.flink.connector.kafka.source.metrics.KafkaSourceReaderMetrics;
+import org.apache.flink.connector.kafka.source.reader.KafkaPartitionSplitReader;
+import org.apache.flink.connector.kafka.source.split.KafkaPartitionSplit;
+import org.apache.kafka.clients.Metadata;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.LogTruncationException;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.WakeupException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches a subtask's partitions, on Flink's fetcher thread. Flink's reader would silently continue after deleted records, and at the old
+ * offset of a recreated topic. This one puts a {@link Jump} among the records, which reaches the checkpoint in order with them.
+ */
+@SuppressWarnings("try") // The superclass's close() may throw InterruptedException.
+final class PartitionReader extends KafkaPartitionSplitReader {
+    private final String topic;
+    private final boolean bounded;
+    private final Consumer<?, ?> client;
+    /** Fetch requests name the topic by the ID in here, so it tells which topic the records came from. */
+    private final Metadata metadata;
+
+    private final Map<TopicPartition, Uuid> topicIds = new HashMap<>();
+
+    /** Not a record: its offset is the partition's next one. */
+    static final class Jump extends ConsumerRecord<byte[], byte[]> {
+        final Uuid topicId;
+        /** What the query has missed, if anything. */
+        final @Nullable String gap;
+
+        private Jump(TopicPartition partition, long next, Uuid topicId, @Nullable String gap) {
+            super(partition.topic(), partition.partition(), next, null, null);
+            this.topicId = topicId;
+            this.gap = gap == null ? null : "topic " + topic() + ", partition " + partition() + ": " + gap;
+        }
+    }
+
+    /** The consumer must have {@code auto.offset.reset=none}. */
+    PartitionReader(TopicSource source, SourceReaderContext context, KafkaSourceReaderMetrics metrics) {
+        super(source.properties(), context, metrics);
+        topic = source.positions().topic;
+        bounded = source.getBoundedness() == Boundedness.BOUNDED;
+        client = (Consumer<?, ?>) Internals.get(this, "consumer");
+        metadata = (Metadata) Internals.get(client, "delegate", "metadata");
+    }
+
+    @Override
+    public void handleSplitsChanges(SplitsChange<KafkaPartitionSplit> change) {
+        change.splits().forEach(split -> topicIds.put(split.getTopicPartition(), new PartitionState(split).topicId));
+        super.handleSplitsChanges(change);
+    }
+
+    @Override
+    public RecordsWithSplitIds<ConsumerRecord<byte[], byte[]>> fetch() throws IOException {
+        Jumps jumps = new Jumps();
+        try {
+            if (identify(jumps)) {
+                return jumps.build();
+            }
+        } catch (WakeupException otherWork) {
+            return jumps.build();
+        }
+        RecordsWithSplitIds<ConsumerRecord<byte[], byte[]>> records;
+        try {
+            records = super.fetch();
+        } catch (OffsetOutOfRangeException missing) {
+            return isRecreated() ? jumps.build() : skip(missing);
+        }
+        if (isRecreated()) {
+            // The next call starts over, and fetches these records again if they are the new topic's.
+            requireUnbounded();
+            return jumps.build();
+        }
+        // Otherwise the deletion of a transaction's marker after the last record would look like a gap.
+        client.assignment().forEach(partition -> jumps.add(partition, client.position(partition), null));
+        return new Both<>(records, jumps.build());
+    }
+
+    /** Zero while the topic does not exist. */
+    private Uuid topicId() {
+        return metadata.topicIds().getOrDefault(topic, Uuid.ZERO_UUID);
+    }
+
+    private boolean isRecreated() {
+        Uuid current = topicId();
+        return topicIds.values().stream().anyMatch(known -> differ(known, current));
+    }
+
+    private static boolean differ(Uuid known, Uuid current) {
+        return !known.equals(current) && !known.equals(Uuid.ZERO_UUID) && !current.equals(Uuid.ZERO_UUID);
+    }
+
+    private void requireUnbounded() throws IOException {
+        if (bounded) {
+            throw new IOException("the topic " + topic + " was recreated while the query read it; run the query again");
+        }
+    }
+
+    /** Ties each partition to the current topic, and returns whether that has changed anything. */
+    private boolean identify(Jumps jumps) throws IOException {
+        Set<TopicPartition> assigned = client.assignment();
+        if (!assigned.isEmpty() && topicId().equals(Uuid.ZERO_UUID)) {
+            // Waits for the metadata.
+            var unused = client.beginningOffsets(List.of(new TopicPartition(topic, 0)));
+        }
+        Uuid current = topicId();
+        boolean changed = false;
+        for (TopicPartition partition : assigned) {
+            Uuid known = topicIds.getOrDefault(partition, Uuid.ZERO_UUID);
+            if (differ(known, current)) {
+                requireUnbounded();
+                if (metadata.fetch().partition(partition) == null) {
+                    throw new IOException("the topic " + topic + " was recreated without partition "
+                            + partition.partition() + "; add partitions to it, or create the query again");
+                }
+                client.seek(partition, 0);
+                topicIds.put(partition, current);
+                jumps.add(
+                        partition,
+                        0,
+                        "the topic was recreated; the query missed any records that it had not read from the old one,"
+                                + " and reads the new one from its start");
+                changed = true;
+            } else if (known.equals(Uuid.ZERO_UUID) && !current.equals(Uuid.ZERO_UUID)) {
+                long position = client.position(partition);
+                topicIds.put(partition, current);
+                jumps.add(partition, position, null);
+                changed = true;
+            }
+        }
+        return changed;
+    }
+
+    private RecordsWithSplitIds<ConsumerRecord<byte[], byte[]>> skip(OffsetOutOfRangeException missing) {
+        Jumps jumps = new Jumps();
+        Map<TopicPartition, Long> starts;
+        try {
+            starts = client.beginningOffsets(missing.partitions());
+        } catch (WakeupException otherWork) {
+            // The next fetch fails in the same way.
+            return jumps.build();
+        }
+        Map<TopicPartition, OffsetAndMetadata> divergent =
+                missing instanceof LogTruncationException truncation ? truncation.divergentOffsets() : Map.of();
+        missing.offsetOutOfRangePartitions().forEach((partition, wanted) -> {
+            OffsetAndMetadata fork = divergent.get(partition);
+            long next = fork == null ? starts.getOrDefault(partition, 0L) : fork.offset();
+            client.seek(partition, next);
+            jumps.add(
+                    partition,
+                    next,
+                    wanted < next
+                            ? "offsets " + wanted + " to " + (next - 1)
+                                    + " were deleted before the query read them; check the topic's retention"
+                            : "the topic was recreated or truncated, so the query went back from offset " + wanted
+                                    + " to " + next);
+        });
+        return jumps.build();
+    }
+
+    private final class Jumps extends RecordsBySplits.Builder<ConsumerRecord<byte[], byte[]>> {
+        void add(TopicPartition partition, long next, @Nullable String gap) {
+            add(
+                    KafkaPartitionSplit.toSplitId(partition),
+                    new Jump(partition, next, topicIds.getOrDefault(partition, Uuid.ZERO_UUID), gap));
+        }
+    }
+
+    private static final class Both<T> implements RecordsWithSplitIds<T> {
+        private final RecordsWithSplitIds<T> first;
+        private final RecordsWithSplitIds<T> second;
+        private boolean inSecond;
+
+        Both(RecordsWithSplitIds<T> first, RecordsWithSplitIds<T> second) {
+            this.first = first;
+            this.second = second;
+        }
+
+        @Override
+        public @Nullable String nextSplit() {
+            String split = inSecond ? null : first.nextSplit();
+            inSecond = split == null;
+            return inSecond ? second.nextSplit() : split;
+        }
+
+        @Override
+        public @Nullable T nextRecordFromSplit() {
+            return (inSecond ? second : first).nextRecordFromSplit();
+        }
+
+        @Override
+        public Set<String> finishedSplits() {
+            return first.finishedSplits();
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.lograft.sql.connector;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.apache.flink.connector.kafka.source.split.KafkaPartitionSplit;
+import org.apache.flink.connector.kafka.source.split.KafkaPartitionSplitSerializer;
+import org.apache.flink.connector.kafka.source.split.KafkaPartitionSplitState;
+import org.apache.kafka.common.Uuid;
+
+/** What a checkpoint keeps of a partition, beside Flink's offset. Used by the task's thread. */
+final class PartitionState extends KafkaPartitionSplitState {
+    /** The topic to which the offset belongs; zero until it is known. */
+    Uuid topicId = Uuid.ZERO_UUID;
+    /** The greatest ROWTIME so far. */
+    long newestMs = Long.MIN_VALUE;
+
+    PartitionState(KafkaPartitionSplit split) {
+        super(split);
+        if (split instanceof PartitionState saved) {
+            topicId = saved.topicId;
+            newestMs = saved.newestMs;
+        }
+    }
+
+    /** A copy that starts at the current offset. */
+    @Override
+    public KafkaPartitionSplit toKafkaPartitionSplit() {
+        PartitionState copy = new PartitionState(super.toKafkaPartitionSplit());
+        copy.topicId = topicId;
+        copy.newestMs = newestMs;
+        return copy;
+    }
+
+    /** Appends the fields to Flink's format. Flink ignores further bytes, so checkpoints stay readable with and without them. */
+    static final class Serializer extends KafkaPartitionSplitSerializer {
+        private static final int ADDED_BYTES = 3 * Long.BYTES;
+
+        @Override
+        public byte[] serialize(KafkaPartitionSplit split) throws IOException {
+            byte[] flink = super.serialize(split);
+            PartitionState state = new PartitionState(split);
+            return ByteBuffer.allocate(flink.length + ADDED_BYTES)
+                    .put(flink)
+                    .putLong(state.topicId.getMostSignificantBits())
+                    .putLong(state.topicId.getLeastSignificantBits())
+                    .putLong(state.newestMs)
+                    .array();
+        }
+
+        @Override
+        public KafkaPartitionSplit deserialize(int version, byte[] bytes) throws IOException {
+            PartitionState state = new PartitionState(super.deserialize(version, bytes));
+            ByteBuffer added = ByteBuffer.wrap(bytes).position(super.serialize(state).length);
+            if (added.remaining() >= ADDED_BYTES) {
+                state.topicId = new Uuid(added.getLong(), added.getLong());
+                state.newestMs = added.getLong();
+            }
+            return state;
+        }
+    }
+}

@@ -1,7 +1,9 @@
 package io.lograft.sql.connector;
 
 import java.io.IOException;
-import java.lang.reflect.Field;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -13,9 +15,11 @@ import org.apache.flink.api.connector.sink2.StatefulSinkWriter;
 import org.apache.flink.api.connector.sink2.SupportsCommitter;
 import org.apache.flink.api.connector.sink2.SupportsWriterState;
 import org.apache.flink.api.connector.sink2.WriterInitContext;
+import org.apache.flink.connector.base.DeliveryGuarantee;
 import org.apache.flink.connector.kafka.sink.KafkaCommittable;
 import org.apache.flink.connector.kafka.sink.KafkaSink;
 import org.apache.flink.connector.kafka.sink.KafkaWriterState;
+import org.apache.flink.connector.kafka.sink.TransactionNamingStrategy;
 import org.apache.flink.core.io.SimpleVersionedSerializer;
 import org.apache.flink.streaming.api.connector.sink2.CommittableMessage;
 import org.apache.flink.streaming.api.connector.sink2.SupportsPostCommitTopology;
@@ -49,20 +53,50 @@ final class LeaklessSink
     @Override
     public StatefulSinkWriter<RowData, KafkaWriterState> restoreWriter(
             WriterInitContext context, Collection<KafkaWriterState> state) throws IOException {
-        SupportsWriterState<RowData, KafkaWriterState> writers = kafka;
-        StatefulSinkWriter<RowData, KafkaWriterState> writer = writers.restoreWriter(context, state);
+        StatefulSinkWriter<RowData, KafkaWriterState> writer = uninitializedWriter(context, state);
         try {
-            Field field = writer.getClass().getDeclaredField("adminClient");
-            field.setAccessible(true);
-            if (field.get(writer) instanceof Admin admin) {
-                field.set(writer, null);
+            Method initialize = writer.getClass().getDeclaredMethod("initialize");
+            initialize.setAccessible(true);
+            initialize.invoke(writer);
+            return writer;
+        } catch (ReflectiveOperationException failure) {
+            throw unwrap(failure);
+        } finally {
+            if (Internals.find(writer, "adminClient") instanceof Admin admin) {
                 admin.close(Duration.ZERO);
             }
-        } catch (ReflectiveOperationException changed) {
-            throw new IllegalStateException(
-                    "Flink's Kafka writer has changed; check whether it closes its admin client now", changed);
         }
-        return writer;
+    }
+
+    /** The sink's own method initializes the writer too, and does not hand it out if that fails or the job is cancelled. */
+    @SuppressWarnings("unchecked")
+    private StatefulSinkWriter<RowData, KafkaWriterState> uninitializedWriter(
+            WriterInitContext context, Collection<KafkaWriterState> state) throws IOException {
+        try {
+            Constructor<?> constructor = Class.forName(KafkaSink.class.getPackageName() + ".ExactlyOnceKafkaWriter")
+                    .getDeclaredConstructors()[0];
+            constructor.setAccessible(true);
+            var naming = (TransactionNamingStrategy) Internals.get(kafka, "transactionNamingStrategy");
+            return (StatefulSinkWriter<RowData, KafkaWriterState>) constructor.newInstance(
+                    DeliveryGuarantee.EXACTLY_ONCE,
+                    Internals.get(kafka, "kafkaProducerConfig"),
+                    Internals.get(kafka, "transactionalIdPrefix"),
+                    context,
+                    Internals.get(kafka, "recordSerializer"),
+                    context.asSerializationSchemaInitializationContext(),
+                    Internals.get(naming, "abortImpl"),
+                    Internals.get(naming, "impl"),
+                    state);
+        } catch (ReflectiveOperationException failure) {
+            throw unwrap(failure);
+        }
+    }
+
+    private static IOException unwrap(ReflectiveOperationException failure) {
+        return failure instanceof InvocationTargetException thrown
+                ? new IOException(thrown.getCause())
+                : new IOException(
+                        "Flink's Kafka writer has changed; check whether it closes its admin client now", failure);
     }
 
     @Override
@@ -72,7 +106,7 @@ final class LeaklessSink
 
     @Override
     public Committer<KafkaCommittable> createCommitter(CommitterInitContext context) {
-        return kafka.createCommitter(context);
+        return new ResumingCommitter(kafka.createCommitter(context));
     }
 
     @Override

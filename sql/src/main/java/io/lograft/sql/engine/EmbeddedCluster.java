@@ -39,6 +39,8 @@ final class EmbeddedCluster extends MiniCluster {
                 "rest.bind-port", "0",
                 "jobmanager.bind-host", "127.0.0.1"));
         configuration.setString("taskmanager.bind-host", "127.0.0.1");
+        // As in planning: a library in a function's jar must not hide the server's.
+        configuration.setString("classloader.resolve-order", "parent-first");
         configuration.setString("web.submit.enable", "false");
         boolean restWanted = settings.flink().keySet().stream().anyMatch(name -> name.matches("rest\\.(bind-)?port"));
         configuration.set(ClosedRestPort.ENABLED, settings.isSecure() || !restWanted);

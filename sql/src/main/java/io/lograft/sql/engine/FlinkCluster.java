@@ -39,6 +39,7 @@ import org.apache.flink.runtime.client.JobStatusMessage;
 import org.apache.flink.runtime.messages.webmonitor.JobDetails;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.streaming.api.graph.StreamGraph;
+import org.apache.flink.table.runtime.generated.CompileUtils;
 import org.apache.flink.util.ExceptionUtils;
 
 /** The cluster that runs the jobs, embedded or remote, through one client that all of them share. Thread-safe. */
@@ -55,8 +56,11 @@ public final class FlinkCluster implements AutoCloseable {
     private final Runnable closer;
     private final List<String> jars;
     private final EndedJobs ended;
+    private final UserFunctions functions;
 
-    private FlinkCluster(ClusterClient<?> client, Runnable closer, List<String> jars, EndedJobs ended) {
+    private FlinkCluster(
+            ClusterClient<?> client, Runnable closer, List<String> jars, EndedJobs ended, UserFunctions functions) {
+        this.functions = functions;
         this.client = client;
         this.closer = closer;
         this.jars = jars;
@@ -65,11 +69,16 @@ public final class FlinkCluster implements AutoCloseable {
 
     public static FlinkCluster open(Settings settings) throws Exception {
         EndedJobs ended = new EndedJobs();
+        UserFunctions functions = new UserFunctions(settings.functionsDirectory());
         if (settings.flinkUrl().isEmpty()) {
             EmbeddedCluster embedded = new EmbeddedCluster(settings, ended);
             embedded.start();
             return new FlinkCluster(
-                    new MiniClusterClient(embedded.getConfiguration(), embedded), embedded::close, List.of(), ended);
+                    new MiniClusterClient(embedded.getConfiguration(), embedded),
+                    embedded::close,
+                    List.of(),
+                    ended,
+                    functions);
         }
         URI url = settings.flinkUrl().get();
         Configuration configuration = Configuration.fromMap(Map.of(
@@ -82,19 +91,31 @@ public final class FlinkCluster implements AutoCloseable {
         return new FlinkCluster(
                 remote,
                 remote::release,
-                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                        .map(Path::of)
-                        .filter(jar -> String.valueOf(jar.getFileName()).matches(SHIPPED))
-                        .map(jar -> jar.toUri().toString())
+                Stream.concat(
+                                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                                        .map(Path::of)
+                                        .filter(jar -> String.valueOf(jar.getFileName())
+                                                .matches(SHIPPED))
+                                        .map(jar -> jar.toUri().toString()),
+                                functions.jarUrls().stream())
                         .toList(),
-                ended);
+                ended,
+                functions);
     }
 
     /** An environment whose jobs run here. */
     StreamExecutionEnvironment environment(Configuration configuration) {
         configuration.set(DeploymentOptions.TARGET, Executor.NAME);
         configuration.set(PipelineOptions.JARS, jars);
-        return new StreamExecutionEnvironment(new Executor(), configuration, FlinkCluster.class.getClassLoader());
+        if (client instanceof MiniClusterClient && !functions.jarUrls().isEmpty()) {
+            // Unlike jars, these are not uploaded for each job.
+            configuration.set(PipelineOptions.CLASSPATHS, functions.jarUrls());
+        }
+        return new StreamExecutionEnvironment(new Executor(), configuration, functions.loader());
+    }
+
+    UserFunctions functions() {
+        return functions;
     }
 
     /** May omit a job that does not answer in time. */
@@ -117,6 +138,9 @@ public final class FlinkCluster implements AutoCloseable {
     /** Frees the memory of the embedded cluster's ended jobs. */
     void forgetEnded(Predicate<JobDetails> unused) {
         ended.forget(unused);
+        // The cache of generated classes holds their jobs' class loaders, and drops expired entries only when it is
+        // used.
+        CompileUtils.cleanUp();
     }
 
     Progress progress(JobID job) {

@@ -132,6 +132,7 @@ public final class Planner {
                 cluster.environment(configuration),
                 EnvironmentSettings.newInstance()
                         .withConfiguration(configuration)
+                        .withClassLoader(cluster.functions().loader())
                         .build());
         flink.getConfig()
                 .setPlannerConfig(new CalciteConfigBuilder()
@@ -139,6 +140,7 @@ public final class Planner {
                         .build());
         register(flink, new TopicCatalog(metastore, relations, range));
         flink.loadModule("ksql", new KsqlModule());
+        flink.loadModule("jars", cluster.functions());
         setup.forEach(statement -> repeat(flink, statement));
         return flink;
     }

@@ -9,6 +9,7 @@ import io.lograft.sql.connector.Clients;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,7 @@ public record Settings(
         boolean allowLostCheckpoints,
         Optional<URI> flinkUrl,
         String connectUrl,
+        Optional<Path> functionsDirectory,
         int transientQueriesMax,
         int persistentQueriesMax,
         int queryMemoryMb,
@@ -83,6 +85,7 @@ public record Settings(
                 in.get("allow.lost.checkpoints", false, Values::bool),
                 flinkUrl,
                 in.get("connect.url", "127.0.0.1:8083", Function.identity()),
+                in.get("functions.dir", Optional.empty(), text -> Optional.of(existingDirectory(text))),
                 in.number("transient.queries.max", queries, 1, 1_000),
                 in.number("persistent.queries.max", queries, 0, 1_000),
                 in.number("query.memory.mb", 128, 64, 1 << 20),
@@ -170,6 +173,13 @@ public record Settings(
         return text.contains(":/")
                 ? text
                 : "file:" + Path.of(text).toAbsolutePath().toUri().getPath();
+    }
+
+    private static Path existingDirectory(String text) {
+        if (!Files.isDirectory(Path.of(text))) {
+            throw new IllegalArgumentException("is not a directory");
+        }
+        return Path.of(text).toAbsolutePath();
     }
 
     private static URI url(String text) {

@@ -17,6 +17,7 @@ import io.lograft.sql.engine.FlinkErrors;
 import io.lograft.sql.engine.PersistentQueries;
 import io.lograft.sql.engine.Planner;
 import io.lograft.sql.engine.QueryRunner;
+import io.lograft.sql.engine.ServiceLock;
 import io.lograft.sql.engine.Settings;
 import io.lograft.sql.engine.TransientQueries;
 import io.lograft.sql.http.HttpApi;
@@ -104,6 +105,7 @@ public final class FlinkSqlRuntime implements SqlRuntime {
                 SecurityCalls security = settings.isSecure() ? securityCalls(client) : null;
                 Topics topics = new Topics(new Clients(settings.client()));
                 Metastore metastore = new Metastore(topics, settings.prefix());
+                ServiceLock lock = new ServiceLock(settings.checkpointDirectory(), metastore.jobName(""));
                 FlinkCluster cluster = FlinkCluster.open(settings)) {
             Planner planner = new Planner(settings, cluster, metastore, topics);
             Services services = new Services(
@@ -121,7 +123,14 @@ public final class FlinkSqlRuntime implements SqlRuntime {
                             topics,
                             owner -> security == null ? Optional.empty() : owner.objection(security)),
                     new TableCopies(topics));
-            serve(services, new HttpApi(services, tls, logins));
+            HttpApi http = new HttpApi(services, tls, logins);
+            if (takeOver(services, http, lock)) {
+                try {
+                    serve(services, http);
+                } finally {
+                    stopJobs(services, cluster);
+                }
+            }
         } catch (KafkaException failure) {
             throw new CommandFailure(
                     ExitCode.CANNOT_CONNECT,
@@ -143,7 +152,9 @@ public final class FlinkSqlRuntime implements SqlRuntime {
         return new SecurityCalls(client.getOrDefault("bootstrap.servers", ""), ClientSecurity.fromProperties(client));
     }
 
-    private void serve(Services services, HttpApi http) throws Exception {
+    /** False if the server was stopped while it waited for its predecessor. */
+    private boolean takeOver(Services services, HttpApi http, ServiceLock lock)
+            throws IOException, InterruptedException {
         Settings settings = services.settings();
         try {
             http.bind();
@@ -161,6 +172,30 @@ public final class FlinkSqlRuntime implements SqlRuntime {
                             + " If they are lost, set allow.lost.checkpoints=true and drop these queries");
         }
         services.metastore().takeOver();
+        for (int tries = 0; !lock.tryAcquire(); tries++) {
+            if (tries % 30 == 0) {
+                LOG.warn(
+                        "waiting for the previous SQL server to exit, which still locks {}; kill it if it hangs", lock);
+            }
+            if (stopping.await(SUPERVISION_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                return false;
+            }
+            services.metastore().refresh();
+            requireOwner(services.metastore());
+        }
+        return true;
+    }
+
+    /** Those of a remote cluster keep running. */
+    private static void stopJobs(Services services, FlinkCluster cluster) {
+        if (services.settings().flinkUrl().isEmpty()) {
+            cluster.close();
+            services.persistent().settleAll();
+        }
+    }
+
+    private void serve(Services services, HttpApi http) throws Exception {
+        Settings settings = services.settings();
         http.start();
         LOG.info(
                 "the SQL server listens on {}://{}:{}",
@@ -193,11 +228,15 @@ public final class FlinkSqlRuntime implements SqlRuntime {
             } catch (KafkaException | SqlError unreachable) {
                 LOG.warn("cannot supervise the persistent queries: {}", FlinkErrors.cause(unreachable));
             }
-            if (!metastore.isOwner()) {
-                throw new IOException("another SQL server has taken over " + metastore.topic()
-                        + "; give each server of a cluster its own service.id");
-            }
+            requireOwner(metastore);
         } while (!stopping.await(SUPERVISION_INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
+    }
+
+    private static void requireOwner(Metastore metastore) throws IOException {
+        if (!metastore.isOwner()) {
+            throw new IOException("another SQL server has taken over " + metastore.topic()
+                    + "; give each server of a cluster its own service.id");
+        }
     }
 
     private void stop() {

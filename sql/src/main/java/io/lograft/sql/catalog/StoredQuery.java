@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param configuration the Flink options that it runs with
  * @param setup the session's Flink statements, for the temporary objects that the plan refers to
  * @param owner null if it was created without a login
+ * @param paused whether PAUSE keeps an active query from running
  */
 public record StoredQuery(
         String id,
@@ -27,7 +28,8 @@ public record StoredQuery(
         Map<String, String> configuration,
         List<String> setup,
         Phase phase,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Owner owner) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Owner owner,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused) {
     public enum Phase {
         ACTIVE,
         /** It has consumed all of its bounded input. */
@@ -36,8 +38,30 @@ public record StoredQuery(
         TERMINATING
     }
 
+    public StoredQuery(
+            String id,
+            String statement,
+            List<String> sources,
+            String sink,
+            @Nullable Relation created,
+            String plan,
+            Map<String, String> configuration,
+            List<String> setup,
+            Phase phase,
+            @Nullable Owner owner) {
+        this(id, statement, sources, sink, created, plan, configuration, setup, phase, owner, false);
+    }
+
     public StoredQuery in(Phase next) {
         return new StoredQuery(id, statement, sources, sink, created, plan, configuration, setup, next, owner);
+    }
+
+    public StoredQuery withPlan(String next) {
+        return new StoredQuery(id, statement, sources, sink, created, next, configuration, setup, phase, owner, paused);
+    }
+
+    public StoredQuery withPaused(boolean next) {
+        return new StoredQuery(id, statement, sources, sink, created, plan, configuration, setup, phase, owner, next);
     }
 
     public @Nullable String ownerPrincipal() {

@@ -69,7 +69,7 @@ public record Clients(Map<String, String> settings) implements Serializable {
         return properties;
     }
 
-    private Properties producerProperties() {
+    public Properties producerProperties() {
         return properties(Map.of(
                 "batch.size", "65536",
                 "buffer.memory", "8388608",

@@ -58,7 +58,7 @@ final class Checkpoints {
                 "RETAIN_ON_CANCELLATION",
                 "execution.state-recovery.claim-mode",
                 "NO_CLAIM"));
-        Optional<Path> latest = latest().map(Checkpoint::path);
+        Optional<Path> latest = latestPath();
         latest.ifPresent(path -> options.put("execution.state-recovery.path", path.toString()));
         for (FileStatus job : list(directory)) {
             if (latest.filter(path ->
@@ -68,6 +68,10 @@ final class Checkpoints {
             }
         }
         return options;
+    }
+
+    Optional<Path> latestPath() throws IOException {
+        return latest().map(Checkpoint::path);
     }
 
     /** 0 if there is none. */

@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -30,9 +32,6 @@ import org.apache.flink.api.common.JobStatus;
 import org.apache.flink.runtime.client.JobStatusMessage;
 import org.apache.flink.table.api.PlanReference;
 import org.apache.flink.util.function.ThrowingRunnable;
-import org.apache.kafka.clients.admin.ListTransactionsOptions;
-import org.apache.kafka.clients.admin.TransactionListing;
-import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
@@ -61,12 +60,15 @@ public final class PersistentQueries {
     private final Topics topics;
     private final Function<Owner, Optional<String>> objections;
     private final Map<String, Run> runs = new ConcurrentHashMap<>();
+    /** The IDs that were reserved since the last supervision step. */
+    private final Set<String> reserved = new HashSet<>();
 
     public enum State {
         STARTING,
         RUNNING,
         /** Waits to be submitted again. */
         FAILED,
+        PAUSED,
         FINISHED,
         TERMINATING
     }
@@ -75,7 +77,7 @@ public final class PersistentQueries {
      * A query's state at one moment.
      *
      * @param checkpointMs when the latest checkpoint completed, or 0
-     * @param error the last failure, unless a checkpoint has completed since
+     * @param failure the last one, unless a checkpoint has completed since
      */
     public record Report(
             StoredQuery query,
@@ -83,13 +85,21 @@ public final class PersistentQueries {
             Progress progress,
             long checkpointMs,
             long failures,
-            @Nullable String error) {}
+            @Nullable String failure) {
+        /** The failure, or else the last gap in the query's input. */
+        public @Nullable String error() {
+            return failure != null || progress.gaps() == 0 ? failure : progress.lastGap();
+        }
+    }
 
     private static final class Run {
         volatile @Nullable JobID job;
         volatile State state = State.STARTING;
         volatile @Nullable String error;
         volatile long failedMs;
+        /** Whether the last job is known to have left no open transaction. */
+        volatile boolean settled;
+
         final AtomicLong failures = new AtomicLong();
         Duration backoff = RETRY_MIN;
         long retryNs = System.nanoTime();
@@ -120,6 +130,7 @@ public final class PersistentQueries {
         String name = sink.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_");
         String id =
                 kind + "_" + name.substring(0, Math.min(name.length(), NAME_LENGTH_MAX)) + "_" + metastore.version();
+        reserved.add(id);
         checkpoints(id).create();
         return id;
     }
@@ -132,6 +143,32 @@ public final class PersistentQueries {
             Run run = run(query);
             start(query, run);
             return Optional.ofNullable(run.error);
+        }
+    }
+
+    /** Continues the query that has this ID with another plan, from its latest checkpoint. The result is as for {@link #add}. */
+    public Optional<String> replace(StoredQuery query) throws IOException {
+        synchronized (metastore) {
+            // First, or a later server could adopt the old plan's job.
+            halt(query, run(query), active(cluster.jobs(), query));
+            runs.remove(query.id());
+            metastore.queries.put(query.id(), query);
+            if (query.created() != null) {
+                metastore.relations.put(query.sink(), query.created());
+            }
+            reconcile(query, run(query), cluster.jobs());
+            return Optional.ofNullable(run(query).error);
+        }
+    }
+
+    /** A paused query has no job and no open transaction. If this fails after storing the wish, {@link #reconcile} completes it. */
+    public void setPaused(StoredQuery query, boolean paused) throws IOException {
+        synchronized (metastore) {
+            if (query.paused() != paused) {
+                metastore.queries.put(query.id(), query.withPaused(paused));
+                run(query).retryNs = System.nanoTime();
+            }
+            reconcile(query.withPaused(paused), run(query), cluster.jobs());
         }
     }
 
@@ -151,7 +188,7 @@ public final class PersistentQueries {
 
     private void remove(StoredQuery query) throws IOException {
         active(cluster.jobs(), query).forEach(cluster::cancel);
-        abortTransactions(query);
+        new OpenTransactions(topics, group(query)).settle(Optional.empty());
         checkpoints(query.id()).delete();
         try {
             await(topics.admin().deleteConsumerGroups(List.of(group(query))).all());
@@ -173,21 +210,29 @@ public final class PersistentQueries {
         return ids;
     }
 
-    /** A cancelled job can leave a transaction that awaited its checkpoint, which would block the sink's consumers until it expires. */
-    private void abortTransactions(StoredQuery query) {
-        List<String> open = await(topics.admin()
-                        .listTransactions(new ListTransactionsOptions().filterStates(List.of(TransactionState.ONGOING)))
-                        .all())
-                .stream()
-                .map(TransactionListing::transactionalId)
-                .filter(id -> id.startsWith(RelationFactory.transactionPrefix(group(query))))
-                .toList();
-        await(topics.admin().fenceProducers(open).all());
+    /** Ends the transactions that the jobs have left. No job may be running or start afterwards. */
+    public void settleAll() {
+        metastore.queries.all().stream()
+                .filter(query -> query.active() && !run(query).settled)
+                .forEach(query -> attempt(query.id(), () -> settle(query)));
+    }
+
+    private void settle(StoredQuery query) throws IOException {
+        Checkpoints checkpoints = checkpoints(query.id());
+        // Without them, it is unknown which transactions count as written.
+        if (checkpoints.exist()) {
+            new OpenTransactions(topics, group(query)).settle(checkpoints.latestPath());
+        }
     }
 
     /** Compares the stored queries with Flink's jobs, starts what is missing, and cancels what no query owns. */
     public void reconcile(TransientQueries transients) {
         synchronized (metastore) {
+            // Their statements have ended, and may have failed.
+            reserved.stream()
+                    .filter(id -> metastore.queries.find(id).isEmpty())
+                    .forEach(id -> attempt(id, checkpoints(id)::delete));
+            reserved.clear();
             Collection<JobStatusMessage> jobs;
             try {
                 jobs = cluster.jobs();
@@ -257,23 +302,32 @@ public final class PersistentQueries {
         return jobName.startsWith(prefix) ? jobName.substring(prefix.length()) : "";
     }
 
-    private void reconcile(StoredQuery query, Run run, Collection<JobStatusMessage> jobs) {
+    private void reconcile(StoredQuery query, Run run, Collection<JobStatusMessage> jobs) throws IOException {
+        if (jobs.stream()
+                .anyMatch(
+                        ended -> ended.getJobName().equals(name(query)) && ended.getJobState() == JobStatus.FINISHED)) {
+            metastore.queries.put(query.id(), query.in(Phase.FINISHED));
+            return;
+        }
         List<JobID> active = active(jobs, query);
+        if (query.paused()) {
+            run.state = State.STARTING;
+            run.error = null;
+            halt(query, run, active);
+            return;
+        }
         Optional<String> objection = Optional.ofNullable(query.owner()).flatMap(objections);
         if (objection.isPresent()) {
-            active.forEach(cluster::cancel);
             suspend(query, run, "stopped, because " + objection.get() + "; restore that, or TERMINATE the query");
+            halt(query, run, active);
             return;
         }
         // On a remote cluster this may be the job of an earlier server, or one whose submission timed out.
         JobID job = run.job == null ? active.stream().findFirst().orElse(null) : run.job;
         run.job = job;
         active.stream().filter(other -> !other.equals(job)).forEach(cluster::cancel);
-        if (jobs.stream()
-                .anyMatch(
-                        ended -> ended.getJobName().equals(name(query)) && ended.getJobState() == JobStatus.FINISHED)) {
-            metastore.queries.put(query.id(), query.in(Phase.FINISHED));
-        } else if (job != null) {
+        if (job != null) {
+            run.settled = false;
             Optional<JobStatus> status = jobs.stream()
                     .filter(listed -> listed.getJobId().equals(job))
                     .map(JobStatusMessage::getJobState)
@@ -289,7 +343,23 @@ public final class PersistentQueries {
         }
     }
 
+    private void halt(StoredQuery query, Run run, List<JobID> active) throws IOException {
+        JobID known = run.job;
+        // Flink's list may omit a job.
+        if (known != null && cluster.status(known).isPresent()) {
+            cluster.cancel(known);
+        }
+        active.forEach(cluster::cancel);
+        run.job = null;
+        if (!run.settled || !active.isEmpty()) {
+            run.settled = false;
+            settle(query);
+            run.settled = true;
+        }
+    }
+
     private void start(StoredQuery query, Run run) {
+        run.settled = false;
         try {
             Map<String, String> options = new HashMap<>(RESTARTS);
             options.putAll(query.configuration());
@@ -333,7 +403,6 @@ public final class PersistentQueries {
         if (!error.equals(run.error)) {
             LOG.warn("{} is {}", query.id(), error);
         }
-        run.job = null;
         note(run, error);
     }
 
@@ -356,7 +425,11 @@ public final class PersistentQueries {
         }
         return new Report(
                 query,
-                query.active() ? run.state : State.valueOf(query.phase().name()),
+                query.paused()
+                        ? State.PAUSED
+                        : query.active()
+                                ? run.state
+                                : State.valueOf(query.phase().name()),
                 progress,
                 checkpointMs,
                 run.failures.get(),

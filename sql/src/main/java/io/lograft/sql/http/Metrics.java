@@ -41,7 +41,7 @@ final class Metrics {
             gauge(
                     report,
                     "up",
-                    "1 if the query has completed a checkpoint in the last 10 minutes and not failed since, or has finished",
+                    "1 if the query has completed a checkpoint in the last 10 minutes and not failed since, or is paused or has finished",
                     Metrics::isUp);
             gauge(
                     report,
@@ -68,6 +68,11 @@ final class Metrics {
                     "records.late",
                     "Records that arrived after the grace period since the job started",
                     r -> r.progress().late());
+            counter(
+                    report,
+                    "input.gaps",
+                    "Times that records were deleted before the query read them",
+                    r -> r.progress().gaps());
             counter(report, "failures", "Times that the job had to be submitted again", Report::failures);
         }
         try {
@@ -83,9 +88,13 @@ final class Metrics {
 
     private static double isUp(Report report) {
         boolean running = report.state() == PersistentQueries.State.RUNNING
-                && report.error() == null
+                && report.failure() == null
                 && System.currentTimeMillis() - report.checkpointMs() < CHECKPOINT_AGE_MAX.toMillis();
-        return running || report.state() == PersistentQueries.State.FINISHED ? 1 : 0;
+        return running
+                        || report.state() == PersistentQueries.State.PAUSED
+                        || report.state() == PersistentQueries.State.FINISHED
+                ? 1
+                : 0;
     }
 
     private void gauge(Report report, String name, String description, ToDoubleFunction<Report> value) {

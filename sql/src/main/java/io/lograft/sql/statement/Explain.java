@@ -78,6 +78,7 @@ record Explain(Call call) {
         rows.add(row("written", Long.toString(report.progress().written())));
         rows.add(row("skipped", Long.toString(report.progress().skipped())));
         rows.add(row("late", Long.toString(report.progress().late())));
+        rows.add(row("input gaps", Long.toString(report.progress().gaps())));
         report.progress().reasons().forEach(reason -> rows.add(row("skipped record", reason)));
         return call.services()
                 .planner()

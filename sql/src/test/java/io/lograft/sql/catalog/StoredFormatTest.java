@@ -32,6 +32,13 @@ final class StoredFormatTest {
     }
 
     @Test
+    void aPausedQuery() {
+        assertStable(StoredQuery.class, """
+        {"id":"CTAS_T_1","statement":"CREATE TABLE ...","sources":["s"],"sink":"t","created":null,"plan":"{}",\
+        "configuration":{},"setup":[],"phase":"ACTIVE","paused":true}""");
+    }
+
+    @Test
     void aFlinkView() {
         assertStable(FlinkObject.class, """
         {"name":"v","properties":{"schema.0.name":"a"},"query":"SELECT 1"}""");

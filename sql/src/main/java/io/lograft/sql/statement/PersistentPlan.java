@@ -143,7 +143,15 @@ final class PersistentPlan {
             warnings.add(
                     "the query reads only new records; to include existing ones, first SET 'auto.offset.reset' = 'earliest'");
         }
-        StoredQuery query = new StoredQuery(
+        call.services()
+                .persistent()
+                .add(stored(id, sink, created, plan))
+                .ifPresent(error -> warnings.add("the query cannot start yet: " + error));
+        return warnings;
+    }
+
+    StoredQuery stored(String id, String sink, @Nullable Relation created, String plan) {
+        return new StoredQuery(
                 id,
                 call.statement().text(),
                 sources.stream().map(Relation::name).toList(),
@@ -154,11 +162,6 @@ final class PersistentPlan {
                 call.session().setup(),
                 StoredQuery.Phase.ACTIVE,
                 call.access().owner());
-        call.services()
-                .persistent()
-                .add(query)
-                .ifPresent(error -> warnings.add("the query cannot start yet: " + error));
-        return warnings;
     }
 
     /** The relations that Flink's tree scans, also through views. */

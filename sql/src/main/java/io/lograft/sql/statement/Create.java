@@ -83,11 +83,11 @@ final class Create {
                     create.identifier(), Values.shown(name) + " already exists; drop it, or choose another name");
         }
         call.access().requireManages(name, existing.get().owner());
-        if (create.topQuery() != null
-                || metastore.queries.all().stream().anyMatch(query -> query.reads(name) || query.writes(name))) {
+        if (create.topQuery() == null
+                && metastore.queries.all().stream().anyMatch(query -> query.reads(name) || query.writes(name))) {
             throw new SqlError(
                     create.REPLACE().getSymbol(),
-                    "OR REPLACE is not supported for a query, or for what a query uses; drop " + name + " first");
+                    "OR REPLACE without AS SELECT is not supported for what a query uses; drop " + name + " first");
         }
         call.services().copies().forget(existing.get());
         return false;
@@ -165,6 +165,9 @@ final class Create {
         }
         String compiled = plan.into(relation);
         boolean exists = topicExists(relation.topic());
+        if (metastore.relations.find(name).isPresent()) {
+            return new Replace(call).execute(relation, plan, compiled, warnings);
+        }
         if (exists) {
             warnings.add("the topic " + relation.topic() + " exists, and its records are part of " + name);
         }

@@ -41,6 +41,7 @@ public final class TransientQueries {
         private final Results out;
         private final Access access;
         private volatile boolean terminated;
+        private volatile boolean dismissed;
         private volatile @Nullable AccessFailure refusal;
 
         private Query(String statement, boolean push, Access access, Results out) {
@@ -69,6 +70,16 @@ public final class TransientQueries {
         public void terminate() {
             terminated = true;
             out.abortIfStalled();
+        }
+
+        /** Terminates it for a client that wants no more rows, and no error either. */
+        public void dismiss() {
+            dismissed = true;
+            terminate();
+        }
+
+        public boolean isDismissed() {
+            return dismissed;
         }
 
         /** Throws {@code SqlError} after TERMINATE, and {@code AccessFailure} once the caller has lost a right. */

@@ -3,12 +3,10 @@ package io.lograft.sql.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lograft.sql.engine.Results;
+import io.lograft.sql.http.exchange.Exchange;
 import io.lograft.sql.schema.Json;
 import io.lograft.sql.schema.Types;
-import java.io.Flushable;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.apache.flink.table.types.logical.RowType;
@@ -18,28 +16,15 @@ import org.jspecify.annotations.Nullable;
 final class EventStream implements Results {
     private static final byte[] ROW = "{\"row\":".getBytes(UTF_8);
     private static final byte[] DELETED = "{\"deleted\":".getBytes(UTF_8);
-    private static final Duration STALL = Duration.ofSeconds(1);
+    private static final byte[] NEWLINE = {'\n'};
 
-    private final OutputStream out;
-    private final Runnable disconnect;
+    private final Exchange exchange;
     private boolean buffered;
-    private volatile long writingSinceNs;
-    private volatile boolean writing;
 
     private record ColumnEntry(String name, String type) {}
 
-    /** The client has gone, or has stopped reading. */
-    static final class Disconnected extends IOException {
-        private static final long serialVersionUID = 1L;
-
-        Disconnected(IOException cause) {
-            super(cause);
-        }
-    }
-
-    EventStream(OutputStream out, Runnable disconnect) {
-        this.disconnect = disconnect;
-        this.out = out;
+    EventStream(Exchange exchange) {
+        this.exchange = exchange;
     }
 
     @Override
@@ -80,35 +65,17 @@ final class EventStream implements Results {
             line();
         }
         buffered = false;
-        write(out);
+        exchange.flush();
     }
 
     @Override
     public void abortIfStalled() {
-        if (writing && System.nanoTime() - writingSinceNs > STALL.toNanos()) {
-            disconnect.run();
-        }
+        exchange.abortIfStalled();
     }
 
     private void line(byte[]... parts) throws IOException {
         buffered = true;
-        write(() -> {
-            for (byte[] part : parts) {
-                out.write(part);
-            }
-            out.write('\n');
-        });
-    }
-
-    private void write(Flushable action) throws Disconnected {
-        writingSinceNs = System.nanoTime();
-        writing = true;
-        try {
-            action.flush();
-        } catch (IOException failure) {
-            throw new Disconnected(failure);
-        } finally {
-            writing = false;
-        }
+        exchange.write(parts);
+        exchange.write(NEWLINE);
     }
 }

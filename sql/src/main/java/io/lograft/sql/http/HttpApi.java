@@ -8,21 +8,35 @@ import io.lograft.service.access.Logins;
 import io.lograft.service.access.Right;
 import io.lograft.sql.access.Access;
 import io.lograft.sql.engine.Settings;
+import io.lograft.sql.http.exchange.Exchange;
+import io.lograft.sql.http.exchange.Refusal;
+import io.lograft.sql.http.ksqldb.KsqlDbApi;
 import io.lograft.sql.schema.Json;
 import io.lograft.sql.statement.Executor;
 import io.lograft.sql.statement.Services;
 import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
+import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.http.MetaData;
+import org.eclipse.jetty.http2.server.HTTP2CServerConnectionFactory;
+import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
+import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.server.AbstractConnectionFactory;
+import org.eclipse.jetty.server.ConnectionFactory;
+import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
@@ -45,6 +59,7 @@ public final class HttpApi {
 
     private static final int SPARE_THREADS = 16;
     private static final int CONNECTIONS_MAX = 2_000;
+    private static final int HTTP2_WINDOW_BYTES = 65_535;
     private static final Duration IDLE_LIMIT = Duration.ofMinutes(10);
 
     private final Server jetty;
@@ -62,12 +77,18 @@ public final class HttpApi {
         http.setSendServerVersion(false);
         // Probes and scrapers call the server by an address that its certificate does not name.
         http.addCustomizer(new SecureRequestCustomizer(false));
-        connector = new ServerConnector(
-                jetty,
-                1,
-                1,
-                AbstractConnectionFactory.getFactories(
-                        tls.map(own -> ssl(own, logins != null)).orElse(null), new HttpConnectionFactory(http)));
+        connector = new ServerConnector(jetty, 1, 1, protocols(http, tls.map(own -> ssl(own, logins != null)))) {
+            /** A silent response would otherwise never notice that its client's host has vanished. */
+            @Override
+            protected void configure(Socket socket) {
+                super.configure(socket);
+                try {
+                    socket.setKeepAlive(true);
+                } catch (SocketException closed) {
+                    // The first read finds that too.
+                }
+            }
+        };
         connector.setHost(settings.bindAddress().getHostAddress());
         connector.setPort(settings.port());
         connector.setIdleTimeout(IDLE_LIMIT.toMillis());
@@ -79,7 +100,7 @@ public final class HttpApi {
         queue.setMaxRequestCount(requestsMax);
         queue.setMaxSuspendedRequestCount(CONNECTIONS_MAX);
         queue.setMaxSuspend(Duration.ofSeconds(30));
-        queue.includePath("/v1/*");
+        queue.excludePath("/health", "/metrics");
         jetty.setHandler(queue);
         jetty.setErrorHandler((request, response, callback) -> {
             int status = response.getStatus();
@@ -90,10 +111,43 @@ public final class HttpApi {
                             busy
                                     ? "the server is too busy, and ran nothing; try again"
                                     : HttpStatus.getMessage(status)),
+                    request,
                     response,
                     callback);
             return true;
         });
+    }
+
+    /** HTTP/2 is for ksqlDB's Java client, which speaks nothing else. */
+    private static ConnectionFactory[] protocols(HttpConfiguration http, Optional<SslContextFactory.Server> ssl) {
+        HttpConnectionFactory first = new HttpConnectionFactory(http);
+        HTTP2ServerConnectionFactory second =
+                ssl.isPresent() ? new HTTP2ServerConnectionFactory(http) : new PriorKnowledge(http);
+        // This much of the waiting requests' bodies is buffered per connection.
+        second.setInitialSessionRecvWindow(HTTP2_WINDOW_BYTES);
+        second.setInitialStreamRecvWindow(HTTP2_WINDOW_BYTES);
+        if (ssl.isEmpty()) {
+            return new ConnectionFactory[] {first, second};
+        }
+        // In this order, so that a client that offers both keeps a connection per request.
+        ALPNServerConnectionFactory choice = new ALPNServerConnectionFactory("http/1.1", second.getProtocol());
+        choice.setDefaultProtocol(first.getProtocol());
+        return AbstractConnectionFactory.getFactories(ssl.get(), choice, first, second);
+    }
+
+    /** HTTP/2 without TLS, only for clients that start with it. */
+    private static final class PriorKnowledge extends HTTP2CServerConnectionFactory {
+        PriorKnowledge(HttpConfiguration http) {
+            super(http);
+        }
+
+        @Override
+        public @Nullable Connection upgradeConnection(
+                Connector connector, EndPoint endPoint, MetaData.Request request, HttpFields.Mutable response) {
+            return HttpMethod.PRI.is(request.getMethod())
+                    ? super.upgradeConnection(connector, endPoint, request, response)
+                    : null;
+        }
     }
 
     private static SslContextFactory.Server ssl(Tls tls, boolean logins) {
@@ -126,12 +180,14 @@ public final class HttpApi {
         private final @Nullable Logins logins;
         private final boolean loopback;
         private final StatementsRoute statements;
+        private final KsqlDbApi ksqlDb;
         private final Metrics metrics;
 
         Routes(Services services, @Nullable Logins logins) {
             this.logins = logins;
             loopback = services.settings().bindAddress().isLoopbackAddress();
             statements = new StatementsRoute(new Executor(services));
+            ksqlDb = new KsqlDbApi(services);
             metrics = new Metrics(services.persistent(), services.transients());
         }
 
@@ -144,30 +200,45 @@ public final class HttpApi {
                         ? null
                         : logins.check(request.getHeaders().get(HttpHeader.AUTHORIZATION), certificateChain(request));
                 switch (route) {
-                    case "POST /v1/statements" -> {
-                        statements.handle(request, login, response);
-                        callback.succeeded();
-                    }
                     case "GET /health" -> send(response, "application/json", "{\"status\":\"ok\"}", callback);
                     case "GET /metrics" -> {
                         new Access(login).require(Right.DESCRIBE_CLUSTER);
                         send(response, "text/plain; version=0.0.4; charset=utf-8", metrics.scrape(), callback);
                     }
-                    default ->
-                        throw new Refusal(
-                                HttpStatus.NOT_FOUND_404, "use POST /v1/statements, GET /health or GET /metrics");
+                    default -> {
+                        try (Exchange exchange = new Exchange(request, response, login)) {
+                            stream(request.getMethod(), Request.getPathInContext(request), exchange);
+                        }
+                        callback.succeeded();
+                    }
                 }
             } catch (Refusal refusal) {
-                refuse(refusal, response, callback);
+                refuse(refusal, request, response, callback);
             } catch (AccessFailure failure) {
                 if (failure.status() == HttpStatus.UNAUTHORIZED_401) {
                     response.getHeaders().put(HttpHeader.WWW_AUTHENTICATE, AccessFailure.CHALLENGE);
                 }
-                refuse(new Refusal(failure.status(), String.valueOf(failure.getMessage())), response, callback);
+                refuse(
+                        new Refusal(failure.status(), String.valueOf(failure.getMessage())),
+                        request,
+                        response,
+                        callback);
             } catch (IOException disconnected) {
                 callback.failed(new EofException(disconnected));
             }
             return true;
+        }
+
+        private void stream(String method, String path, Exchange exchange) throws IOException, Refusal {
+            if (method.equals("POST") && path.equals("/v1/statements")) {
+                statements.handle(exchange);
+            } else if (KsqlDbApi.serves(path)) {
+                ksqlDb.handle(method, path, exchange);
+            } else {
+                throw new Refusal(
+                        HttpStatus.NOT_FOUND_404,
+                        "use POST /v1/statements, GET /health, GET /metrics or ksqlDB's routes");
+            }
         }
 
         private static List<X509Certificate> certificateChain(Request request) {
@@ -189,9 +260,12 @@ public final class HttpApi {
             }
         }
 
-        static void refuse(Refusal refusal, Response response, Callback callback) {
+        static void refuse(Refusal refusal, Request request, Response response, Callback callback) {
             response.setStatus(refusal.status);
-            String error = Json.write(Map.of("error", Map.of("message", String.valueOf(refusal.getMessage()))));
+            String error = Json.write(
+                    KsqlDbApi.serves(String.valueOf(request.getHttpURI().getPath()))
+                            ? KsqlDbApi.error(refusal)
+                            : Map.of("error", Map.of("message", String.valueOf(refusal.getMessage()))));
             send(response, "application/json", error + "\n", callback);
         }
 

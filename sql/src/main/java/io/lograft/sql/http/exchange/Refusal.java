@@ -1,12 +1,12 @@
-package io.lograft.sql.http;
+package io.lograft.sql.http.exchange;
 
 /** A request that is answered with an error status before any statement runs. */
-final class Refusal extends Exception {
+public final class Refusal extends Exception {
     private static final long serialVersionUID = 1L;
 
-    final int status;
+    public final int status;
 
-    Refusal(int status, String message) {
+    public Refusal(int status, String message) {
         super(message);
         this.status = status;
     }

@@ -15,8 +15,13 @@ import io.lograft.service.sql.SqlClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TransactionListing;
 
 /** A local cluster of three nodes and its SQL server. */
 final class SqlCluster implements AutoCloseable {
@@ -36,6 +41,25 @@ final class SqlCluster implements AutoCloseable {
 
     void configure(String settings) throws IOException {
         Files.writeString(Files.createDirectories(server.directory()).resolve("sql.properties"), settings);
+    }
+
+    void configureNodes(String settings) throws IOException {
+        for (var node : local.nodes()) {
+            Files.writeString(node.configFile(), settings, StandardOpenOption.APPEND);
+        }
+    }
+
+    Admin admin() {
+        return Admin.create(Map.of("bootstrap.servers", local.bootstrapServer()));
+    }
+
+    /** The transactional IDs of the queries whose IDs start like this. */
+    List<TransactionListing> transactions(String query) throws ExecutionException, InterruptedException {
+        try (Admin admin = admin()) {
+            return admin.listTransactions().all().get().stream()
+                    .filter(listed -> listed.transactionalId().startsWith("_lograft-sql-default-" + query))
+                    .toList();
+        }
     }
 
     /** Fills a topic from a file. The lines go round the partitions in batches, and keep their order in each. */

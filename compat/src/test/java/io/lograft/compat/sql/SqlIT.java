@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.cli.local.NodeProcess;
 import io.lograft.compat.Programs;
+import io.lograft.compat.service.Topics;
 import io.lograft.compat.service.Workspace;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.TransactionState;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -35,7 +37,8 @@ final class SqlIT {
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory, @TempDir Path postgres) throws Exception {
         cluster = new SqlCluster(directory, 24_000);
-        cluster.configure("transient.queries.max=3\n");
+        cluster.configure("transient.queries.max=3\nfunctions.dir=" + QueryScenarios.writeFunctions(directory) + "\n");
+        cluster.configureNodes("transactional.id.expiration.ms=20000\n");
         cluster.workspace.run(Workspace.blocks(TUTORIAL).get(0));
         cluster.load("earthquakes", "earthquakes.jsonl");
         oracle = new Oracle(cluster, postgres);
@@ -68,11 +71,22 @@ final class SqlIT {
     @TestFactory
     @Order(3)
     Stream<DynamicTest> statements() {
-        return new StatementScenarios(cluster).all();
+        return Stream.of(
+                        new StatementScenarios(cluster).all(),
+                        new QueryScenarios(cluster).all(),
+                        new KsqlDbApiScenarios(cluster).all())
+                .flatMap(scenarios -> scenarios);
     }
 
     @Test
     @Order(4)
+    void droppedQueriesLeaveNothingBehind() throws Exception {
+        cluster.rows("TERMINATE ALL");
+        new QueryCycles(cluster).assertFlat(3);
+    }
+
+    @Test
+    @Order(5)
     void theTutorialPrintsWhatItSays() throws Exception {
         cluster.rows("DROP STREAM departures");
         String page = Files.readString(Programs.ROOT.resolve("docs").resolve(TUTORIAL));
@@ -92,9 +106,10 @@ final class SqlIT {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void countsAreExactAfterTheServerAndANodeAreKilled() throws Exception {
         try (CountingLoad load = new CountingLoad(cluster)) {
+            String copying = pauseACopy();
             cluster.rows("""
             CREATE STREAM beats (t BIGINT) WITH (partitions=1, timestamp='t');
             CREATE TABLE beat_counts AS SELECT COUNT(*) AS n FROM beats WINDOW TUMBLING (SIZE 1 SECOND) EMIT FINAL;
@@ -114,19 +129,51 @@ final class SqlIT {
             cluster.awaitTexts("SELECT n FROM beat_counts WHERE WINDOWSTART = 1000", "{'n':1}");
             assertEquals(List.of("{'n':2}"), cluster.texts(firstWindow));
             cluster.terminateQueryOf("beat_counts");
+            assertEquals("PAUSED", cluster.queryOf("click_copies").get("state").asText());
+            cluster.rows("""
+            CREATE OR REPLACE TABLE click_counts AS SELECT k, COUNT(*) AS n, SUM(i) AS total FROM clicks WHERE i >= 0 GROUP BY k
+            """);
             load.awaitProgress();
             SqlCluster.kill(NodeProcess.of(cluster.local.nodes().get(0)).orElseThrow());
             load.awaitProgress();
+            // The transactional IDs expire, as they do by default after a week.
+            eventually().until(() -> cluster.transactions(copying).isEmpty());
+            cluster.rows("RESUME " + copying);
             load.assertExact();
+            List<String> clicks = sortedValues("clicks");
+            eventually().untilAsserted(() -> assertEquals(clicks, sortedValues("click_copies")));
+            cluster.terminateQueryOf("click_copies");
         }
     }
 
+    /** Returns the ID of a query that was paused while it wrote. */
+    private String pauseACopy() throws Exception {
+        cluster.rows("SET 'auto.offset.reset' = 'earliest'; CREATE STREAM click_copies AS SELECT k, i FROM clicks");
+        eventually().until(() -> !sortedValues("click_copies").isEmpty());
+        String id = cluster.queryOf("click_copies").get("id").asText();
+        cluster.rows("PAUSE " + id);
+        assertTrue(cluster.transactions(id).stream().noneMatch(listed -> listed.state() == TransactionState.ONGOING));
+        return id;
+    }
+
+    private List<String> sortedValues(String topic) {
+        return Topics.values(cluster.local.bootstrapServer(), topic).stream()
+                .sorted()
+                .toList();
+    }
+
     @Test
-    @Order(6)
+    @Order(7)
     void aQueryWhoseCheckpointsAreLostFailsInsteadOfStartingOver() throws Exception {
         cluster.server.stop();
         Path state = cluster.server.directory().resolve("state");
-        Files.move(state.resolve("checkpoints"), state.resolve("elsewhere"));
+        Path checkpoints;
+        try (Stream<Path> queries = Files.list(state.resolve("checkpoints"))) {
+            checkpoints = queries.filter(query -> query.toString().contains("CTAS_CLICK_COUNTS"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+        Files.move(checkpoints, state.resolve("elsewhere"));
         String refusal = cluster.workspace
                 .start("./lograft sql -e 'SHOW QUERIES'")
                 .expect(1)
@@ -140,7 +187,7 @@ final class SqlIT {
                         cluster.queryOf("click_counts").get("error").toString().contains("would duplicate results"));
         assertTrue(cluster.metrics().matches("(?s).*lograft_sql_query_up\\{query=\"CTAS_CLICK_COUNTS_\\d+\"} 0.0.*"));
 
-        Files.move(state.resolve("elsewhere"), state.resolve("checkpoints"));
+        Files.move(state.resolve("elsewhere"), checkpoints);
         eventually().until(() -> cluster.queryOf("click_counts").get("error").isNull());
     }
 }

@@ -1,0 +1,172 @@
+package io.lograft.compat.sql;
+
+import static io.lograft.compat.service.Workspace.eventually;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.lograft.compat.service.Topics;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.spi.ToolProvider;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.DynamicTest;
+
+/** What happens to queries over time. The server has the jar of {@link #writeFunctions}. */
+record QueryScenarios(SqlCluster cluster) {
+    private static final String EARLIEST = "SET 'auto.offset.reset' = 'earliest';";
+
+    Stream<DynamicTest> all() {
+        return Stream.of(
+                dynamicTest("a record in a backlog is late for its own partition", this::lateInBacklog),
+                dynamicTest("deleted records and a recreated topic are reported", this::gaps),
+                dynamicTest("a jar's functions run, and a replaced query keeps its state", this::functionsAndReplace));
+    }
+
+    /** Partition 1 is still in the first window, so the job's watermark cannot make a record late. */
+    private void lateInBacklog() throws Exception {
+        cluster.rows("""
+        CREATE STREAM backlog (t BIGINT) WITH (partitions=2, timestamp='t');
+        CREATE STREAM single_file (t BIGINT) WITH (partitions=1, timestamp='t');
+        INSERT INTO single_file VALUES (0), (80000), (50000), (600000);
+        """);
+        try (var producer = producer(Map.of())) {
+            for (long timeMs : List.of(0L, 50_000L, 2_000L, 600_000L, 1_000L)) {
+                producer.send(new ProducerRecord<>("backlog", 0, null, "{\"t\":" + timeMs + "}"))
+                        .get();
+            }
+            producer.send(new ProducerRecord<>("backlog", 1, null, "{\"t\":3000}"))
+                    .get();
+        }
+        String count = EARLIEST
+                + "SET 'table.exec.source.idle-timeout' = '1 s'; SET 'parallelism.default' = '1';"
+                + "SELECT WINDOWSTART AS s, COUNT(*) AS n FROM %s GRACE PERIOD 10 SECONDS) EMIT FINAL LIMIT %d";
+        assertEquals(
+                List.of("{'s':0,'n':4}"), cluster.texts(count.formatted("backlog WINDOW TUMBLING (SIZE 1 MINUTE,", 1)));
+        // The third record is late for only one of its two windows.
+        assertEquals(
+                List.of("{'s':-30000,'n':1}", "{'s':0,'n':1}", "{'s':30000,'n':2}"),
+                cluster.texts(count.formatted("single_file WINDOW HOPPING (SIZE 1 MINUTE, ADVANCE BY 30 SECONDS,", 3)));
+    }
+
+    private void gaps() throws Exception {
+        cluster.rows("CREATE STREAM brief (n INT) WITH (partitions=1)");
+        try (Admin admin = cluster.admin();
+                var producer = producer(Map.of("transactional.id", "brief"))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("brief", "{\"n\":1}")).get();
+            producer.commitTransaction();
+            cluster.rows(EARLIEST + "CREATE STREAM kept AS SELECT n FROM brief");
+            String id = cluster.queryOf("kept").get("id").asText();
+            awaitKept(1);
+
+            // Offset 1 is the transaction's marker, which the query has passed.
+            cluster.rows("PAUSE " + id + "; INSERT INTO brief VALUES (2), (3), (4)");
+            admin.deleteRecords(Map.of(new TopicPartition("brief", 0), RecordsToDelete.beforeOffset(4)))
+                    .all()
+                    .get();
+            cluster.rows("RESUME " + id);
+            awaitKept(1, 4);
+            awaitError("kept", "topic brief, partition 0: offsets 2 to 3 were deleted before the query read them");
+
+            cluster.rows("PAUSE " + id);
+            admin.deleteTopics(List.of("brief")).all().get();
+            admin.createTopics(List.of(new NewTopic("brief", Optional.of(1), Optional.empty())))
+                    .all()
+                    .get();
+            cluster.rows("INSERT INTO brief VALUES (5), (6), (7), (8), (9), (10); RESUME " + id);
+            awaitKept(1, 4, 5, 6, 7, 8, 9, 10);
+            awaitError("kept", "topic brief, partition 0: the topic was recreated");
+            eventually().until(() -> cluster.metrics().contains("input_gaps_total{query=\"" + id + "\"} 2.0"));
+            assertTrue(cluster.metrics().contains("query_up{query=\"" + id + "\"} 1.0"));
+        }
+        cluster.rows("DROP STREAM kept DELETE TOPIC");
+    }
+
+    private void awaitKept(int... numbers) {
+        List<String> expected =
+                IntStream.of(numbers).mapToObj(n -> "{\"n\":" + n + "}").toList();
+        eventually()
+                .untilAsserted(() -> assertEquals(expected, Topics.values(cluster.local.bootstrapServer(), "kept")));
+    }
+
+    private void awaitError(String sink, String start) {
+        eventually().untilAsserted(() -> {
+            String error = cluster.queryOf(sink).get("error").asText();
+            assertTrue(error.startsWith(start), error);
+        });
+    }
+
+    private void functionsAndReplace() throws Exception {
+        assertTrue(cluster.texts("SHOW FUNCTIONS").stream().anyMatch(row -> row.contains("'ADD_BANG'")));
+        assertEquals(List.of("{'s':'a!'}"), cluster.texts("""
+        CREATE STREAM words (w STRING, n INT, spam BOOLEAN) WITH (partitions=1);
+        INSERT INTO words VALUES ('a', 1, true);
+        SELECT add_bang(w) AS s FROM words
+        """));
+        String tally =
+                "CREATE OR REPLACE TABLE tally %s AS SELECT ADD_BANG(w) AS w, %s FROM words %s GROUP BY ADD_BANG(w)";
+        cluster.rows(EARLIEST + tally.formatted("", "SUM(n) AS total", ""));
+        cluster.awaitTexts("SELECT * FROM tally WHERE w = 'a!'", "{'w':'a!','total':1}");
+
+        Map.of(
+                        tally.formatted("", "SUM(n + 1) AS total", ""), "the input of its aggregation would change",
+                        tally.formatted("", "SUM(n) AS total, COUNT(*) AS c", ""), "its aggregation would change",
+                        tally.formatted("", "SUM(n) AS other", ""), "the column total would",
+                        tally.formatted("WITH (kafka_topic='elsewhere')", "SUM(n) AS total", ""), "its topic would")
+                .forEach((statement, reason) -> {
+                    String error = assertDoesNotThrow(() -> cluster.error(statement));
+                    assertTrue(error.contains(reason), error);
+                });
+
+        cluster.rows(tally.formatted("", "SUM(n) AS total, -SUM(n) AS debt", "WHERE NOT spam")
+                + "; INSERT INTO words VALUES ('a', 10, true), ('a', 100, false)");
+        cluster.awaitTexts("SELECT * FROM tally WHERE w = 'a!'", "{'w':'a!','total':101,'debt':-101}");
+        assertEquals(2, Topics.values(cluster.local.bootstrapServer(), "tally").size());
+        cluster.rows("DROP TABLE tally DELETE TOPIC");
+    }
+
+    /** Returns the directory with the jar. */
+    static Path writeFunctions(Path directory) throws IOException {
+        Path source = Files.writeString(directory.resolve("AddBang.java"), """
+        package example;
+        public class AddBang extends org.apache.flink.table.functions.ScalarFunction {
+            public String eval(String text) { return text + "!"; }
+        }
+        """);
+        Path classes = directory.resolve("classes");
+        Path jars = Files.createDirectory(directory.resolve("functions"));
+        try (Stream<Path> libraries =
+                Files.list(Path.of(System.getProperty("lograft.distribution"), "services/sql/lib"))) {
+            String classPath = String.join(":", libraries.map(Path::toString).toList());
+            tool("javac", "-proc:none", "-cp", classPath, "-d", classes.toString(), source.toString());
+        }
+        tool("jar", "cf", jars.resolve("bang.jar").toString(), "-C", classes.toString(), ".");
+        return jars;
+    }
+
+    private static void tool(String name, String... arguments) {
+        assertEquals(0, ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, arguments));
+    }
+
+    private KafkaProducer<String, String> producer(Map<String, Object> settings) {
+        Map<String, Object> all = new HashMap<>(settings);
+        all.put("bootstrap.servers", cluster.local.bootstrapServer());
+        return new KafkaProducer<>(all, new StringSerializer(), new StringSerializer());
+    }
+}

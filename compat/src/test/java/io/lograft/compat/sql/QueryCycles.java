@@ -35,7 +35,10 @@ final class QueryCycles {
         cluster.rows("CREATE STREAM cycled (k STRING) WITH (partitions=1); INSERT INTO cycled VALUES ('a')");
     }
 
-    /** The first query is dropped while it starts, the second once it has a result, and the third after its writer has failed. */
+    /**
+     * The first query is dropped while it starts, the second once it has a result, and the third after its writer has failed. The third
+     * cycle also cancels a push query.
+     */
     void run(int cycles) throws Exception {
         for (int i = 0; i < cycles; i++) {
             cluster.rows("""
@@ -50,6 +53,7 @@ final class QueryCycles {
                                 .isEmpty());
             } else if (i % 20 == 2) {
                 failWriter();
+                cluster.rows("SET 'auto.offset.reset' = 'earliest'; SELECT k FROM cycled EMIT CHANGES LIMIT 1");
             }
             cluster.rows("DROP TABLE cycle DELETE TOPIC");
         }

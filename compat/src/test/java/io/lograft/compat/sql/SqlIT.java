@@ -134,11 +134,11 @@ final class SqlIT {
             CREATE OR REPLACE TABLE click_counts AS SELECT k, COUNT(*) AS n, SUM(i) AS total FROM clicks WHERE i >= 0 GROUP BY k
             """);
             load.awaitProgress();
-            SqlCluster.kill(NodeProcess.of(cluster.local.nodes().get(0)).orElseThrow());
-            load.awaitProgress();
             // The transactional IDs expire, as they do by default after a week.
             eventually().until(() -> cluster.transactions(copying).isEmpty());
             cluster.rows("RESUME " + copying);
+            SqlCluster.kill(NodeProcess.of(cluster.local.nodes().get(0)).orElseThrow());
+            load.awaitProgress();
             load.assertExact();
             List<String> clicks = sortedValues("clicks");
             eventually().untilAsserted(() -> assertEquals(clicks, sortedValues("click_copies")));

@@ -133,6 +133,7 @@ public final class Planner {
                 cluster.environment(configuration),
                 EnvironmentSettings.newInstance()
                         .withConfiguration(configuration)
+                        .withClassLoader(cluster.functions().loader())
                         .build());
         flink.getConfig()
                 .setPlannerConfig(new CalciteConfigBuilder()
@@ -140,6 +141,7 @@ public final class Planner {
                         .build());
         register(flink, new TopicCatalog(metastore, relations, range));
         flink.loadModule("ksql", new KsqlModule());
+        flink.loadModule("jars", cluster.functions());
         setup.forEach(statement -> repeat(flink, statement));
         return flink;
     }

@@ -50,6 +50,7 @@ final class TransientJob implements AutoCloseable {
     private long reportedSkipped;
     private long reportedLate;
     private boolean noted;
+    private long reportedGaps;
 
     static final class Change {
         final RowKind kind;
@@ -166,6 +167,10 @@ final class TransientJob implements AutoCloseable {
         if (note != null && !noted) {
             noted = true;
             out.warning(note);
+        }
+        if (progress.gaps() > reportedGaps) {
+            reportedGaps = progress.gaps();
+            out.warning(progress.lastGap());
         }
         if (progress.late() > reportedLate) {
             reportedLate = progress.late();

@@ -190,7 +190,10 @@ public final class FlinkSqlRuntime implements SqlRuntime {
     private static void stopJobs(Services services, FlinkCluster cluster) {
         if (services.settings().flinkUrl().isEmpty()) {
             cluster.close();
-            services.persistent().settleAll();
+            // Without a lock, a successor may have started, and the open transactions would be its own.
+            if (services.settings().checkpointDirectory().startsWith("file:")) {
+                services.persistent().settleAll();
+            }
         }
     }
 

@@ -72,7 +72,7 @@ final class SqlIT {
     @Order(3)
     Stream<DynamicTest> statements() {
         return Stream.of(
-                        new StatementScenarios(cluster).all(),
+                        Stream.concat(new StatementScenarios(cluster).all(), new KsqlScenarios(cluster).all()),
                         new QueryScenarios(cluster).all(),
                         new KsqlDbApiScenarios(cluster).all())
                 .flatMap(scenarios -> scenarios);

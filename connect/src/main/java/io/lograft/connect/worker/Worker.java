@@ -7,6 +7,7 @@ import io.lograft.security.SecretMask;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.ExitCode;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,7 +57,10 @@ public final class Worker {
 
     /** Parses the settings as Kafka's worker does when it starts, and those that it passes on to the connectors' clients. */
     public static void validate(Map<String, String> settings) throws CommandFailure {
-        Map<String, String> properties = withDefaults(settings);
+        // What a config provider reads may exist only where the worker runs.
+        Map<String, String> literal = new HashMap<>(settings);
+        literal.values().removeIf(value -> settings.containsKey("config.providers") && value.contains("${"));
+        Map<String, String> properties = withDefaults(literal);
         try {
             SecureWorker.configureLogins(properties);
             Plugins plugins = new Plugins(properties);

@@ -38,6 +38,9 @@ final class PartitionReader extends KafkaPartitionSplitReader {
 
     private final Map<TopicPartition, Uuid> topicIds = new HashMap<>();
 
+    /** The offset after what has been handed to the task. */
+    private final Map<TopicPartition, Long> delivered = new HashMap<>();
+
     /** Not a record: its offset is the partition's next one. */
     static final class Jump extends ConsumerRecord<byte[], byte[]> {
         final Uuid topicId;
@@ -63,6 +66,7 @@ final class PartitionReader extends KafkaPartitionSplitReader {
     @Override
     public void handleSplitsChanges(SplitsChange<KafkaPartitionSplit> change) {
         change.splits().forEach(split -> topicIds.put(split.getTopicPartition(), new PartitionState(split).topicId));
+        change.splits().forEach(split -> delivered.put(split.getTopicPartition(), split.getStartingOffset()));
         super.handleSplitsChanges(change);
     }
 
@@ -80,6 +84,9 @@ final class PartitionReader extends KafkaPartitionSplitReader {
         try {
             records = super.fetch();
         } catch (OffsetOutOfRangeException missing) {
+            if (missing instanceof LogTruncationException) {
+                rewind(missing);
+            }
             return isRecreated() ? jumps.build() : skip(missing);
         }
         if (isRecreated()) {
@@ -90,6 +97,19 @@ final class PartitionReader extends KafkaPartitionSplitReader {
         // Otherwise the deletion of a transaction's marker after the last record would look like a gap.
         client.assignment().forEach(partition -> jumps.add(partition, client.position(partition), null));
         return new Both<>(records, jumps.build());
+    }
+
+    /** Flink asks for positions after its poll, which can fail and discard the other partitions' records. */
+    private void rewind(OffsetOutOfRangeException missing) throws IOException {
+        for (TopicPartition partition : client.assignment()) {
+            long next = delivered.getOrDefault(partition, -1L);
+            if (bounded || next < 0) {
+                throw new IOException("the topic " + topic + " was truncated while the query read it", missing);
+            }
+            if (!missing.partitions().contains(partition)) {
+                client.seek(partition, next);
+            }
+        }
     }
 
     /** Zero while the topic does not exist. */
@@ -176,6 +196,7 @@ final class PartitionReader extends KafkaPartitionSplitReader {
 
     private final class Jumps extends RecordsBySplits.Builder<ConsumerRecord<byte[], byte[]>> {
         void add(TopicPartition partition, long next, @Nullable String gap) {
+            delivered.put(partition, next);
             add(
                     KafkaPartitionSplit.toSplitId(partition),
                     new Jump(partition, next, topicIds.getOrDefault(partition, Uuid.ZERO_UUID), gap));

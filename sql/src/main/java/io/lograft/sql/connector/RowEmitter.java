@@ -59,6 +59,7 @@ final class RowEmitter
             state.setCurrentOffset(jump.offset());
             if (jump.gap != null) {
                 positions.set(jump.partition(), jump.offset());
+                state.newestMs = jump.offset() == 0 ? Long.MIN_VALUE : state.newestMs;
                 out.collect(Either.Right(GAP + jump.gap));
             }
             return;

@@ -153,9 +153,7 @@ public final class PersistentQueries {
             halt(query, run(query), active(cluster.jobs(), query));
             runs.remove(query.id());
             metastore.queries.put(query.id(), query);
-            if (query.created() != null) {
-                metastore.relations.put(query.sink(), query.created());
-            }
+            storeSink(query);
             reconcile(query, run(query), cluster.jobs());
             return Optional.ofNullable(run(query).error);
         }
@@ -173,7 +171,7 @@ public final class PersistentQueries {
     }
 
     private void storeSink(StoredQuery query) {
-        if (query.created() != null && metastore.relations.find(query.sink()).isEmpty()) {
+        if (query.created() != null && !metastore.relations.find(query.sink()).equals(Optional.of(query.created()))) {
             metastore.relations.put(query.sink(), query.created());
         }
     }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lograft.sql.connector.RelationFactory;
+import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Json;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.SqlError;
@@ -73,6 +74,7 @@ public final class PlanUpgrade {
             match(oldInputs.get(i), nextInputs.get(i));
         }
         if (kind(old).equals(SINK) && !keepsRows(old) && !keepsRows(next)) {
+            requireSameRows(old, next);
             return;
         }
         if (!settings(old).equals(settings(next))) {
@@ -80,6 +82,20 @@ public final class PlanUpgrade {
         }
         if (!before.input(old).equals(after.input(next))) {
             throw new SqlError("the input of its " + shown(old) + " would change");
+        }
+    }
+
+    /** A table keeps its old rows, which another filter or key would never update or delete. */
+    private void requireSameRows(ObjectNode old, ObjectNode next) {
+        Relation sink = relation(next.at("/dynamicTableSink/table/resolvedTable/options"));
+        Rows earlier = before.input(old).get(0);
+        Rows later = after.input(next).get(0);
+        if (sink.table()
+                && (!earlier.steps.equals(later.steps)
+                        || IntStream.of(sink.indexes(Column.Role.KEY))
+                                .anyMatch(key -> !earlier.fields.get(key).equals(later.fields.get(key))))) {
+            throw new SqlError(
+                    "the filter or key of its updates would change, which would leave old rows in the table");
         }
     }
 

@@ -176,9 +176,12 @@ final class Scope {
                 .orElse(0);
     }
 
-    /** How many sources have a column or pseudocolumn of this name. */
+    /** How many sources have a column or pseudocolumn of this name. KSQL has no pseudocolumn ROWKEY. */
     long count(String name) {
-        return sources.stream().filter(source -> source.has(name)).count();
+        return sources.stream()
+                .filter(source -> source.has(name)
+                        && (source.field(name).column().isPresent() || !name.equalsIgnoreCase("ROWKEY")))
+                .count();
     }
 
     boolean isSyntheticKey(ReferenceContext reference) {

@@ -31,7 +31,8 @@ public final class Exchange implements Closeable {
     private final @Nullable Login login;
     private @Nullable OutputStream out;
     private volatile long writingSinceNs;
-    private volatile boolean writing;
+    private volatile @Nullable Thread writer;
+    private volatile boolean aborted;
     private volatile boolean failed;
 
     /** The client has gone, or has stopped reading. */
@@ -115,8 +116,16 @@ public final class Exchange implements Closeable {
     }
 
     /** Disconnects a client on which a write is blocked. May be called from any thread. */
-    public void abortIfStalled() {
-        if (writing && System.nanoTime() - writingSinceNs > STALL.toNanos()) {
+    public synchronized void abortIfStalled() {
+        Thread blocked = writer;
+        if (blocked == null || System.nanoTime() - writingSinceNs < STALL.toNanos()) {
+            return;
+        }
+        if (isMultiplexed()) {
+            // The connection also carries the client's other requests.
+            aborted = true;
+            blocked.interrupt();
+        } else {
             endPoint().close();
         }
     }
@@ -133,20 +142,31 @@ public final class Exchange implements Closeable {
     }
 
     private void guarded(Flushable action) throws Disconnected {
+        if (aborted) {
+            throw new Disconnected(null);
+        }
         writingSinceNs = System.nanoTime();
-        writing = true;
+        writer = Thread.currentThread();
         try {
             action.flush();
         } catch (IOException failure) {
             throw new Disconnected(failure);
         } finally {
-            writing = false;
+            synchronized (this) {
+                writer = null;
+                if (aborted) {
+                    var unused = Thread.interrupted();
+                }
+            }
         }
     }
 
     /** Ends the response, unless nothing was written: a refusal can then still be sent. */
     @Override
     public void close() throws IOException {
+        if (aborted) {
+            throw new Disconnected(null);
+        }
         if (out != null) {
             out.close();
         }

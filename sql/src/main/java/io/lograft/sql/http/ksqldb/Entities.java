@@ -14,7 +14,6 @@ import io.lograft.sql.grammar.DialectParser.StatementContext;
 import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.statement.Services;
-import io.lograft.sql.syntax.Script;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Statement;
 import io.lograft.sql.syntax.Words;
@@ -29,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns the output of a statement that has succeeded into the object that ksqlDB returns for it. */
 record Entities(Services services, Session session, Access access, Output output) {
-    private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}");
     private static final Pattern QUERY_ID = Pattern.compile("query ([A-Z0-9_]+)$");
 
     /** Null where ksqlDB returns none. */
@@ -45,11 +43,8 @@ record Entities(Services services, Session session, Access access, Output output
 
     /** Null for Flink SQL. */
     private @Nullable StatementContext parse(Statement statement) {
-        String text = VARIABLE.matcher(statement.text())
-                .replaceAll(use -> Matcher.quoteReplacement(
-                        session.variables().getOrDefault(use.group(1).toLowerCase(Locale.ROOT), use.group())));
         try {
-            return new Script(text).next().parse();
+            return (session.followsKsqlDb() ? statement.inUpperCase() : statement).parse();
         } catch (SqlError flinks) {
             return null;
         }

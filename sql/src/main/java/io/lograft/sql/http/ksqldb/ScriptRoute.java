@@ -15,7 +15,9 @@ import io.lograft.sql.schema.Json;
 import io.lograft.sql.statement.Executor;
 import io.lograft.sql.statement.Services;
 import io.lograft.sql.syntax.Script;
+import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Statement;
+import io.lograft.sql.syntax.Variables;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -62,14 +64,19 @@ final class ScriptRoute {
                 return;
             }
             while (script.hasNext()) {
-                Statement statement = script.next();
-                current = statement.text() + ";";
+                Statement typed = script.next();
+                current = typed.text() + ";";
+                Statement statement =
+                        Variables.substitute(typed, session.variables()).orElse(typed);
+                if (QueryRoute.isQuery(statement)) {
+                    throw new SqlError(typed.position(), "send SELECT and PRINT to /query or /query-stream");
+                }
                 if (chars > Output.BYTES_MAX) {
                     throw Output.tooLarge();
                 }
                 Access access = exchange.access();
                 Output output = new Output();
-                session = new Executor(services).execute(statement, session, access, output);
+                session = new Executor(services).execute(typed, session, access, output);
                 ObjectNode entity = new Entities(services, session, access, output).of(statement);
                 if (entity != null) {
                     remember(access, entity);

@@ -88,7 +88,7 @@ final class UserFunctions implements Module {
                 .replaceAll("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])", "_")
                 .toUpperCase(Locale.ROOT);
         if (functions.containsKey(name)
-                || Functions.names().contains(name)
+                || Functions.names(List.of()).contains(name)
                 || new KsqlModule().getFunctionDefinition(name).isPresent()
                 || CoreModule.INSTANCE.getFunctionDefinition(name).isPresent()) {
             throw new IOException("the class " + type.getName() + " in functions.dir would be the function " + name

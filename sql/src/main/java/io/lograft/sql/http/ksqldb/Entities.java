@@ -13,9 +13,11 @@ import io.lograft.sql.grammar.DialectParser;
 import io.lograft.sql.grammar.DialectParser.StatementContext;
 import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Relation;
+import io.lograft.sql.schema.Types;
 import io.lograft.sql.statement.Services;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Statement;
+import io.lograft.sql.syntax.Variables;
 import io.lograft.sql.syntax.Words;
 import java.util.List;
 import java.util.Locale;
@@ -121,6 +123,15 @@ record Entities(Services services, Session session, Access access, Output output
             case DialectParser.VARIABLES -> list("variables", "variables", output.rows.stream());
             case DialectParser.FUNCTIONS -> list("function_names", "functions", output.rows.stream());
             case DialectParser.CONNECTORS -> connectors();
+            case DialectParser.TYPES -> {
+                ObjectNode entity = Wire.object("type_list");
+                ObjectNode types = entity.putObject("types");
+                services.metastore()
+                        .types
+                        .all()
+                        .forEach(type -> types.set(type.name(), Wire.schema(Types.parse(type.type()))));
+                yield entity;
+            }
             case DialectParser.PROPERTIES -> {
                 ObjectNode entity = list(
                         "properties",

@@ -98,7 +98,7 @@ final class Wire {
         return object().put("name", name).set("schema", schema(type));
     }
 
-    private static ObjectNode schema(LogicalType type) {
+    static ObjectNode schema(LogicalType type) {
         ObjectNode schema =
                 object().put("type", baseType(type)).putNull("fields").putNull("memberSchema");
         if (type instanceof RowType row) {

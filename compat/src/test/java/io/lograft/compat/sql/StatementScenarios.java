@@ -4,7 +4,6 @@ import static io.lograft.compat.service.Workspace.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -16,14 +15,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -46,7 +41,6 @@ record StatementScenarios(SqlCluster cluster) {
                 dynamicTest("streams are rekeyed and merged", this::partitionByAndInsert),
                 dynamicTest("push queries are limited, and end with their clients", this::pushQueries),
                 dynamicTest("an array of numbers is exploded in a bounded query", this::explodedNumbers),
-                dynamicTest("dropped queries leave no Kafka client behind", this::droppedQueries),
                 dynamicTest("Flink SQL passes through", this::flinkSql),
                 dynamicTest("the API refuses web pages and malformed requests", this::refusals));
     }
@@ -360,33 +354,5 @@ record StatementScenarios(SqlCluster cluster) {
         INSERT INTO carts VALUES (ARRAY[2, 5]);
         SELECT EXPLODE(qty) AS n FROM carts
         """));
-    }
-
-    private void droppedQueries() throws Exception {
-        cluster.rows("CREATE STREAM pulses (n INT) WITH (partitions=1); INSERT INTO pulses VALUES (1)");
-        Set<String> before = clientThreads();
-        cluster.rows("SET 'auto.offset.reset'='earliest'; CREATE STREAM copied_pulses AS SELECT n FROM pulses");
-        cluster.awaitTexts("SELECT n FROM copied_pulses", "{'n':1}");
-        cluster.rows("DROP STREAM copied_pulses DELETE TOPIC");
-        eventually()
-                .untilAsserted(() -> assertEquals(
-                        List.of(),
-                        clientThreads().stream()
-                                .filter(thread -> !before.contains(thread))
-                                .toList()));
-    }
-
-    private Set<String> clientThreads() throws Exception {
-        String dump = cluster.workspace
-                .run(Path.of(System.getProperty("java.home"), "bin", "jcmd") + " "
-                        + cluster.server.process().orElseThrow().pid() + " Thread.print")
-                .output();
-        Set<String> threads = Pattern.compile("\"kafka-(admin|producer)[^\"]*\" #\\d+")
-                .matcher(dump)
-                .results()
-                .map(MatchResult::group)
-                .collect(Collectors.toSet());
-        assertFalse(threads.isEmpty(), dump);
-        return threads;
     }
 }

@@ -34,7 +34,8 @@ record KsqlScenarios(SqlCluster cluster) {
                 new StringSerializer(),
                 new StringSerializer())) {
             for (String value : Arrays.asList("{\"t\":5000,\"tags\":[1]}", "{\"t\":-1}", null)) {
-                producer.send(new ProducerRecord<>("edits", 0, 9000L, "k", value));
+                producer.send(new ProducerRecord<>("edits", 0, 9000L, "k", value))
+                        .get();
             }
         }
         cluster.rows("""

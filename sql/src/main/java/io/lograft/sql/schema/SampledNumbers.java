@@ -28,7 +28,7 @@ public final class SampledNumbers {
         scale = Math.max(scale, value.scale());
     }
 
-    /** @param whole whether it is written without a fraction or an exponent, as an identifier is */
+    /** A whole number, written without a fraction or an exponent as an identifier is, must fit exactly. */
     public static boolean fitsDouble(BigDecimal value, boolean whole) {
         if (whole) {
             return value.unscaledValue().abs().bitLength() <= DOUBLE_WHOLE_BITS;

@@ -100,7 +100,7 @@ public final class SchemaTypes {
         return required.orNull(optional);
     }
 
-    /** @param optional false for Protobuf fields without presence, which read NULL as zero */
+    /** Fields that are not optional are for Protobuf, which then reads NULL as zero. */
     public static DataType struct(RowType row, boolean optional) {
         return DataType.struct(row.getFields().stream()
                 .map(field -> new DataType.Field(field.getName(), registered(field.getType(), optional), false))

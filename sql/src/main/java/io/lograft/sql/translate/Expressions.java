@@ -200,14 +200,14 @@ final class Expressions extends DialectBaseVisitor<Sql> {
     @Override
     public Sql visitReference(ReferenceContext reference) {
         boolean bare = reference.identifier().size() == 1;
-        if (bare && parameters.get(Words.text(reference)) != null) {
-            return parameters.get(Words.text(reference));
+        Sql parameter = bare ? parameters.get(Words.text(reference)) : null;
+        if (parameter != null) {
+            return parameter;
         }
-        if (bare && resultColumns.containsKey(Words.text(reference))) {
+        ExpressionContext selected = bare ? resultColumns.get(Words.text(reference)) : null;
+        if (selected != null) {
             Sql alias = visitChildren(reference);
-            return scope.resolve(resultColumns.get(Words.text(reference)))
-                    .map(field -> column(alias, field))
-                    .orElse(alias);
+            return scope.resolve(selected).map(field -> column(alias, field)).orElse(alias);
         }
         if (scope.window != null && isWindowBound(reference)) {
             return typing.known(

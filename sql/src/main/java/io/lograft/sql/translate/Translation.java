@@ -28,6 +28,8 @@ public record Translation(
         Result result,
         List<String> notices) {
     /**
+     * What the sink needs to know.
+     *
      * @param keys the names of the key columns
      * @param trailing what the select list has beside the result's columns
      * @param windowMs see {@link Layout#windowMs}

@@ -69,7 +69,7 @@ public final class JsonTexts {
         JsonNode value = tree(wanted);
         return parse(text) instanceof ArrayNode array
                 && array.valueStream()
-                        .anyMatch(item -> item.isNumber() && value.isNumber()
+                        .anyMatch(item -> (item.isNumber() && value.isNumber())
                                 ? item.decimalValue().compareTo(value.decimalValue()) == 0
                                 : item.equals(value));
     }

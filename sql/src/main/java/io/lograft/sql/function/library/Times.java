@@ -43,7 +43,10 @@ public final class Times {
     }
 
     public static LocalDate fromDays(long days) {
-        return LocalDate.ofEpochDay(Math.toIntExact(days));
+        if (days != (int) days) {
+            throw new ArithmeticException("Flink stores a date as an INT");
+        }
+        return LocalDate.ofEpochDay(days);
     }
 
     public static int unixDate(LocalDate date) {

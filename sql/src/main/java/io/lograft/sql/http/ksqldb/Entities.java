@@ -17,7 +17,6 @@ import io.lograft.sql.schema.Types;
 import io.lograft.sql.statement.Services;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Statement;
-import io.lograft.sql.syntax.Variables;
 import io.lograft.sql.syntax.Words;
 import java.util.List;
 import java.util.Locale;

@@ -6,6 +6,7 @@ import io.lograft.sql.function.KsqlModule;
 import io.lograft.sql.grammar.DialectParser.CallContext;
 import io.lograft.sql.grammar.DialectParser.QueryContext;
 import io.lograft.sql.schema.Pseudocolumn;
+import io.lograft.sql.schema.Relation;
 import io.lograft.sql.schema.Types;
 import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
@@ -61,7 +62,7 @@ final class AggregateRules {
     }
 
     static void addTo(Map<String, Rule> rules) {
-        rules.put("COUNT", new Rule(0, Rule.MANY, f -> f.count() == 0 ? f.sql("COUNT(*)") : f.unchanged()));
+        rules.put("COUNT", new Rule(0, Rule.MANY, f -> f.count() == 0 ? countRows(f) : f.unchanged()));
         rules.put("COUNT_DISTINCT", new Rule(1, 1, f -> f.sql("COUNT(DISTINCT", f.arg(0), ")")));
         rules.put("SUM", new Rule(1, 1, f -> orZero(f, f.unchanged())));
         // Flink's average of integers is an integer.
@@ -86,6 +87,19 @@ final class AggregateRules {
                                 "," + BoundedList.LENGTH_MAX + ")")));
         rules.put("TOPK", new Rule(2, Rule.MANY, AggregateRules::topK));
         rules.put("TOPKDISTINCT", new Rule(2, 2, AggregateRules::topK));
+    }
+
+    /** A query that uses no column gets the first from Flink, and a misfit in that inferred column would hide its record. */
+    private static Sql countRows(Invocation f) {
+        List<Scope.Source> sources = f.expressions.scope.sources;
+        Relation only = sources.size() == 1 ? sources.get(0).relation() : null;
+        boolean inferred = only != null
+                && !only.table()
+                && only.value().layout().inferred()
+                && only.pseudocolumns().contains(Pseudocolumn.ROWOFFSET);
+        return inferred
+                ? f.sql("COUNT(", sources.get(0).field(Pseudocolumn.ROWOFFSET).operand(), ")")
+                : f.sql("COUNT(*)");
     }
 
     /** In ksqlDB, an aggregate of no values is 0. */

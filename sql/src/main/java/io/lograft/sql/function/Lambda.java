@@ -96,7 +96,7 @@ public final class Lambda extends ScalarFunction implements SpecializedFunction 
         return new Lambda(
                 wanted,
                 IntStream.range(0, results.size())
-                        .mapToObj(i -> context.createEvaluator(literal(call, 2 + i), results.get(i), fields))
+                        .mapToObj(i -> Evaluators.create(context, literal(call, 2 + i), results.get(i), fields))
                         .toArray(ExpressionEvaluator[]::new));
     }
 

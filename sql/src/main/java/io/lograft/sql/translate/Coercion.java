@@ -200,7 +200,8 @@ record Coercion(Context context) {
     private Sql parsed(ParserRuleContext node, Sql literal, String text, LogicalType type) {
         try {
             if (type.is(LogicalTypeFamily.NUMERIC)) {
-                return Sql.of(node, new BigDecimal(text));
+                BigDecimal number = new BigDecimal(text);
+                return context.typing.known(Sql.of(node, number), Literals.type(number));
             }
             var unused = Casts.cast(type, text);
             return context.typing.typed(node, "CAST", type, List.of(literal));

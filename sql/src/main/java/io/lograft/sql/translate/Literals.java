@@ -72,9 +72,12 @@ public final class Literals {
         if (!(scalar(literal) instanceof DecimalNode number)) {
             return literal.NULL() == null ? new BooleanType() : new NullType();
         }
-        BigDecimal value = number.decimalValue();
+        return literal.getText().matches(".*[eE].*") ? new DoubleType() : type(number.decimalValue());
+    }
+
+    static LogicalType type(BigDecimal value) {
         int digits = Math.max(value.precision(), value.scale());
-        if (literal.getText().matches(".*[eE].*") || digits > DecimalType.MAX_PRECISION) {
+        if (value.scale() < 0 || digits > DecimalType.MAX_PRECISION) {
             return new DoubleType();
         }
         int bits = value.scale() > 0 ? Long.SIZE : value.unscaledValue().bitLength();

@@ -21,8 +21,10 @@ import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.apache.flink.table.types.logical.BigIntType;
 import org.apache.flink.table.types.logical.BooleanType;
+import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.LogicalTypeFamily;
 import org.apache.flink.table.types.logical.LogicalTypeRoot;
+import org.apache.flink.table.types.logical.utils.LogicalTypeMerging;
 
 /** Comparisons, BETWEEN and IN. With ksqlDB's semantics they are false for NULL. */
 record Predicates(Expressions expressions, Context context) {
@@ -56,7 +58,7 @@ record Predicates(Expressions expressions, Context context) {
                                 .map(expressions::visit)
                                 .toList(),
                         true);
-        Sql wanted = values.get(0);
+        Sql wanted = widened(in, values);
         List<Sql> list = values.subList(1, values.size());
         // Flink's IN compares arrays by their identity.
         if (values.stream()
@@ -77,6 +79,21 @@ record Predicates(Expressions expressions, Context context) {
                                 .toList()),
                         "FALSE)"),
                 in.NOT() != null);
+    }
+
+    /** Flink's IN would cut each number in the list to the type of the first value, and find 5 in (5.1). */
+    private Sql widened(InContext in, List<Sql> values) {
+        Typing typing = context.typing;
+        Optional<LogicalType> own = typing.of(values.get(0)).filter(type -> type.is(LogicalTypeFamily.NUMERIC));
+        return own.flatMap(number -> LogicalTypeMerging.findCommonType(values.stream()
+                        .flatMap(value -> typing.of(value).stream())
+                        .filter(type -> type.is(LogicalTypeFamily.NUMERIC))
+                        .distinct()
+                        .toList()))
+                .map(Types::loose)
+                .filter(common -> !common.equals(own.get()))
+                .map(common -> Sql.of(in, "CAST(", values.get(0), "AS " + common.asSerializableString() + ")"))
+                .orElse(values.get(0));
     }
 
     private Sql decided(ParserRuleContext node, Sql test, boolean negated) {

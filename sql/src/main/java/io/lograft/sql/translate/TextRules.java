@@ -34,7 +34,23 @@ final class TextRules {
         rules.put("UCASE", new Rule(1, 1, f -> f.sql("UPPER(", f.arg(0), ")")));
         rules.put("LCASE", new Rule(1, 1, f -> f.sql("LOWER(", f.arg(0), ")")));
         rules.put("LEN", new Rule(1, 1, f -> f.sql("CHAR_LENGTH(", isBytes(f) ? asText(f, f.arg(0)) : f.arg(0), ")")));
-        Rule.put(rules, "SUBSTRING LPAD RPAD", new Rule(1, 3, f -> alsoOnBytes(f, f.args(), f.name + "(")));
+        Rule.put(
+                rules,
+                "SUBSTRING LPAD RPAD",
+                new Rule(
+                        1,
+                        3,
+                        f -> alsoOnBytes(
+                                f,
+                                IntStream.range(0, f.count())
+                                        .mapToObj(i -> !f.typing.isNull(f.arg(i))
+                                                ? f.arg(i)
+                                                : f.sql(
+                                                        (i == 1 || (i == 2 && f.name.equals("SUBSTRING")))
+                                                                ? "CAST(NULL AS INT)"
+                                                                : "CAST(NULL AS STRING)"))
+                                        .toList(),
+                                f.name + "(")));
         rules.put("CONCAT", new Rule(1, Rule.MANY, f -> concat(f, "CONCAT_WS('',")));
         rules.put("CONCAT_WS", new Rule(2, Rule.MANY, f -> concat(f, "CONCAT_WS(")));
         rules.put(

@@ -54,6 +54,8 @@ final class ExpressionsTest {
             ROUND(i * -0.15E0)                                 | -2.0 | -1
             CHR(8354 + i)                                      | "€"
             a IN (b)                                           | true
+            i IN (10.1, 4294967306)                            | false
+            JSON_RECORDS('{"a":"b"}')                          | {"a":"b"}
             i IN ('10', 11)                                    | true
             LEAST(i, '3')                                      | 3
             ARRAY[STRUCT(lo := i, hi := 2), STRUCT(hi := 2, lo := i)] | [{"lo":10,"hi":2},{"lo":10,"hi":2}]
@@ -74,6 +76,8 @@ final class ExpressionsTest {
             REDUCE(a, 0, (sum1, x) => sum1 + x / 2E0)          | 3.5
             REDUCE(nothing, 7, (sum1, x) => sum1 + x)          | 7
             CONCAT_WS('-', 'a', NULL, 'b')                     | "a-b"
+            SUBSTRING(zip, 2, NULL)                            | null
+            TRANSFORM(ARRAY[a, nothing], x => ARRAY_MAX(x))    | [5,null]
             LEN(raw3)                                          | 3
             FROM_BYTES(LPAD(SUBSTRING(raw3, 2), 3, raw3), 'utf8') | "abc"
             INT_FROM_BYTES(TO_BYTES('01020000', 'hex'), 'LITTLE_ENDIAN') | 513

@@ -60,7 +60,7 @@ public final class JsonTexts {
             return null;
         }
         Map<String, String> records = new LinkedHashMap<>();
-        object.forEachEntry((name, value) -> records.put(name, value.toString()));
+        object.forEachEntry((name, value) -> records.put(name, value.isTextual() ? value.asText() : value.toString()));
         return records;
     }
 

@@ -25,8 +25,10 @@ import java.util.Optional;
 import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpHeaderValue;
 import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.http.MetaData;
 import org.eclipse.jetty.http2.server.HTTP2CServerConnectionFactory;
 import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
@@ -262,6 +264,11 @@ public final class HttpApi {
 
         static void refuse(Refusal refusal, Request request, Response response, Callback callback) {
             response.setStatus(refusal.status);
+            if (request.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_2) {
+                // Jetty closes a connection whose request was not read to its end, and the client must not send another
+                // on it.
+                response.getHeaders().put(HttpHeader.CONNECTION, HttpHeaderValue.CLOSE);
+            }
             String error = Json.write(
                     KsqlDbApi.serves(String.valueOf(request.getHttpURI().getPath()))
                             ? KsqlDbApi.error(refusal)

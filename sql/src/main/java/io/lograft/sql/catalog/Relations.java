@@ -34,6 +34,7 @@ public final class Relations {
     private final Map<String, Map<TopicPartition, Long>> ends = new HashMap<>();
     private @Nullable Set<String> topicNames;
     private @Nullable String missing;
+    private boolean restoring;
 
     /** @param hidden names that the session has given another meaning */
     public Relations(Metastore metastore, Topics topics, Access access, Predicate<String> hidden) {
@@ -49,7 +50,7 @@ public final class Relations {
 
     /** A declared stream or table, or else a topic. Empty for Flink's own tables and views, and for what the caller may not describe. */
     public Optional<Relation> find(String name) {
-        if (hidden.test(name) || metastore.flinkObjects.find(name).isPresent()) {
+        if (restoring || hidden.test(name) || metastore.flinkObjects.find(name).isPresent()) {
             return Optional.empty();
         }
         Optional<Relation> found = metastore
@@ -59,6 +60,11 @@ public final class Relations {
                 .filter(relation -> access.sees(relation.topic()));
         found.ifPresentOrElse(relation -> used.put(relation.name(), relation), () -> missing = name);
         return found;
+    }
+
+    /** From now on no relation is found. Flink would refuse a stored plan whose columns differ from today's, instead of using its own. */
+    public void useStoredPlan() {
+        restoring = true;
     }
 
     /** The name that was last looked for in vain. */

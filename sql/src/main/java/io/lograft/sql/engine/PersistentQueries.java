@@ -8,7 +8,6 @@ import io.lograft.sql.access.Owner;
 import io.lograft.sql.catalog.Metastore;
 import io.lograft.sql.catalog.StoredQuery;
 import io.lograft.sql.catalog.StoredQuery.Phase;
-import io.lograft.sql.catalog.TopicCatalog;
 import io.lograft.sql.catalog.Topics;
 import io.lograft.sql.connector.Progress;
 import io.lograft.sql.connector.RelationFactory;
@@ -30,7 +29,6 @@ import java.util.function.Function;
 import org.apache.flink.api.common.JobID;
 import org.apache.flink.api.common.JobStatus;
 import org.apache.flink.runtime.client.JobStatusMessage;
-import org.apache.flink.table.api.PlanReference;
 import org.apache.flink.util.function.ThrowingRunnable;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
@@ -364,12 +362,7 @@ public final class PersistentQueries {
             options.putAll(checkpoints(query.id()).resume());
             options.put("pipeline.name", name(query));
             options.put(RelationFactory.GROUP.key(), group(query));
-            run.job = planner.open(
-                            query.setup(),
-                            planner.relations(Session.NEW, new Access(null)),
-                            TopicCatalog.Range.ALL,
-                            options)
-                    .loadPlan(PlanReference.fromJsonString(query.plan()))
+            run.job = planner.restore(query, planner.relations(Session.NEW, new Access(null)), options)
                     .execute()
                     .getJobClient()
                     .orElseThrow()

@@ -3,6 +3,7 @@ package io.lograft.sql.engine;
 import io.lograft.sql.access.Access;
 import io.lograft.sql.catalog.Metastore;
 import io.lograft.sql.catalog.Relations;
+import io.lograft.sql.catalog.StoredQuery;
 import io.lograft.sql.catalog.TopicCatalog;
 import io.lograft.sql.catalog.Topics;
 import io.lograft.sql.connector.CredentialsFile;
@@ -21,7 +22,9 @@ import org.apache.calcite.config.Lex;
 import org.apache.calcite.sql.parser.SqlParser;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.sql.parser.validate.FlinkSqlConformance;
+import org.apache.flink.table.api.CompiledPlan;
 import org.apache.flink.table.api.EnvironmentSettings;
+import org.apache.flink.table.api.PlanReference;
 import org.apache.flink.table.api.TableEnvironment;
 import org.apache.flink.table.api.bridge.java.StreamTableEnvironment;
 import org.apache.flink.table.api.config.TableConfigOptions;
@@ -144,6 +147,13 @@ public final class Planner {
         flink.loadModule("jars", cluster.functions());
         setup.forEach(statement -> repeat(flink, statement));
         return flink;
+    }
+
+    /** A persistent query's plan, with the columns that it was compiled with. */
+    public CompiledPlan restore(StoredQuery query, Relations relations, Map<String, String> options) {
+        TableEnvironmentInternal flink = open(query.setup(), relations, TopicCatalog.Range.ALL, options);
+        relations.useStoredPlan();
+        return flink.loadPlan(PlanReference.fromJsonString(query.plan()));
     }
 
     /** Throws {@code SqlError} unless it is Flink SQL. No name is resolved, and no class is loaded. */

@@ -4,7 +4,6 @@ import static io.lograft.sql.statement.Call.row;
 
 import io.lograft.base.text.Values;
 import io.lograft.sql.catalog.StoredQuery;
-import io.lograft.sql.catalog.TopicCatalog;
 import io.lograft.sql.engine.FlinkErrors;
 import io.lograft.sql.engine.PersistentQueries;
 import io.lograft.sql.engine.TransientQueries;
@@ -18,7 +17,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.flink.table.api.PlanReference;
 import org.jspecify.annotations.Nullable;
 
 /** EXPLAIN, of a statement or of a persistent query. */
@@ -82,8 +80,7 @@ record Explain(Call call) {
         report.progress().reasons().forEach(reason -> rows.add(row("skipped record", reason)));
         return call.services()
                 .planner()
-                .open(query.setup(), call.relations(), TopicCatalog.Range.ALL, query.configuration())
-                .loadPlan(PlanReference.fromJsonString(query.plan()))
+                .restore(query, call.relations(), query.configuration())
                 .explain();
     }
 }

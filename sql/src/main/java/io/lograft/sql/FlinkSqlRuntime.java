@@ -105,7 +105,7 @@ public final class FlinkSqlRuntime implements SqlRuntime {
                 SecurityCalls security = settings.isSecure() ? securityCalls(client) : null;
                 Topics topics = new Topics(new Clients(settings.client()));
                 Metastore metastore = new Metastore(topics, settings.prefix());
-                ServiceLock lock = new ServiceLock(settings.checkpointDirectory(), metastore.jobName(""));
+                ServiceLock lock = ServiceLock.of(settings, metastore.jobName(""));
                 FlinkCluster cluster = FlinkCluster.open(settings)) {
             Planner planner = new Planner(settings, cluster, metastore, topics);
             Services services = new Services(
@@ -172,10 +172,13 @@ public final class FlinkSqlRuntime implements SqlRuntime {
                             + " If they are lost, set allow.lost.checkpoints=true and drop these queries");
         }
         services.metastore().takeOver();
-        for (int tries = 0; !lock.tryAcquire(); tries++) {
+        for (int tries = 0; ; tries++) {
+            Optional<String> holder = lock.tryAcquire();
+            if (holder.isEmpty()) {
+                return true;
+            }
             if (tries % 30 == 0) {
-                LOG.warn(
-                        "waiting for the previous SQL server to exit, which still locks {}; kill it if it hangs", lock);
+                LOG.warn("waiting for the previous SQL server to exit: {}", holder.get());
             }
             if (stopping.await(SUPERVISION_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                 return false;
@@ -183,17 +186,13 @@ public final class FlinkSqlRuntime implements SqlRuntime {
             services.metastore().refresh();
             requireOwner(services.metastore());
         }
-        return true;
     }
 
     /** Those of a remote cluster keep running. */
     private static void stopJobs(Services services, FlinkCluster cluster) {
         if (services.settings().flinkUrl().isEmpty()) {
             cluster.close();
-            // Without a lock, a successor may have started, and the open transactions would be its own.
-            if (services.settings().checkpointDirectory().startsWith("file:")) {
-                services.persistent().settleAll();
-            }
+            services.persistent().settleAll();
         }
     }
 

@@ -29,7 +29,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 final class FlightsServer implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final String AGGREGATION =
-            "SELECT origin, COUNT(*) AS n, SUM(distance) AS miles FROM %s GROUP BY origin";
+            "SELECT origin, COUNT(*) AS n, SUM(distance) AS miles FROM flights GROUP BY origin";
 
     final SqlClient client;
 
@@ -86,16 +86,11 @@ final class FlightsServer implements AutoCloseable {
     /**
      * Aggregates the whole topic exactly once into a new table, and returns records per second from the job's submission until all are
      * committed.
-     *
-     * @param plainFlink whether to read and write through Flink's own Kafka connector and JSON format
      */
-    double aggregate(boolean plainFlink) throws Exception {
+    double aggregate() throws Exception {
         runs++;
         String table = lastTable();
-        client.rows(
-                plainFlink
-                        ? plainFlink(table)
-                        : "CREATE TABLE " + table + " WITH (replicas=3) AS " + AGGREGATION.formatted("flights"));
+        client.rows("CREATE TABLE " + table + " WITH (replicas=3) AS " + AGGREGATION);
         long startedNs = System.nanoTime();
         // Each record gives one update. Reading them would take CPU time from the job; their offsets are nearly free.
         Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
@@ -124,18 +119,8 @@ final class FlightsServer implements AutoCloseable {
         return "totals_" + runs;
     }
 
-    private String plainFlink(String table) {
-        return """
-        CREATE TABLE %1$s (origin STRING PRIMARY KEY, n BIGINT, miles BIGINT) WITH (partitions=6, replicas=3);
-        CREATE TABLE in_%1$s (`date` STRING, delay BIGINT, distance BIGINT, origin STRING, destination STRING)
-            WITH ('connector'='kafka', 'topic'='flights', 'format'='json', 'scan.startup.mode'='earliest-offset',
-                'properties.bootstrap.servers'='%2$s', 'properties.group.id'='%1$s', 'properties.isolation.level'='read_committed',
-                'properties.max.poll.records'='2000');
-        CREATE TABLE out_%1$s (origin STRING PRIMARY KEY NOT ENFORCED, n BIGINT, miles BIGINT)
-            WITH ('connector'='upsert-kafka', 'topic'='%1$s', 'key.format'='raw', 'value.format'='json',
-                'sink.delivery-guarantee'='exactly-once', 'sink.transactional-id-prefix'='%1$s/', 'properties.bootstrap.servers'='%2$s',
-                'properties.batch.size'='65536', 'properties.linger.ms'='200', 'properties.compression.type'='lz4');
-        INSERT INTO out_%1$s %3$s""".formatted(table, servers, AGGREGATION.formatted("in_" + table));
+    long records() {
+        return records;
     }
 
     long residentMiB() throws IOException {

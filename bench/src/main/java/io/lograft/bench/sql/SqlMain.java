@@ -29,18 +29,18 @@ import picocli.CommandLine.Option;
         showDefaultValues = true,
         description = "Compare a SQL aggregation on Lograft and on Kafka, and measure query latency.")
 public final class SqlMain implements Callable<Integer> {
-    private static final List<String> SIDES = List.of("on Lograft", "on Kafka", "plain Flink on Kafka");
+    private static final List<String> SIDES = List.of("on Lograft", "on Kafka");
     private static final int PULLS = 4_000;
-    private static final int FIRST_ROWS = 8;
+    private static final int FIRST_ROWS = 50;
 
     @Option(names = "--copies", description = "Copies of testdata/flights.jsonl in the topic.")
-    private int copies = 25;
+    private int copies = 200;
 
     @Option(names = "--rounds", description = "Measured rounds per side.")
     private int rounds = 3;
 
     @Option(names = "--warm-up", description = "Rounds per side before measuring.")
-    private int warmUp = 3;
+    private int warmUp = 1;
 
     @Option(names = "--dir", description = "A directory to create and delete.")
     private Path directory = Path.of("bench/target/sql");
@@ -81,10 +81,10 @@ public final class SqlMain implements Callable<Integer> {
                 FlightsServer server = side == 0 ? ours : theirs;
                 // One system must not pay for the other's dirty pages.
                 new ProcessBuilder("sync").start().waitFor();
-                double rate = server.aggregate(side == 2);
+                double rate = server.aggregate();
                 print(
-                        "%-7s %-21s %,9.0f records/s",
-                        round < 0 ? "warm-up" : "round " + (round + 1), SIDES.get(side), rate);
+                        "%-7s %-10s %,9.0f records/s for %.0f s",
+                        round < 0 ? "warm-up" : "round " + (round + 1), SIDES.get(side), rate, server.records() / rate);
                 if (round >= 0) {
                     rates[side][round] = rate;
                 }
@@ -93,7 +93,7 @@ public final class SqlMain implements Callable<Integer> {
         for (int side = 0; side < SIDES.size(); side++) {
             double median = percentile(rates[side], 0.5);
             print(
-                    "median  %-21s %,9.0f records/s, Lograft's ratio %.2f",
+                    "median  %-10s %,9.0f records/s, Lograft's ratio %.2f",
                     SIDES.get(side), median, percentile(rates[0], 0.5) / median);
         }
     }

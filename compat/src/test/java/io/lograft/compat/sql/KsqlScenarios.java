@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.lograft.compat.service.Topics;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -22,6 +25,11 @@ record KsqlScenarios(SqlCluster cluster) {
                 dynamicTest(
                         "a derived stream keeps deletions, and takes its time from a column", this::tombstonesAndTimes),
                 dynamicTest("with ksqlDB's semantics, records are those of ksqlDB", this::ksqlDbRecords),
+                dynamicTest(
+                        "with ksqlDB's semantics, an empty group and a key of NULLs stay",
+                        this::emptyGroupsAndNullKeys),
+                dynamicTest("with ksqlDB's semantics, a session emits each change", this::sessionUpdates),
+                dynamicTest("a stream finds a table's row by a struct", this::structKeys),
                 dynamicTest(
                         "what the sample lacked is reported, and hides no record from other queries",
                         this::outsideTheSample));
@@ -59,6 +67,48 @@ record KsqlScenarios(SqlCluster cluster) {
         cluster.awaitTexts(
                 "SELECT * FROM tap_windows WHERE k = 'a'", "{'K':'a','TOTAL':3,'WINDOWSTART':65,'WINDOWEND':130}");
         cluster.terminateQueryOf("TAP_SUMS");
+    }
+
+    private void emptyGroupsAndNullKeys() throws Exception {
+        cluster.rows("""
+                SET 'sql.semantics' = 'ksqldb';
+                SET 'auto.offset.reset' = 'earliest';
+                CREATE TABLE seats (id INT PRIMARY KEY, room STRING) WITH (partitions=1, retention_ms=-1);
+                INSERT INTO seats (ROWTIME, id, room) VALUES (5, 1, 'a'), (7, 1, 'b');
+                CREATE TABLE rooms AS SELECT room, COUNT(*) AS n FROM seats GROUP BY room;
+                CREATE STREAM pairs (a INT, b INT, c INT) WITH (partitions=1, format='JSON', retention_ms=-1);
+                INSERT INTO pairs (ROWTIME, c) VALUES (5, 1);
+                CREATE STREAM by_pair AS SELECT * FROM pairs PARTITION BY a, b;
+                """);
+        awaitRecords("ROOMS", "a@5={\"N\":1}", "a@5={\"N\":0}", "b@7={\"N\":1}");
+        awaitRecords("BY_PAIR", "{\"A\":null,\"B\":null}@5={\"C\":1}");
+        cluster.terminateQueryOf("ROOMS");
+        cluster.terminateQueryOf("BY_PAIR");
+    }
+
+    private void sessionUpdates() throws Exception {
+        List<String> changes = new ArrayList<>();
+        var failure = cluster.client()
+                .run("""
+                SET 'sql.semantics' = 'ksqldb';
+                SET 'auto.offset.reset' = 'earliest';
+                CREATE STREAM visits (k STRING KEY, t BIGINT) WITH (partitions=1, timestamp='t');
+                INSERT INTO visits VALUES ('a', 0), ('a', 1500), ('a', 700), ('a', 800);
+                SELECT WINDOWSTART AS s, COUNT(*) AS n FROM visits WINDOW SESSION (1 SECOND) GROUP BY k EMIT CHANGES LIMIT 6
+                """, (row, deleted) -> changes.add((deleted ? "-" : "+") + row.get("S") + ":" + row.get("N")));
+        assertEquals(Optional.empty(), failure);
+        Collections.sort(changes.subList(2, 4));
+        assertEquals(List.of("+0:1", "+1500:1", "-0:1", "-1500:1", "+0:3", "+0:4"), changes);
+    }
+
+    private void structKeys() throws Exception {
+        assertEquals(List.of("{'label':'one'}"), cluster.texts("""
+                CREATE TABLE labels (id STRUCT<n INT> PRIMARY KEY, label STRING) WITH (partitions=1);
+                CREATE STREAM labelled (n INT) WITH (partitions=1);
+                INSERT INTO labels VALUES (STRUCT(n := 1), 'one');
+                INSERT INTO labelled VALUES (1), (2);
+                SELECT label FROM labelled s JOIN labels l ON STRUCT(n := s.n) = l.id
+                """));
     }
 
     private void outsideTheSample() throws Exception {

@@ -61,6 +61,14 @@ record QueryScenarios(SqlCluster cluster) {
         assertEquals(
                 List.of("{'s':-30000,'n':1}", "{'s':0,'n':1}", "{'s':30000,'n':2}"),
                 cluster.texts(count.formatted("single_file WINDOW HOPPING (SIZE 1 MINUTE, ADVANCE BY 30 SECONDS,", 3)));
+        assertEquals(
+                List.of("{'s':-30000,'n':2}", "{'s':0,'n':4}"),
+                cluster.texts(count.formatted("backlog WINDOW HOPPING (SIZE 1 MINUTE, ADVANCE BY 30 SECONDS,", 2)));
+        assertEquals(List.of("{'s':0,'n':2}"), cluster.texts(count.formatted("backlog WINDOW SESSION (5 SECONDS,", 1)));
+        assertEquals(List.of("{'t':0}", "{'t':3000}", "{'t':600000}"), cluster.texts(EARLIEST + """
+                SELECT a.t FROM backlog a JOIN single_file b WITHIN 5 SECONDS GRACE PERIOD 10 SECONDS ON a.t % 10 = b.t % 10
+                EMIT CHANGES LIMIT 3
+                """));
     }
 
     private void gaps() throws Exception {

@@ -49,7 +49,7 @@ type
     : ARRAY '<' type '>'                                               # arrayType
     | MAP '<' type ',' type '>'                                        # mapType
     | (STRUCT | ROW) '<' identifier type (',' identifier type)* '>'    # structType
-    | WORD PRECISION? ('(' NUMBER (',' NUMBER)? ')')?                  # simpleType
+    | WORD PRECISION? ('(' (NUMBER (',' NUMBER)? | WORD) ')')?         # simpleType
     | (QUOTED | softKeyword)                                          # namedType
     ;
 

@@ -23,9 +23,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates Kafka clients for the cluster.
@@ -33,6 +37,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * @param settings the operator's client properties, with {@code bootstrap.servers}
  */
 public record Clients(Map<String, String> settings) implements Serializable {
+    private static final Logger LOG = LogManager.getLogger(Clients.class);
+    private static final List<Integer> SHORT_ATTEMPTS_MS = List.of(1_000, 2_000, 4_000);
+
     public Clients {
         settings = Map.copyOf(settings);
     }
@@ -110,14 +117,29 @@ public record Clients(Map<String, String> settings) implements Serializable {
                 .toList();
     }
 
-    /** The last stable offsets. */
+    /**
+     * The last stable offsets. The admin client remembers each partition's leader, and waits for the whole timeout if that broker has left the
+     * cluster. It forgets the leader only then, so the first attempts are short.
+     */
     public static Map<TopicPartition, Long> ends(Admin admin, List<TopicPartition> partitions) {
+        for (int timeoutMs : SHORT_ATTEMPTS_MS) {
+            try {
+                return ends(admin, partitions, timeoutMs);
+            } catch (TimeoutException lost) {
+                LOG.debug("no end offsets of {} within {} ms", partitions, timeoutMs, lost);
+            }
+        }
+        return ends(admin, partitions, null);
+    }
+
+    private static Map<TopicPartition, Long> ends(
+            Admin admin, List<TopicPartition> partitions, @Nullable Integer timeoutMs) {
         Map<TopicPartition, Long> ends = new HashMap<>();
         await(admin.listOffsets(
                                 partitions.stream()
                                         .collect(Collectors.toMap(
                                                 partition -> partition, unused -> OffsetSpec.latest())),
-                                new ListOffsetsOptions(IsolationLevel.READ_COMMITTED))
+                                new ListOffsetsOptions(IsolationLevel.READ_COMMITTED).timeoutMs(timeoutMs))
                         .all())
                 .forEach((partition, result) -> ends.put(partition, result.offset()));
         return ends;

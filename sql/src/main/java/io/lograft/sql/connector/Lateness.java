@@ -1,5 +1,6 @@
 package io.lograft.sql.connector;
 
+import io.lograft.sql.operator.Operators;
 import java.io.IOException;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
@@ -9,6 +10,7 @@ import java.util.stream.LongStream;
 import org.apache.flink.streaming.api.graph.StreamGraph;
 import org.apache.flink.streaming.api.graph.StreamNode;
 import org.apache.flink.streaming.api.operators.SimpleOperatorFactory;
+import org.apache.flink.table.data.GenericRowData;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.runtime.operators.window.Window;
 import org.apache.flink.table.runtime.operators.window.groupwindow.assigners.GroupWindowAssigner;
@@ -19,17 +21,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * When a source's record is late. The job's watermark follows the slowest partition and the clock, so in a backlog it would admit records
  * that it refuses when they arrive one by one. The source therefore drops a record whose windows its own partition has closed.
+ * Where that depends on more than the record, the row takes its partition's watermark to the window or join.
  */
 public final class Lateness implements Serializable {
     private static final long serialVersionUID = 1L;
 
     private final long graceMs;
     private final boolean declared;
+
+    /** The field of {@link Pseudocolumn#LOGRAFT_WATERMARK}, or -1. */
+    private final int watermarkField;
     /** Null unless all of the source's rows go to one window operator. */
     private @Nullable GroupWindowAssigner<?> windows;
 
     /** @param grace empty if the query has neither KSQL's windows nor its joins */
-    Lateness(Optional<Duration> grace) {
+    Lateness(Optional<Duration> grace, int watermarkField) {
+        this.watermarkField = watermarkField;
         graceMs = grace.orElse(Duration.ZERO).toMillis();
         declared = grace.isPresent();
     }
@@ -43,9 +50,8 @@ public final class Lateness implements Serializable {
                     node = graph.getTargetVertex(node.getOutEdges().get(0));
                 }
                 if (operator(node) instanceof WindowOperator<?, ?> window
-                        && Internals.get(window, "windowAssigner") instanceof GroupWindowAssigner<?> assigner
-                        && assigner.isEventTime()) {
-                    after.lateness().windows = assigner;
+                        && Operators.windows(window).isEventTime()) {
+                    after.lateness().windows = Operators.windows(window);
                 }
             }
         }
@@ -69,8 +75,16 @@ public final class Lateness implements Serializable {
         return !(windows instanceof MergingWindowAssigner) && ends(row, timeMs).allMatch(end -> end <= watermark);
     }
 
+    /** Passes the partition's watermark on to the windows and joins that ask for it. */
+    void stamp(GenericRowData row, long watermark) {
+        if (watermarkField >= 0) {
+            row.setField(watermarkField, watermark);
+        }
+    }
+
     /** Whether a window or a join may ignore the row. */
-    boolean missesAny(RowData row, long timeMs, long watermark) {
+    boolean missesAny(RowData row, long timeMs, long jobWatermark) {
+        long watermark = watermarkField < 0 ? jobWatermark : Math.max(jobWatermark, row.getLong(watermarkField));
         return declared && timeMs <= watermark && ends(row, timeMs).anyMatch(end -> end <= watermark);
     }
 

@@ -1,5 +1,6 @@
 package io.lograft.sql.connector;
 
+import io.lograft.sql.operator.Internals;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;

@@ -1,5 +1,6 @@
 package io.lograft.sql.connector;
 
+import io.lograft.sql.operator.Internals;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -35,6 +35,10 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
     public static final ConfigOption<Boolean> STAMPS =
             ConfigOptions.key("stamps").booleanType().defaultValue(false);
 
+    /** Table option: whether a sink writes a key of several columns although all are NULL. */
+    public static final ConfigOption<Boolean> NULL_KEYS =
+            ConfigOptions.key("null-keys").booleanType().defaultValue(false);
+
     /** Table option: how far ahead of the clock the sink's topic accepts a record's time. */
     public static final ConfigOption<Long> FUTURE_MS =
             ConfigOptions.key("future-ms").longType().defaultValue(Long.MAX_VALUE);
@@ -66,7 +70,7 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
 
     @Override
     public Set<ConfigOption<?>> optionalOptions() {
-        return Set.of(START, END, STAMPS, FUTURE_MS);
+        return Set.of(START, END, STAMPS, NULL_KEYS, FUTURE_MS);
     }
 
     @Override
@@ -94,6 +98,7 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
                 context.getConfiguration().get(GROUP),
                 DataType.getFieldNames(context.getPhysicalRowDataType()),
                 options.get(STAMPS),
+                options.get(NULL_KEYS),
                 options.get(FUTURE_MS));
     }
 }

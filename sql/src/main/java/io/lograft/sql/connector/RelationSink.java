@@ -37,10 +37,17 @@ import org.jspecify.annotations.Nullable;
  * @param group empty for a job without checkpoints, which cannot use transactions
  * @param fields the names of a row's fields
  * @param stamps whether the relation's timestamp column gives a record's time
- * @param futureMs how far ahead of the clock that time may be
+ * @param nullKeys see {@link RelationFactory#NULL_KEYS}
+ * @param futureMs how far ahead of the clock a record's time may be
  */
 record RelationSink(
-        Relation relation, Clients clients, String group, List<String> fields, boolean stamps, long futureMs)
+        Relation relation,
+        Clients clients,
+        String group,
+        List<String> fields,
+        boolean stamps,
+        boolean nullKeys,
+        long futureMs)
         implements DynamicTableSink {
     @Override
     public ChangelogMode getChangelogMode(ChangelogMode requested) {
@@ -94,6 +101,7 @@ record RelationSink(
         private final Relation relation;
         private final Clients clients;
         private final boolean stamps;
+        private final boolean nullKeys;
         private final int time;
         private final int key;
         private final int tombstone;
@@ -104,6 +112,7 @@ record RelationSink(
             relation = sink.relation;
             clients = sink.clients;
             stamps = sink.stamps;
+            nullKeys = sink.nullKeys;
             time = sink.indexOf(Trailing.TIME);
             key = sink.indexOf(Trailing.RAW_KEY);
             tombstone = sink.indexOf(Trailing.TOMBSTONE);
@@ -117,7 +126,7 @@ record RelationSink(
         /** Throws {@code SqlError} if the sink's schema refuses the row. */
         ProducerRecord<byte[], byte[]> encode(RowData row) {
             if (encoder == null) {
-                encoder = new RecordEncoder(relation, clients.registry());
+                encoder = new RecordEncoder(relation, clients.registry(), nullKeys);
             }
             return encoder.encode(
                     row, isDeleted(row), timeMs(row), key >= 0 && !row.isNullAt(key) ? row.getBinary(key) : null);

@@ -6,6 +6,7 @@ import org.apache.flink.api.common.eventtime.Watermark;
 import org.apache.flink.api.connector.source.SourceOutput;
 import org.apache.flink.connector.base.source.reader.RecordEmitter;
 import org.apache.flink.connector.kafka.source.split.KafkaPartitionSplitState;
+import org.apache.flink.table.data.GenericRowData;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.types.Either;
 import org.apache.flink.util.Collector;
@@ -82,11 +83,13 @@ final class RowEmitter
         long timeMs = row.getTimestamp(timeField, 3).getMillisecond();
         state.newestMs = Math.max(state.newestMs, timeMs);
         long watermark = lateness.watermark(state.newestMs);
+        lateness.stamp((GenericRowData) row, watermark);
         if (timeMs > watermark || !lateness.hasWindows()) {
             return false;
         }
         if (onlyPartition) {
-            // The periodic watermark lags. With this one the windows can also ignore the row in part, or as a session.
+            // For stored plans without LOGRAFT_WATERMARK: the periodic watermark lags, and with this one their
+            // windows can also ignore the row in part, or as a session.
             Objects.requireNonNull(output).emitWatermark(new Watermark(watermark));
         }
         return lateness.missesAll(row, timeMs, watermark);

@@ -1,11 +1,13 @@
 package io.lograft.sql.connector;
 
+import io.lograft.sql.format.JsonWriter;
 import io.lograft.sql.schema.Pseudocolumn;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.SqlError;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -14,6 +16,8 @@ import org.apache.flink.table.data.GenericRowData;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.functions.FunctionContext;
 import org.apache.flink.table.functions.LookupFunction;
+import org.apache.flink.table.types.logical.LogicalType;
+import org.apache.flink.table.types.logical.LogicalTypeFamily;
 import org.apache.flink.table.types.logical.RowType;
 import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +33,7 @@ public final class TableLookup extends LookupFunction {
     private final Projection projection;
     private final Clients clients;
     private final RowData.FieldGetter[] fields;
+    private final LogicalType[] types;
     private final int[] lookupFields;
     private final RowData.FieldGetter[] lookupValues;
     private final int[] keyFields;
@@ -45,6 +50,7 @@ public final class TableLookup extends LookupFunction {
         Relation relation = projection.relation();
         RowType type = TableCopy.rowType(relation, projection.pseudocolumns());
         int[] stored = projection.fields();
+        types = IntStream.of(stored).mapToObj(type::getTypeAt).toArray(LogicalType[]::new);
         fields = IntStream.of(stored)
                 .mapToObj(i -> RowData.createFieldGetter(type.getTypeAt(i), i))
                 .toArray(RowData.FieldGetter[]::new);
@@ -100,11 +106,20 @@ public final class TableLookup extends LookupFunction {
             Object value = fields[i].getFieldOrNull(found);
             if (wanted.isNullAt(i)) {
                 wanted.setField(i, value);
-            } else if (i != timeField && !Objects.deepEquals(value, wanted.getField(i))) {
+            } else if (i != timeField && !isSame(i, value, wanted.getField(i))) {
                 return List.of();
             }
         }
         return List.of(wanted);
+    }
+
+    /** A struct or an array has several internal forms, which are not equal to each other. */
+    private boolean isSame(int field, @Nullable Object stored, Object wanted) {
+        if (stored == null || !types[field].is(LogicalTypeFamily.CONSTRUCTED)) {
+            return Objects.deepEquals(stored, wanted);
+        }
+        JsonWriter writer = new JsonWriter(types[field]);
+        return Arrays.equals(writer.write(stored), writer.write(wanted));
     }
 
     @Override

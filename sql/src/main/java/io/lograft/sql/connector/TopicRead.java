@@ -51,7 +51,7 @@ record TopicRead(
         Decoding decoding = new Decoding(projection, type, positions, clients);
         // A bounded read has no watermark before its end, so none of its records is late.
         int timeField = bounded() || relation.table() ? -1 : projection.indexOf(Pseudocolumn.ROWTIMESTAMP);
-        Lateness lateness = new Lateness(grace);
+        Lateness lateness = new Lateness(grace, projection.indexOf(Pseudocolumn.LOGRAFT_WATERMARK));
         Properties properties = properties();
         var records = environment.fromSource(
                 new TopicSource(

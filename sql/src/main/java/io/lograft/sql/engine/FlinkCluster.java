@@ -2,6 +2,7 @@ package io.lograft.sql.engine;
 
 import io.lograft.sql.connector.Lateness;
 import io.lograft.sql.connector.Progress;
+import io.lograft.sql.operator.Operators;
 import io.lograft.sql.syntax.SqlError;
 import java.io.File;
 import java.net.URI;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 import org.apache.flink.api.common.JobID;
 import org.apache.flink.api.common.JobStatus;
 import org.apache.flink.api.dag.Pipeline;
+import org.apache.flink.api.dag.Transformation;
 import org.apache.flink.client.ClientUtils;
 import org.apache.flink.client.deployment.ClusterClientJobClientAdapter;
 import org.apache.flink.client.deployment.executors.PipelineExecutorUtils;
@@ -111,7 +113,13 @@ public final class FlinkCluster implements AutoCloseable {
             // Unlike jars, these are not uploaded for each job.
             configuration.set(PipelineOptions.CLASSPATHS, functions.jarUrls());
         }
-        return new StreamExecutionEnvironment(new Executor(), configuration, functions.loader());
+        return new StreamExecutionEnvironment(new Executor(), configuration, functions.loader()) {
+            @Override
+            public StreamGraph generateStreamGraph(List<Transformation<?>> sinks) {
+                Operators.adapt(sinks, getConfiguration());
+                return super.generateStreamGraph(sinks);
+            }
+        };
     }
 
     UserFunctions functions() {

@@ -109,6 +109,7 @@ public final class Planner {
                     + settings.parallelism() + " slots per query; raise its setting parallelism");
         }
         query.grace().ifPresent(grace -> options.put(RelationFactory.GRACE.key(), grace.toMillis() + " ms"));
+        options.putAll(query.operators());
         if (query.windowUpdates()) {
             options.put("table.exec.emit.early-fire.enabled", "true");
             options.put("table.exec.emit.early-fire.delay", "0 ms");

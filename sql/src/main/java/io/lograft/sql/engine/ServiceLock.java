@@ -2,46 +2,35 @@ package io.lograft.sql.engine;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /**
- * The right to run a service's queries: a lock on a file among their checkpoints, which the operating system releases when its server
- * exits. A lease would not do, because a server that was frozen would go on writing until it noticed.
+ * The right to run a service's queries, kept among their checkpoints. A lease would not do, because a server that was frozen would go on
+ * writing until it noticed.
  */
-public final class ServiceLock implements Closeable {
-    private final org.apache.flink.core.fs.Path file;
-    private @Nullable FileChannel channel;
-
-    /** @param service differs between the services that may share the directory */
-    public ServiceLock(String checkpointDirectory, String service) {
-        file = new org.apache.flink.core.fs.Path(checkpointDirectory, service + "lock");
+public sealed interface ServiceLock extends Closeable permits MountedLock, MarkerLock, ServiceLock.None {
+    /** @param service differs between the services that may share the checkpoint directory */
+    static ServiceLock of(Settings settings, String service) throws IOException {
+        org.apache.flink.core.fs.Path file =
+                new org.apache.flink.core.fs.Path(settings.checkpointDirectory(), service + "lock");
+        if ("file".equals(file.toUri().getScheme())) {
+            return new MountedLock(Path.of(file.getPath()));
+        }
+        return settings.flinkUrl().isPresent() ? new None() : new MarkerLock(file, settings.stateDirectory());
     }
 
-    /** False while another server has it. Always true on a file system that is not mounted, which has no locks. */
-    public boolean tryAcquire() throws IOException {
-        if (!"file".equals(file.toUri().getScheme())) {
-            return true;
-        }
-        if (channel == null) {
-            Files.createDirectories(Path.of(file.getParent().getPath()));
-            channel = FileChannel.open(Path.of(file.getPath()), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        }
-        return channel.tryLock() != null;
-    }
+    /** Takes the lock, or else says who has it and what the operator can do. */
+    Optional<String> tryAcquire() throws IOException;
 
-    @Override
-    public String toString() {
-        return file.toString();
-    }
-
-    @Override
-    public void close() throws IOException {
-        if (channel != null) {
-            channel.close();
+    /** The jobs of a Flink cluster outlive their server, and its successor adopts them. */
+    record None() implements ServiceLock {
+        @Override
+        public Optional<String> tryAcquire() {
+            return Optional.empty();
         }
+
+        @Override
+        public void close() {}
     }
 }

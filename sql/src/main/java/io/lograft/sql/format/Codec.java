@@ -34,7 +34,7 @@ interface Codec {
                 new DelimitedCodec(
                         type, encoding.layout().ksqlDb(), columns -> delimited(columns, encoding.delimiter()));
             case KAFKA -> raw(type);
-            case PROTOBUF_NOSR -> new ProtobufCodec(type);
+            case PROTOBUF_NOSR -> new ProtobufCodec(type, encoding.layout().optionalFields());
             case NONE ->
                 throw new SqlError(
                         "the format NONE holds no columns, got " + Types.shown(type) + "; choose another format");

@@ -20,16 +20,16 @@ import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.types.logical.RowType;
 import org.jspecify.annotations.Nullable;
 
-/** A Protobuf message without a schema ID. Its fields are the columns, numbered by position; as in proto3, an absent scalar is zero. */
+/** A Protobuf message without a schema ID. Its fields are the columns, numbered by position; as in proto3, an absent scalar is zero unless it is optional. */
 final class ProtobufCodec implements Codec {
     private final ParsedSchema schema;
     private final RecordType message;
     private final JsonReader reader;
     private final JsonWriter writer;
 
-    ProtobufCodec(RowType type) {
+    ProtobufCodec(RowType type, boolean optional) {
         schema = Resolved.of(
-                        PlainJson.schema(SchemaType.SCHEMA_TYPE_PROTOBUF, SchemaTypes.struct(type, false)),
+                        PlainJson.schema(SchemaType.SCHEMA_TYPE_PROTOBUF, SchemaTypes.struct(type, optional)),
                         (subject, version) -> {
                             throw new IllegalStateException("a generated schema has no references");
                         })

@@ -197,6 +197,8 @@ public final class RecordDecoder {
             case ROWOFFSET -> record.offset();
             case LOGRAFT_KEY_BYTES -> record.key();
             case LOGRAFT_TOMBSTONE -> deleted;
+            // An unbounded source replaces it.
+            case LOGRAFT_WATERMARK -> Long.MIN_VALUE;
             case ROWHEADERS -> {
                 Map<StringData, @Nullable StringData> headers = new LinkedHashMap<>();
                 record.headers()

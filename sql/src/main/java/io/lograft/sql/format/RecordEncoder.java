@@ -27,6 +27,7 @@ public final class RecordEncoder {
     private final Writer valueWriter;
     private final @Nullable WindowedKey window;
     private final boolean keyless;
+    private final boolean nullKeys;
 
     private interface Writer {
         byte @Nullable [] write(RowData row) throws IOException;
@@ -34,8 +35,14 @@ public final class RecordEncoder {
 
     /** Throws {@code SqlError} or {@code LograftException} if the relation's formats cannot hold its columns. */
     public RecordEncoder(Relation relation, SchemaRegistry registry) {
+        this(relation, registry, false);
+    }
+
+    /** With {@code nullKeys}, a row whose key has several columns, all NULL, still has a key. */
+    public RecordEncoder(Relation relation, SchemaRegistry registry, boolean nullKeys) {
         topic = relation.topic();
         keyIndexes = relation.formattedKey();
+        this.nullKeys = nullKeys && keyIndexes.length > 1;
         window = WindowedKey.of(relation);
         keyless = relation.key().format() == Format.NONE;
         keyWriter = keyIndexes.length == 0 ? null : writer(relation, true, registry);
@@ -98,7 +105,7 @@ public final class RecordEncoder {
         try {
             byte[] keyBytes = keyless ? null : rawKey;
             if (keyWriter != null) {
-                keyBytes = IntStream.of(keyIndexes).allMatch(row::isNullAt) ? null : keyWriter.write(row);
+                keyBytes = !nullKeys && IntStream.of(keyIndexes).allMatch(row::isNullAt) ? null : keyWriter.write(row);
                 keyBytes = window == null ? keyBytes : window.write(keyBytes, row);
             }
             byte[] valueBytes = tombstone ? null : valueWriter.write(row);

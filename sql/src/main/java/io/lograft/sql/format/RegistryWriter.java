@@ -45,6 +45,10 @@ public final class RegistryWriter {
     private final List<String> neverNull;
     private final boolean bare;
     private final boolean unwrapped;
+
+    /** As in ksqlDB, a row with a NULL in a required field is skipped, instead of its query being refused. */
+    private final boolean skipsNulls;
+
     private final JsonWriter json;
     private @Nullable Integer id;
 
@@ -54,6 +58,7 @@ public final class RegistryWriter {
         int[] own = key ? relation.formattedKey() : relation.indexes(Role.VALUE);
         this.registry = registry;
         unwrapped = encoding.layout().unwrapped();
+        skipsNulls = encoding.layout().ksqlDb();
         subject = subject(relation.topic(), key);
         id = encoding.schemaId();
         schema = id == null
@@ -106,7 +111,8 @@ public final class RegistryWriter {
                 SchemaTypes.struct(
                                 columns,
                                 !(encoding.format() == Format.PROTOBUF
-                                        && encoding.layout().ksqlDb()))
+                                                && encoding.layout().ksqlDb())
+                                        || encoding.layout().optionalFields())
                         .with(DataType.Notes.NONE.withName(name)));
     }
 
@@ -129,7 +135,7 @@ public final class RegistryWriter {
                 DataType target = field.field(part.getName())
                         .orElseThrow(() -> misfit("has no field " + part.getName()))
                         .type();
-                if (!target.optional() && !(row.equals(columns) && neverNull.contains(part.getName()))) {
+                if (!skipsNulls && !target.optional() && !(row.equals(columns) && neverNull.contains(part.getName()))) {
                     throw misfit("requires the field " + part.getName() + ", so one NULL would stop this query");
                 }
                 requireFits(part.getName(), part.getType(), target);

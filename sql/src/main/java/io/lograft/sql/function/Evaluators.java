@@ -1,7 +1,7 @@
 package io.lograft.sql.function;
 
+import io.lograft.sql.operator.Internals;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.Field;
 import java.util.regex.Pattern;
 import org.apache.flink.table.api.DataTypes;
 import org.apache.flink.table.functions.SpecializedFunction;
@@ -21,8 +21,8 @@ final class Evaluators {
     static ExpressionEvaluator create(
             SpecializedFunction.SpecializedContext context, String sql, DataType result, DataTypes.Field[] parameters) {
         ExpressionEvaluator flinks = context.createEvaluator(sql, result, parameters);
-        GeneratedFunction<?> generated = (GeneratedFunction<?>) field(flinks, "generatedClass");
-        MethodType signature = (MethodType) field(flinks, "methodType");
+        GeneratedFunction<?> generated = (GeneratedFunction<?>) Internals.get(flinks, "generatedClass");
+        MethodType signature = (MethodType) Internals.get(flinks, "methodType");
         String name = "LambdaBody" + Integer.toHexString(sql.hashCode());
         String code = generated
                 .getCode()
@@ -32,16 +32,5 @@ final class Evaluators {
                 signature.returnType(),
                 signature.parameterArray(),
                 sql);
-    }
-
-    private static Object field(ExpressionEvaluator evaluator, String name) {
-        try {
-            Field field = DefaultExpressionEvaluator.class.getDeclaredField(name);
-            field.setAccessible(true);
-            return field.get(evaluator);
-        } catch (ReflectiveOperationException changed) {
-            throw new IllegalStateException(
-                    "Flink's expression evaluator has changed; check whether its class names are unique now", changed);
-        }
     }
 }

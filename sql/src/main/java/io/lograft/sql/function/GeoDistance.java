@@ -1,6 +1,7 @@
 package io.lograft.sql.function;
 
 import java.util.Locale;
+import java.util.Objects;
 import org.apache.flink.table.functions.ScalarFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ public final class GeoDistance extends ScalarFunction {
             @Nullable Double lat2,
             @Nullable Double lon2,
             @Nullable String unit) {
-        if (lat1 == null || lon1 == null || lat2 == null || lon2 == null || unit == null) {
+        if (lat1 == null || lon1 == null || lat2 == null || lon2 == null) {
             return null;
         }
         double haversine = Math.pow(Math.sin(Math.toRadians(lat2 - lat1) / 2), 2)
@@ -29,7 +30,7 @@ public final class GeoDistance extends ScalarFunction {
                         * Math.cos(Math.toRadians(lat2))
                         * Math.pow(Math.sin(Math.toRadians(lon2 - lon1) / 2), 2);
         double angle = 2 * Math.asin(Math.min(1, Math.sqrt(haversine)));
-        return switch (unit.toUpperCase(Locale.ROOT)) {
+        return switch (Objects.requireNonNullElse(unit, "KM").toUpperCase(Locale.ROOT)) {
             case "KM", "KILOMETER", "KILOMETERS" -> angle * RADIUS_KM;
             case "MI", "MILE", "MILES" -> angle * RADIUS_MILES;
             default -> null;

@@ -40,6 +40,8 @@ public final class KsqlModule implements Module {
         functions.put(INTERNAL + "LAMBDA", Lambda::new);
         functions.put(INTERNAL + "CORRELATION", Correlation::new);
         functions.put(INTERNAL + "ZIP", Zip::new);
+        functions.put(INTERNAL + "KEEP", Keep::new);
+        functions.put(INTERNAL + "NEWEST", Newest::new);
         LibraryFunction.names().forEach(name -> functions.put(INTERNAL + name, () -> new LibraryFunction(name)));
         return Map.copyOf(functions);
     }

@@ -11,21 +11,27 @@ import org.jspecify.annotations.Nullable;
  * @param ksqlDb whether it is written as ksqlDB writes it: times as numbers, and no key columns in a value
  * @param inferred whether the columns were inferred from a sample of the records
  * @param windowMs for a key that ends with its window, as in Kafka Streams: the window's size, or 0 for a session
+ * @param optionalFields whether a Protobuf message that is made from the columns keeps NULL, although its format would not
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record Layout(
         boolean unwrapped,
         boolean ksqlDb,
         boolean inferred,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long windowMs)
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long windowMs,
+        boolean optionalFields)
         implements Serializable {
     public static final Layout PLAIN = new Layout(false, false, false, null);
 
+    public Layout(boolean unwrapped, boolean ksqlDb, boolean inferred, @Nullable Long windowMs) {
+        this(unwrapped, ksqlDb, inferred, windowMs, false);
+    }
+
     public Layout asInferred() {
-        return new Layout(unwrapped, ksqlDb, true, windowMs);
+        return new Layout(unwrapped, ksqlDb, true, windowMs, optionalFields);
     }
 
     public Layout windowed(@Nullable Long sizeMs) {
-        return new Layout(unwrapped, ksqlDb, inferred, sizeMs);
+        return new Layout(unwrapped, ksqlDb, inferred, sizeMs, optionalFields);
     }
 }

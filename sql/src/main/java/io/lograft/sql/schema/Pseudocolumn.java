@@ -17,12 +17,14 @@ public enum Pseudocolumn {
     /** In a stream-table join, the time for which the table's row is wanted. */
     LOGRAFT_AS_OF,
     /** Whether a stream's record has no value. Only a query that reads this column gets such records. */
-    LOGRAFT_TOMBSTONE;
+    LOGRAFT_TOMBSTONE,
+    /** The time up to which the record's own partition had closed windows when it was read. */
+    LOGRAFT_WATERMARK;
 
     public DataType dataType() {
         return switch (this) {
             case ROWKEY -> DataTypes.STRING();
-            case ROWTIME, ROWOFFSET, LOGRAFT_AS_OF -> DataTypes.BIGINT();
+            case ROWTIME, ROWOFFSET, LOGRAFT_AS_OF, LOGRAFT_WATERMARK -> DataTypes.BIGINT();
             case ROWTIMESTAMP -> DataTypes.TIMESTAMP(3);
             case ROWPARTITION -> DataTypes.INT();
             case ROWHEADERS -> DataTypes.MAP(DataTypes.STRING(), DataTypes.STRING());

@@ -43,10 +43,10 @@ public final class Types {
             throw new SqlError(node, "unknown type " + Values.shown(Words.text(node)) + "; see SHOW TYPES");
         }
         return switch (Words.upper(simple)) {
-            case "VARCHAR", "VARCHAR(2147483647)" -> "STRING";
+            case "VARCHAR", "VARCHAR(STRING)", "VARCHAR(2147483647)" -> "STRING";
             case "TIMESTAMP" -> "TIMESTAMP(3)";
             case "TIME" -> "TIME(3)";
-            default -> simple.PRECISION() == null ? Words.upper(simple) : Words.upper(simple.WORD());
+            default -> simple.PRECISION() == null ? Words.upper(simple) : Words.upper(simple.WORD(0));
         };
     }
 

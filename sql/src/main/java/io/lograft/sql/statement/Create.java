@@ -15,6 +15,7 @@ import io.lograft.sql.schema.Pseudocolumn;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
+import io.lograft.sql.translate.KsqlDbLimits;
 import io.lograft.sql.translate.QueryTranslator;
 import io.lograft.sql.translate.QueryTranslator.Target;
 import io.lograft.sql.translate.Translation;
@@ -53,6 +54,16 @@ final class Create {
     void execute() throws IOException {
         if (name.length() > NAME_LENGTH_MAX || name.isBlank()) {
             throw new SqlError(create.identifier(), "a name has 1 to " + NAME_LENGTH_MAX + " characters");
+        }
+        if (with.followsKsqlDb()
+                && create.REPLACE() != null
+                && (create.SOURCE() != null
+                        || metastore
+                                .relations
+                                .find(name)
+                                .filter(Relation::readOnly)
+                                .isPresent())) {
+            throw KsqlDbLimits.refusal(create, "OR REPLACE of a SOURCE");
         }
         List<String> warnings = new ArrayList<>();
         String message;
@@ -105,8 +116,9 @@ final class Create {
                     "the topic " + Values.shown(topic)
                             + " does not exist; see SHOW TOPICS, or add partitions = N to create it");
         }
-        SourceColumns source =
-                new SourceColumns(call.relations(), with, topic, exists, DeclaredColumns.of(create, table), table);
+        List<Column> declared = DeclaredColumns.of(create, table);
+        with.checkDeclared(declared);
+        SourceColumns source = new SourceColumns(call.relations(), with, topic, exists, declared, table);
         List<Column> columns = source.columns();
         if (columns.stream().noneMatch(column -> column.role() == Role.VALUE)
                 && (columns.isEmpty() || !with.followsKsqlDb() || source.value().format() != Format.JSON)) {
@@ -144,6 +156,11 @@ final class Create {
                 QueryTranslator.translate(create.topQuery(), table ? Target.TABLE : Target.STREAM, call.context());
         PersistentPlan plan = new PersistentPlan(call, translation);
         List<Column> columns = plan.columns();
+        if (with.followsKsqlDb()) {
+            columns.stream()
+                    .filter(column -> column.role() == Role.KEY)
+                    .forEach(key -> KsqlDbLimits.requireKeyType(create.topQuery(), key.logicalType()));
+        }
         Optional<Relation> source = call.relations().used().stream().findFirst();
 
         String topic = with.topic(name);

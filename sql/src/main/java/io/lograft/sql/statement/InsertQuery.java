@@ -9,6 +9,7 @@ import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
+import io.lograft.sql.translate.KsqlDbLimits;
 import io.lograft.sql.translate.QueryTranslator;
 import io.lograft.sql.translate.QueryTranslator.Target;
 import io.lograft.sql.translate.Translation;
@@ -24,6 +25,13 @@ import org.jspecify.annotations.Nullable;
 /** INSERT INTO ... SELECT: a persistent query, or in batch mode one run over the existing records. */
 record InsertQuery(Call call) {
     void execute(InsertQueryContext insert) throws IOException {
+        if (call.session().followsKsqlDb()
+                && call.relations()
+                        .find(Words.text(insert.objectName()))
+                        .filter(Relation::table)
+                        .isPresent()) {
+            throw KsqlDbLimits.refusal(insert, "INSERT INTO ... SELECT into a table");
+        }
         Optional<Relation> stream = call.relations()
                 .find(Words.text(insert.objectName()))
                 .filter(sink -> !sink.table()

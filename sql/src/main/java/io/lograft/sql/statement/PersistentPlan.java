@@ -28,6 +28,7 @@ import org.apache.calcite.rel.RelShuttle;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
+import org.apache.flink.table.api.CompiledPlan;
 import org.apache.flink.table.api.Expressions;
 import org.apache.flink.table.api.Schema;
 import org.apache.flink.table.api.Table;
@@ -105,11 +106,13 @@ final class PersistentPlan {
                 .schema(schema.build())
                 .option(RelationFactory.RELATION, Json.write(sink))
                 .option(RelationFactory.STAMPS, sink.time() != null)
+                .option(
+                        RelationFactory.NULL_KEYS,
+                        call.session().followsKsqlDb() && translation.result().partitioned())
                 .option(RelationFactory.FUTURE_MS, futureMs(sink.topic()))
                 .build();
         return FlinkErrors.translating(
-                translation.sql(),
-                () -> rows.insertInto(descriptor).compilePlan().asJsonString());
+                translation.sql(), () -> runnable(rows.insertInto(descriptor).compilePlan()));
     }
 
     /** The result's columns in the sink's order. ksqlDB matches key columns with key columns, and value columns with value columns. */
@@ -149,8 +152,14 @@ final class PersistentPlan {
     }
 
     String compile(Sql insert, SinkModifyOperation operation) {
-        return FlinkErrors.translating(
-                insert, () -> flink.compilePlan(List.of(operation)).asJsonString());
+        return FlinkErrors.translating(insert, () -> runnable(flink.compilePlan(List.of(operation))));
+    }
+
+    /** Flink refuses some expressions only when it generates their code, and a query with one could never start. */
+    private static String runnable(CompiledPlan plan) {
+        String json = plan.asJsonString();
+        var unused = plan.explain();
+        return json;
     }
 
     void prepareToWrite(Relation sink) {

@@ -3,7 +3,6 @@ package io.lograft.sql.statement;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lograft.sql.catalog.Metastore;
 import io.lograft.sql.catalog.StoredQuery;
-import io.lograft.sql.connector.RelationFactory;
 import io.lograft.sql.engine.PlanUpgrade;
 import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Encoding.Format;
@@ -35,7 +34,7 @@ record Replace(Call call) {
             requireSameRecords(old, next);
             query = plan.stored(running.id(), next.name(), next, compiled).withPaused(running.paused());
             if (!timing(running).equals(timing(query))) {
-                throw new SqlError("its grace period or EMIT would change");
+                throw new SqlError("its grace period, EMIT or semantics would change");
             }
             query = query.withPlan(PlanUpgrade.of(running.plan(), compiled));
         } catch (SqlError reason) {
@@ -85,8 +84,7 @@ record Replace(Call call) {
     private static Map<String, String> timing(StoredQuery query) {
         Map<String, String> options = new TreeMap<>(query.configuration());
         options.keySet()
-                .removeIf(name ->
-                        !name.equals(RelationFactory.GRACE.key()) && !name.matches("table\\.exec\\.(emit|uid)\\..*"));
+                .removeIf(name -> !name.startsWith("lograft.") && !name.matches("table\\.exec\\.(emit|uid)\\..*"));
         return options;
     }
 }

@@ -45,6 +45,8 @@ final class WithClause {
             "timestamp",
             "timestamp_format",
             "wrap_single_value",
+            "key_protobuf_nullable_representation",
+            "value_protobuf_nullable_representation",
             "window_type",
             "window_size");
 
@@ -151,6 +153,16 @@ final class WithClause {
         }
     }
 
+    /** Takes the columns that a declaration lists. */
+    void checkDeclared(List<Column> columns) {
+        for (Column column : columns) {
+            refuseIf(
+                    column.role().name().toLowerCase(Locale.ROOT) + "_schema_id",
+                    ksqlDb,
+                    "the schema gives the columns, so do not list " + column.name());
+        }
+    }
+
     private void refuseIf(String name, boolean refused, String reason) {
         var unused = get(name, text -> {
             if (refused) {
@@ -179,7 +191,12 @@ final class WithClause {
                         name + " needs the format AVRO, PROTOBUF or JSON_SR, without " + part + "_avro_schema");
             }
         }
-        Optional<String> schemaName = get(part + "_schema_full_name", Function.identity());
+        Optional<String> schemaName = get(part + "_schema_full_name", name -> {
+            if (name.isBlank()) {
+                throw new IllegalArgumentException("give a name, or remove the property");
+            }
+            return name;
+        });
         boolean unwrapped = part.equals("value")
                 && !get("wrap_single_value", text -> isWrapped(text, format)).orElse(true)
                 && format != Format.DELIMITED
@@ -196,7 +213,21 @@ final class WithClause {
                                 .orElse(null),
                         schemaName.orElse(null),
                         null)
-                .with(new Layout(unwrapped, ksqlDb, false, null));
+                .with(new Layout(
+                        unwrapped,
+                        ksqlDb,
+                        false,
+                        null,
+                        get(part + "_protobuf_nullable_representation", text -> isOptional(text, format))
+                                .orElse(declared.isEmpty() && absent.layout().optionalFields())));
+    }
+
+    private static boolean isOptional(String representation, Format format) {
+        if (!representation.strip().equalsIgnoreCase("OPTIONAL")
+                || (format != Format.PROTOBUF && format != Format.PROTOBUF_NOSR)) {
+            throw new IllegalArgumentException("only OPTIONAL is supported, with the format PROTOBUF or PROTOBUF_NOSR");
+        }
+        return true;
     }
 
     private boolean isWrapped(String text, Format format) {

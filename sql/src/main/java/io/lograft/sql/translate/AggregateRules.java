@@ -5,6 +5,7 @@ import io.lograft.sql.function.BoundedList;
 import io.lograft.sql.function.KsqlModule;
 import io.lograft.sql.grammar.DialectParser.CallContext;
 import io.lograft.sql.grammar.DialectParser.QueryContext;
+import io.lograft.sql.grammar.DialectParser.SelectContext;
 import io.lograft.sql.schema.Pseudocolumn;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.schema.Types;
@@ -53,16 +54,30 @@ final class AggregateRules {
 
     /** Whether the node aggregates the rows of its own SELECT. */
     static boolean hasAggregate(ParseTree node) {
-        if (node instanceof CallContext call && call.over() == null && NAMES.contains(Words.upper(call.identifier()))) {
-            return true;
+        return isAggregate(node)
+                || (node instanceof ParserRuleContext rule
+                        && !(node instanceof QueryContext)
+                        && rule.children.stream().anyMatch(AggregateRules::hasAggregate));
+    }
+
+    /** Whether the node is in the argument of an aggregate, or in GROUP BY. */
+    static boolean precedesAggregation(ParseTree node) {
+        ParseTree parent = node.getParent();
+        if (parent instanceof SelectContext select) {
+            return select.groups.stream().anyMatch(node::equals);
         }
-        return node instanceof ParserRuleContext rule
-                && !(node instanceof QueryContext)
-                && rule.children.stream().anyMatch(AggregateRules::hasAggregate);
+        return parent != null && (isAggregate(parent) || precedesAggregation(parent));
+    }
+
+    private static boolean isAggregate(ParseTree node) {
+        return node instanceof CallContext call
+                && call.over() == null
+                && NAMES.contains(Words.upper(call.identifier()));
     }
 
     static void addTo(Map<String, Rule> rules) {
         rules.put("COUNT", new Rule(0, Rule.MANY, f -> f.count() == 0 ? countRows(f) : f.unchanged()));
+        Rule.put(rules, "MIN MAX", new Rule(1, 1, AggregateRules::extreme));
         rules.put("COUNT_DISTINCT", new Rule(1, 1, f -> f.sql("COUNT(DISTINCT", f.arg(0), ")")));
         rules.put("SUM", new Rule(1, 1, f -> orZero(f, f.unchanged())));
         // Flink's average of integers is an integer.
@@ -100,6 +115,21 @@ final class AggregateRules {
         return inferred
                 ? f.sql("COUNT(", sources.get(0).field(Pseudocolumn.ROWOFFSET).operand(), ")")
                 : f.sql("COUNT(*)");
+    }
+
+    /** Flink has none for bytes, whose order is that of their hexadecimal digits. */
+    private static Sql extreme(Invocation f) {
+        if (f.call.over() != null
+                || f.call.expression() != null
+                || f.typing
+                        .evident(f.arg(0))
+                        .filter(type -> type.is(LogicalTypeFamily.BINARY_STRING))
+                        .isEmpty()) {
+            return f.unchanged();
+        }
+        Sql hex = f.sql("'hex'");
+        return f.library(
+                "TO_BYTES", List.of(f.sql(f.name + "(", f.library("FROM_BYTES", List.of(f.arg(0), hex)), ")"), hex));
     }
 
     /** In ksqlDB, an aggregate of no values is 0. */

@@ -18,6 +18,7 @@ import org.antlr.v4.runtime.ParserRuleContext;
 import org.apache.flink.table.api.TableException;
 import org.apache.flink.table.api.ValidationException;
 import org.apache.flink.table.types.logical.ArrayType;
+import org.apache.flink.table.types.logical.DateType;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.LogicalTypeFamily;
 import org.apache.flink.table.types.logical.LogicalTypeRoot;
@@ -153,11 +154,15 @@ record Coercion(Context context) {
                 .filter(value -> !typing.isNull(value)
                         && !(parsesLiterals && typing.text(value).isPresent()))
                 .toList();
+        if (context.ksqlDb && values.size() > 1 && values.stream().allMatch(typing::isNull)) {
+            throw new SqlError(node, "values that are all NULL have no type; use CAST(NULL AS ...)");
+        }
         boolean plain = !context.ksqlDb
                 && deciding.size() == values.size()
                 && values.stream()
                         .anyMatch(value -> typing.evident(value)
-                                .filter(type -> !type.is(LogicalTypeFamily.CONSTRUCTED))
+                                .filter(type ->
+                                        !type.isAnyOf(LogicalTypeFamily.CONSTRUCTED, LogicalTypeFamily.DATETIME))
                                 .isPresent());
         if (plain
                 || values.size() < 2
@@ -191,6 +196,10 @@ record Coercion(Context context) {
         Optional<String> text = typing.text(value).filter(literal -> !Types.isString(type));
         if (text.isPresent()) {
             return parsed(node, value, text.get().strip(), type);
+        }
+        if (type.is(LogicalTypeFamily.TIMESTAMP)
+                && typing.of(value).filter(DateType.class::isInstance).isPresent()) {
+            return typing.known(Sql.of(node, "CAST(", value, "AS TIMESTAMP(3))"), type);
         }
         boolean converts = type.is(LogicalTypeFamily.CONSTRUCTED)
                 && typing.of(value).filter(type::equals).isEmpty();

@@ -35,6 +35,7 @@ import io.lograft.sql.grammar.DialectParser.StructContext;
 import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Types;
 import io.lograft.sql.syntax.Sql;
+import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -210,6 +211,12 @@ final class Expressions extends DialectBaseVisitor<Sql> {
             return scope.resolve(selected).map(field -> column(alias, field)).orElse(alias);
         }
         if (scope.window != null && isWindowBound(reference)) {
+            if (AggregateRules.precedesAggregation(reference)) {
+                throw new SqlError(
+                        reference,
+                        lastName(reference)
+                                + " cannot be grouped by or aggregated; each row of the result has one window already");
+            }
             return typing.known(
                     Sql.of(reference, new Sql.Operand(scope.window.bound(lastName(reference)), "BIGINT")),
                     new BigIntType());

@@ -179,7 +179,14 @@ final class From {
         return Sql.of(
                 within,
                 "AND " + right.field(Pseudocolumn.ROWTIMESTAMP) + " BETWEEN " + time + " - " + Window.interval(before)
-                        + " AND " + time + " + " + Window.interval(after));
+                        + " AND " + time + " + " + Window.interval(after),
+                timing.push ? stillOpen(left, after, right) + stillOpen(right, before, left) : "");
+    }
+
+    /** Flink would keep a row for a late partner as long as the job's watermark lags, and so for longer in a backlog. */
+    private static String stillOpen(Source waiting, Duration waits, Source partner) {
+        return " AND " + waiting.field(Pseudocolumn.ROWTIME) + " + " + waits.toMillis() + " > "
+                + partner.field(Pseudocolumn.LOGRAFT_WATERMARK);
     }
 
     /** Whether at most one row of the table can match. */

@@ -67,7 +67,7 @@ public final class Functions {
         }
         if (rule != null
                 && call.DISTINCT() != null
-                && !Set.of("COUNT", "SUM", "AVG", "COLLECT_LIST").contains(f.name)) {
+                && !Set.of("COUNT", "SUM", "AVG", "MIN", "MAX", "COLLECT_LIST").contains(f.name)) {
             throw new SqlError(call, f.name + " does not take DISTINCT; remove it");
         }
         Sql translated = rule == null ? f.unchanged() : rule.translation().apply(f);

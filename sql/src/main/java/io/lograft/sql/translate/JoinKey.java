@@ -5,6 +5,7 @@ import io.lograft.sql.grammar.DialectParser.ComparisonContext;
 import io.lograft.sql.grammar.DialectParser.JoinContext;
 import io.lograft.sql.grammar.DialectParser.SelectContext;
 import io.lograft.sql.grammar.DialectParser.ValueContext;
+import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.Sql;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,7 @@ record JoinKey(
             List<Scope.Field> known = key == null ? scope.sources.get(0).keys() : key.columns;
             boolean continues = known.stream().map(Scope.Field::identity).anyMatch(scope.identity(left)::equals);
             if (scope.sources.get(0).isTable()
-                    && (!continues || joined.keys().size() > (joined.isWindowed() ? 3 : 1))) {
+                    && (!continues || hasCompoundKey(joined) || hasCompoundKey(scope.sources.get(0)))) {
                 continue;
             }
             int kind = join.side == null ? DialectParser.INNER : join.side.getType();
@@ -65,5 +66,9 @@ record JoinKey(
     /** The identities under which the select list may have it. */
     List<String> identities() {
         return synthetic == null ? columns.stream().map(Scope.Field::identity).toList() : List.of(synthetic);
+    }
+
+    private static boolean hasCompoundKey(Scope.Source table) {
+        return table.keys().size() > (table.isWindowed() ? 1 + Relation.WINDOW_BOUNDS.size() : 1);
     }
 }

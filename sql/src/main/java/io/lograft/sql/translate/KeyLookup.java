@@ -22,7 +22,6 @@ import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -212,7 +211,7 @@ public record KeyLookup(
             Column column = table.columns().get(index);
             return column.role() == Column.Role.KEY
                     && column.logicalType().is(LogicalTypeRoot.BIGINT)
-                    && Relation.WINDOW_BOUNDS.contains(column.name().toUpperCase(Locale.ROOT));
+                    && Relation.isWindowBound(column.name());
         }
 
         private int index(ParseTree reference) {

@@ -2,6 +2,7 @@ package io.lograft.sql.translate;
 
 import io.lograft.base.text.Values;
 import io.lograft.sql.format.TimeParser;
+import io.lograft.sql.function.KsqlModule;
 import io.lograft.sql.grammar.DialectParser.BetweenContext;
 import io.lograft.sql.grammar.DialectParser.ComparisonContext;
 import io.lograft.sql.grammar.DialectParser.InContext;
@@ -24,6 +25,7 @@ import org.apache.flink.table.types.logical.BooleanType;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.LogicalTypeFamily;
 import org.apache.flink.table.types.logical.LogicalTypeRoot;
+import org.apache.flink.table.types.logical.utils.LogicalTypeChecks;
 import org.apache.flink.table.types.logical.utils.LogicalTypeMerging;
 
 /** Comparisons, BETWEEN and IN. With ksqlDB's semantics they are false for NULL. */
@@ -33,7 +35,24 @@ record Predicates(Expressions expressions, Context context) {
     Sql comparison(ComparisonContext comparison) {
         boolean orders = comparison.operator.getText().matches("[<>]=?");
         List<Sql> sides = operands(comparison, comparison.value(), orders);
-        return decided(comparison, Sql.of(comparison, sides.get(0), Sql.of(comparison.operator), sides.get(1)), false);
+        String operator = comparison.operator.getText().replace("!=", "<>");
+        Sql test = orders
+                ? Sql.of(comparison, sides.get(0), Sql.of(comparison.operator), sides.get(1))
+                : equality(comparison, sides.get(0), operator, sides.get(1));
+        return decided(comparison, test, false);
+    }
+
+    /** Flink's equality is unreliable for maps, and takes NULL within a value as unequal to NULL. */
+    private Sql equality(ParserRuleContext node, Sql left, String operator, Sql right) {
+        boolean maps = !isJoinCondition(node)
+                && Stream.of(left, right)
+                        .anyMatch(side -> context.typing
+                                .evident(side)
+                                .filter(type -> LogicalTypeChecks.hasNested(type, part -> part.is(LogicalTypeRoot.MAP)))
+                                .isPresent());
+        return maps
+                ? Sql.of(node, "(" + KsqlModule.INTERNAL + "SAME(", List.of(left, right), ")", operator, "TRUE)")
+                : Sql.of(node, left, operator, right);
     }
 
     Sql between(BetweenContext between) {
@@ -75,7 +94,7 @@ record Predicates(Expressions expressions, Context context) {
                         in,
                         "(",
                         Sql.join(list.stream()
-                                .map(value -> Sql.of(in, wanted, "=", value, "OR"))
+                                .map(value -> Sql.of(in, equality(in, wanted, "=", value), "OR"))
                                 .toList()),
                         "FALSE)"),
                 in.NOT() != null);

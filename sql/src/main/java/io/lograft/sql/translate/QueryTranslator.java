@@ -1,5 +1,6 @@
 package io.lograft.sql.translate;
 
+import io.lograft.sql.function.KsqlModule;
 import io.lograft.sql.grammar.DialectParser;
 import io.lograft.sql.grammar.DialectParser.ExpressionContext;
 import io.lograft.sql.grammar.DialectParser.JoinContext;
@@ -8,17 +9,23 @@ import io.lograft.sql.grammar.DialectParser.LiteralContext;
 import io.lograft.sql.grammar.DialectParser.NamedTableContext;
 import io.lograft.sql.grammar.DialectParser.OneColumnContext;
 import io.lograft.sql.grammar.DialectParser.OrderByContext;
+import io.lograft.sql.grammar.DialectParser.OverContext;
+import io.lograft.sql.grammar.DialectParser.ParenthesesContext;
 import io.lograft.sql.grammar.DialectParser.QueryContext;
 import io.lograft.sql.grammar.DialectParser.SelectContext;
 import io.lograft.sql.grammar.DialectParser.SourceContext;
 import io.lograft.sql.grammar.DialectParser.TopQueryContext;
 import io.lograft.sql.grammar.DialectParser.WindowContext;
+import io.lograft.sql.operator.Operators;
+import io.lograft.sql.operator.SessionUpdates;
+import io.lograft.sql.schema.Pseudocolumn;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -42,6 +49,9 @@ public final class QueryTranslator {
     private final Timing timing;
     private final Set<String> namedQueries = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private Translation.Result sink = Translation.Result.NONE;
+    private SessionUpdates sessionUpdates = SessionUpdates.NONE;
+    private int selects;
+    private boolean aggregatesTable;
 
     private QueryTranslator(TopQueryContext top, Target target, Context context) {
         this.top = top;
@@ -80,7 +90,7 @@ public final class QueryTranslator {
             context.notices.add(
                     "the records get the time of writing as their ROWTIME, and a key only from PARTITION BY");
         }
-        if (timing.push && timing.sessions && !isFinal()) {
+        if (timing.push && timing.sessions && !isFinal() && sessionUpdates == SessionUpdates.NONE) {
             context.notices.add("a session window emits one row, when it closes");
         }
         return new Translation(
@@ -92,8 +102,22 @@ public final class QueryTranslator {
                 timing.grace(),
                 timing.push && timing.windows && !timing.sessions && !isFinal(),
                 timing.sessions,
+                operators(),
                 sink,
                 List.copyOf(context.notices));
+    }
+
+    private Map<String, String> operators() {
+        if (!context.ksqlDb || !timing.push) {
+            return Map.of();
+        }
+        return Map.of(
+                Operators.HOP_START_MIN.key(),
+                "0",
+                Operators.KEEPS_EMPTY_GROUPS.key(),
+                Boolean.toString(aggregatesTable && selects == 1),
+                Operators.SESSION_UPDATES.key(),
+                sessionUpdates.name());
     }
 
     private boolean isFinal() {
@@ -178,6 +202,7 @@ public final class QueryTranslator {
             }
         });
         List<ExpressionContext> groups = select.groups.stream()
+                .flatMap(QueryTranslator::members)
                 .map(group -> group(select, group, expressions))
                 .toList();
         Sql having =
@@ -193,6 +218,17 @@ public final class QueryTranslator {
         if (scope.window != null) {
             grouping.add(Sql.of(select.window(0), scope.window.grouping()));
         }
+        if (scope.window != null && passesWatermark(select, scope.window)) {
+            String keep =
+                    KsqlModule.INTERNAL + "KEEP(" + scope.sources.get(0).field(Pseudocolumn.LOGRAFT_WATERMARK) + ")";
+            list.replaceAggregate(value -> Sql.of(select, "CASE WHEN " + keep + " THEN", value, "END"));
+        }
+        selects++;
+        aggregatesTable = !groups.isEmpty()
+                && select.DISTINCT() == null
+                && select.item().stream().anyMatch(AggregateRules::hasAggregate)
+                && !scope.sources.isEmpty()
+                && scope.sources.stream().allMatch(Scope.Source::isTable);
         return Sql.of(
                 select,
                 "SELECT " + (select.HINT() == null ? "" : select.HINT().getText()),
@@ -215,8 +251,46 @@ public final class QueryTranslator {
             scope.window = window;
             timing.windows = true;
             timing.sessions |= window.isSession();
-            timing.waitFor(node.grace().isEmpty() ? null : node.grace(0), isFinal() || window.isSession());
+            if (window.isSession()
+                    && context.ksqlDb
+                    && !isFinal()
+                    && passesWatermark(select, window)
+                    && endsWithWindow(select)) {
+                sessionUpdates = select.having == null ? SessionUpdates.BOUNDS : SessionUpdates.ALL;
+            }
+            timing.waitFor(
+                    node.grace().isEmpty() ? null : node.grace(0),
+                    isFinal() || (window.isSession() && sessionUpdates == SessionUpdates.NONE));
         }
+    }
+
+    /** Whether the window's operator gets each row's LOGRAFT_WATERMARK, which travels with an aggregate. */
+    private boolean passesWatermark(SelectContext select, Window window) {
+        return timing.push
+                && window.needsWatermark()
+                && select.item().stream().anyMatch(AggregateRules::hasAggregate)
+                && select.join().stream().allMatch(join -> join.within() == null);
+    }
+
+    /** Whether this is the statement's only window, and only projections and filters follow it. */
+    private boolean endsWithWindow(SelectContext select) {
+        QueryContext query = top.query();
+        return (target == Target.CLIENT || target == Target.TABLE)
+                && query.term().size() == 1
+                && select.equals(query.term(0).select())
+                && query.orderBy() == null
+                && query.offset() == null
+                && select.DISTINCT() == null
+                && !Trees.contains(query, OverContext.class)
+                && !Trees.contains(select, QueryContext.class)
+                && query.namedQuery().isEmpty();
+    }
+
+    /** {@code GROUP BY (a, b)} means {@code GROUP BY a, b}. */
+    private static Stream<ExpressionContext> members(ExpressionContext group) {
+        return Scope.unwrap(group) instanceof ParenthesesContext list && list.ROW() == null
+                ? list.expression().stream()
+                : Stream.of(group);
     }
 
     /** Replaces an alias or a position by its expression. KSQL's {@code GROUP BY 1} beside aggregates stays a constant. */

@@ -164,7 +164,7 @@ final class Scope {
     }
 
     /** One more than the highest number after this name in a column's name; the name alone counts as 0. */
-    int nextNumber(String name) {
+    private int nextNumber(String name) {
         return sources.stream()
                 .flatMap(source -> source.columns().stream())
                 .map(column -> column.name().toUpperCase(Locale.ROOT))

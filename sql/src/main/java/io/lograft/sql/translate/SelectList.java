@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.apache.flink.table.types.logical.LogicalType;
@@ -50,7 +51,7 @@ final class SelectList {
         this.expressions = expressions;
         scope = expressions.scope;
         ksqlDb = expressions.context.ksqlDb;
-        unnamed = ksqlDb ? scope.nextNumber(UNNAMED) : 0;
+
         for (ItemContext item : select.item()) {
             if (item instanceof OneColumnContext column) {
                 add(column);
@@ -93,7 +94,8 @@ final class SelectList {
     }
 
     String generatedName() {
-        return UNNAMED + "_" + unnamed++;
+        String name = UNNAMED + "_" + unnamed++;
+        return ksqlDb && scope.count(name) > 0 ? generatedName() : name;
     }
 
     /** ksqlDB numbers a struct's field whose name is taken. */
@@ -185,6 +187,15 @@ final class SelectList {
 
     void replace(String name, UnaryOperator<Sql> change) {
         items.replaceAll(item -> item.name.equals(name) ? item.with(name, change.apply(item.value)) : item);
+    }
+
+    /** Changes the first column that aggregates, if there is one. */
+    void replaceAggregate(UnaryOperator<Sql> change) {
+        IntStream.range(0, items.size())
+                .filter(i ->
+                        items.get(i).node instanceof OneColumnContext column && AggregateRules.hasAggregate(column))
+                .findFirst()
+                .ifPresent(i -> items.set(i, items.get(i).with(items.get(i).name, change.apply(items.get(i).value))));
     }
 
     /** Moves some columns to the front and others to the end, each in the given order. */

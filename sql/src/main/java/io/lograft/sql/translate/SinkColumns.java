@@ -1,6 +1,7 @@
 package io.lograft.sql.translate;
 
 import io.lograft.base.text.Values;
+import io.lograft.sql.function.KsqlModule;
 import io.lograft.sql.grammar.DialectParser;
 import io.lograft.sql.grammar.DialectParser.ExpressionContext;
 import io.lograft.sql.grammar.DialectParser.FieldContext;
@@ -24,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +60,9 @@ final class SinkColumns {
     }
 
     Translation.Result find(boolean table) {
+        if (ksqlDb) {
+            new KsqlDbLimits(select, expressions, list).check(aggregates);
+        }
         List<String> keys = table ? forTable() : forStream();
         if (ksqlDb) {
             if (list.names().size() == keys.size() + trailing.size() && !list.has("")) {
@@ -70,7 +73,11 @@ final class SinkColumns {
                 ksqlDb ? keys : List.of(),
                 trailing.stream().map(kind -> kind.column).toList());
         return new Translation.Result(
-                keys, trailing, windowMs, Optional.ofNullable(scope.window).flatMap(Window::retention));
+                keys,
+                trailing,
+                windowMs,
+                !select.partitions.isEmpty(),
+                Optional.ofNullable(scope.window).flatMap(Window::retention));
     }
 
     private List<String> forStream() {
@@ -138,23 +145,20 @@ final class SinkColumns {
         if (scope.sources.size() > 1
                 || select.where != null
                 || !scope.exploded.isEmpty()
-                || hasWindowFunction(select)
+                || Trees.contains(select, OverContext.class)
                 || !(keepsKey || ksqlDb)) {
             return;
         }
         Field tombstone = scope.sources.get(0).field(Pseudocolumn.LOGRAFT_TOMBSTONE);
         addTrailing(Trailing.TOMBSTONE, Sql.of(select, tombstone));
         if (!keepsKey) {
-            keys.forEach(key ->
-                    list.replace(key, value -> Sql.of(select, "CASE WHEN NOT " + tombstone + " THEN", value, "END")));
+            for (int i = 0; i < keys.size(); i++) {
+                if (!scope.fields(select.partitions.get(i)).allMatch(field -> own.contains(field.identity()))) {
+                    list.replace(
+                            keys.get(i), value -> Sql.of(select, "CASE WHEN NOT " + tombstone + " THEN", value, "END"));
+                }
+            }
         }
-    }
-
-    private static boolean hasWindowFunction(ParseTree node) {
-        return node instanceof OverContext
-                || IntStream.range(0, node.getChildCount())
-                        .mapToObj(node::getChild)
-                        .anyMatch(SinkColumns::hasWindowFunction);
     }
 
     /** The column gets the key's value, which it would lack in a row without its side. */
@@ -286,7 +290,7 @@ final class SinkColumns {
                     Trailing.TIME,
                     Sql.of(
                             select,
-                            "MAX(",
+                            scope.sources.get(0).isTable() ? KsqlModule.INTERNAL + "NEWEST(" : "MAX(",
                             time(source ->
                                     source.isStream() || scope.sources.get(0).isTable()),
                             ")"));

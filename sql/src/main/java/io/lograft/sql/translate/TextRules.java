@@ -31,8 +31,8 @@ final class TextRules {
         rules.put("INSTR", Rule.libraryIf(f -> f.ksqlDb || f.count() > 2));
         rules.put("UUID", Rule.libraryIf(f -> f.count() > 0));
         rules.put("SPLIT", Rule.libraryIf(f -> f.ksqlDb || isBytes(f)));
-        rules.put("UCASE", new Rule(1, 1, f -> f.sql("UPPER(", f.arg(0), ")")));
-        rules.put("LCASE", new Rule(1, 1, f -> f.sql("LOWER(", f.arg(0), ")")));
+        rules.put("UCASE", new Rule(1, 1, f -> f.sql("UPPER(", texts(f), ")")));
+        rules.put("LCASE", new Rule(1, 1, f -> f.sql("LOWER(", texts(f), ")")));
         rules.put("LEN", new Rule(1, 1, f -> f.sql("CHAR_LENGTH(", isBytes(f) ? asText(f, f.arg(0)) : f.arg(0), ")")));
         Rule.put(
                 rules,
@@ -51,6 +51,7 @@ final class TextRules {
                                                                 : "CAST(NULL AS STRING)"))
                                         .toList(),
                                 f.name + "(")));
+        Rule.put(rules, "REPLACE REGEXP_REPLACE", new Rule(3, 3, f -> f.sql(f.name + "(", texts(f), ")")));
         rules.put("CONCAT", new Rule(1, Rule.MANY, f -> concat(f, "CONCAT_WS('',")));
         rules.put("CONCAT_WS", new Rule(2, Rule.MANY, f -> concat(f, "CONCAT_WS(")));
         rules.put(
@@ -92,12 +93,14 @@ final class TextRules {
 
     /** NULL is left out, where Flink's CONCAT would give NULL. */
     private static Sql concat(Invocation f, String opening) {
-        return alsoOnBytes(
-                f,
-                f.args().stream()
-                        .map(part -> f.typing.isNull(part) ? f.sql("CAST(NULL AS STRING)") : part)
-                        .toList(),
-                opening);
+        return alsoOnBytes(f, texts(f), opening);
+    }
+
+    /** Flink does not infer the type of a NULL. */
+    private static List<Sql> texts(Invocation f) {
+        return f.args().stream()
+                .map(part -> f.typing.isNull(part) ? f.sql("CAST(NULL AS STRING)") : part)
+                .toList();
     }
 
     private static Sql regexpExtract(Invocation f) {

@@ -1,9 +1,11 @@
 package io.lograft.sql.translate;
 
+import io.lograft.sql.operator.Operators;
 import io.lograft.sql.schema.Trailing;
 import io.lograft.sql.syntax.Sql;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param grace how long windows and joins wait for late records; empty if it has none
  * @param windowUpdates whether a window emits a row per record instead of one at its close
  * @param sessions whether it has a session window, which Flink's batch mode lacks
+ * @param operators the job options of {@link Operators}
  * @param result how its rows become records, if they are written to a topic
  */
 public record Translation(
@@ -25,6 +28,7 @@ public record Translation(
         Optional<Duration> grace,
         boolean windowUpdates,
         boolean sessions,
+        Map<String, String> operators,
         Result result,
         List<String> notices) {
     /**
@@ -33,18 +37,20 @@ public record Translation(
      * @param keys the names of the key columns
      * @param trailing what the select list has beside the result's columns
      * @param windowMs see {@link Layout#windowMs}
+     * @param partitioned whether PARTITION BY gives the key
      * @param retention that its window asks for
      */
     public record Result(
             List<String> keys,
             List<Trailing> trailing,
             @Nullable Long windowMs,
+            boolean partitioned,
             Optional<Duration> retention) {
-        static final Result NONE = new Result(List.of(), List.of(), null, Optional.empty());
+        static final Result NONE = new Result(List.of(), List.of(), null, false, Optional.empty());
     }
 
     /** A query that is Flink SQL already. */
     public static Translation verbatim(Sql sql, OptionalLong limit, boolean push) {
-        return new Translation(sql, limit, push, Optional.empty(), false, false, Result.NONE, List.of());
+        return new Translation(sql, limit, push, Optional.empty(), false, false, Map.of(), Result.NONE, List.of());
     }
 }

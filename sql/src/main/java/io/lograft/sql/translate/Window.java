@@ -100,4 +100,9 @@ final class Window {
         return "(KSQL_MILLIS(" + function + "_END" + arguments + ")" + (isSession() ? " - " + size.toMillis() : "")
                 + ")";
     }
+
+    /** A tumbling window's late records are dropped by the source. */
+    boolean needsWatermark() {
+        return !function.equals("TUMBLE");
+    }
 }

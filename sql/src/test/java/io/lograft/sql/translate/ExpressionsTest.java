@@ -53,6 +53,11 @@ final class ExpressionsTest {
             CAST(i > 1 AS STRING)                              | "TRUE" | "true"
             ROUND(i * -0.15E0)                                 | -2.0 | -1
             CHR(8354 + i)                                      | "€"
+            i != 9                                             | true
+            MAP_UNION(m, MAP('y' := i)) IN (m, MAP('y' := 10, 'x' := 1)) | true
+            FROM_DAYS(i) > FROM_UNIXTIME(i)                    | true
+            REPLACE(zip, NULL, 'o')                            | null
+            GEO_DISTANCE(0, 0, 0, 0, CAST(n AS STRING))        | 0.0
             a IN (b)                                           | true
             i IN (10.1, 4294967306)                            | false
             JSON_RECORDS('{"a":"b"}')                          | {"a":"b"}
@@ -108,6 +113,7 @@ final class ExpressionsTest {
             COLLECT_SET(a)                                     | [[2,5]]
             COLLECT_LIST(NULLIF(i, 10))                        | [null,null]
             SUM(n)                                             | null | 0
+            MAX(raw3)                                          | "YWJj"
             SUM(mixed)                                         | 2134
             TOPK(i, raw3, 1)                                   | [{"sort_col":10,"col0":"YWJj"}]
             LATEST_BY_OFFSET(ROWOFFSET, 1)                     | [1]

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lograft.sql.Fixtures;
 import io.lograft.sql.grammar.DialectParser.SelectStatementContext;
 import io.lograft.sql.grammar.DialectParser.TopQueryContext;
+import io.lograft.sql.operator.Operators;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.schema.Relation.Kind;
 import io.lograft.sql.schema.Trailing;
@@ -15,7 +16,9 @@ import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.translate.QueryTranslator.Target;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.apache.flink.configuration.Configuration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class QueryTranslatorTest {
     private static final List<Relation> RELATIONS = List.of(
             Fixtures.json("s", Kind.STREAM, "*k STRING", "v INT"),
+            Fixtures.json("r", Kind.STREAM, "*k STRING", "v INT", "m MAP<STRING, INT>"),
             Fixtures.json("t", Kind.TABLE, "*id INT", "name STRING"),
             Fixtures.json("u", Kind.TABLE, "*uid INT", "other INT"),
             Fixtures.json("w", Kind.TABLE, "*WINDOWSTART BIGINT", "*a STRING", "*b INT", "n BIGINT"));
@@ -119,20 +123,46 @@ final class QueryTranslatorTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-            STREAM | SELECT a.k, b.k, a.v FROM s a JOIN s b WITHIN 1 HOUR ON a.k = b.k    | [a_k]
+            STREAM | SELECT a.k, b.k, a.v FROM s a JOIN r b WITHIN 1 HOUR ON a.k = b.k    | [a_k]
             STREAM | SELECT v, name FROM s JOIN t ON v = id                               | [v]
-            STREAM | SELECT * FROM s a FULL JOIN s b WITHIN 1 HOUR ON a.k = b.k           | [ROWKEY]
+            STREAM | SELECT * FROM s a FULL JOIN r b WITHIN 1 HOUR ON a.k = b.k           | [ROWKEY]
             STREAM | SELECT * FROM s PARTITION BY v + 1                                   | [KSQL_COL_0]
             TABLE  | SELECT uid, name FROM t LEFT JOIN u ON t.id = u.uid                  | [uid]
+            TABLE  | SELECT WINDOWSTART AS s, a, b, name FROM w LEFT JOIN t ON b = id     | [s, a, b]
             """)
     void ksqlDbKeysAJoinByWhatItCompares(Target target, String query, String keys) {
+        assertEquals(keys, translate(query, target, true).result().keys().toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            STREAM | SELECT a.k, a.v FROM s a JOIN s b WITHIN 1 HOUR ON a.k = b.k          | with itself
+            STREAM | SELECT * FROM s JOIN r WITHIN 1 HOUR ON s.k = r.k AND s.v = r.v       | several conditions
+            STREAM | SELECT * FROM s JOIN r WITHIN 1 HOUR ON MAP('a' := s.v) = m           | a key with a MAP
+            STREAM | SELECT v + 1 AS next, k FROM s PARTITION BY next                      | an alias
+            TABLE  | SELECT k, k AS again, COUNT(*) FROM s GROUP BY k                      | a key column twice
+            TABLE  | SELECT COUNT(*) FROM s                                                | without GROUP BY
+            """)
+    void ksqlDbsLimitsHoldOnlyWithItsSemantics(Target target, String query, String reason) {
+        String message = assertThrows(SqlError.class, () -> translate(query, target, true))
+                .getMessage();
+        assertTrue(message.contains(reason), message);
+        assertTrue(translate(query, target).push());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            SELECT name, COUNT(*) FROM t GROUP BY name EMIT CHANGES                      | true
+            SELECT name, COUNT(*) FROM t GROUP BY name                                   | false
+            SELECT name FROM t GROUP BY name EMIT CHANGES                                | false
+            SELECT id, COUNT(*) FROM t WHERE id IN (SELECT uid FROM u) GROUP BY id EMIT CHANGES | false
+            """)
+    void onlyKsqlDbsAggregationOfATableKeepsEmptyGroups(String query, boolean keeps) {
         assertEquals(
-                keys,
-                QueryTranslator.translate(
-                                parse(query), target, new Context(QueryTranslatorTest::find, true, LocalFlink::open))
-                        .result()
-                        .keys()
-                        .toString());
+                keeps,
+                Configuration.fromMap(translate(query, Target.CLIENT, true).operators())
+                        .get(Operators.KEEPS_EMPTY_GROUPS));
+        assertEquals(Map.of(), translate(query, Target.CLIENT).operators());
     }
 
     @ParameterizedTest
@@ -148,8 +178,12 @@ final class QueryTranslatorTest {
     }
 
     private static Translation translate(String query, Target target) {
+        return translate(query, target, false);
+    }
+
+    private static Translation translate(String query, Target target, boolean ksqlDb) {
         return QueryTranslator.translate(
-                parse(query), target, new Context(QueryTranslatorTest::find, false, LocalFlink::open));
+                parse(query), target, new Context(QueryTranslatorTest::find, ksqlDb, LocalFlink::open));
     }
 
     private static TopQueryContext parse(String query) {

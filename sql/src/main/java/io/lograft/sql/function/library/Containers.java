@@ -44,6 +44,10 @@ public final class Containers {
                 && array.stream().anyMatch(element -> Row.of(element).equals(Row.of(wanted)));
     }
 
+    public static <T> boolean same(T one, T other) {
+        return Row.of(one).equals(Row.of(other));
+    }
+
     public static <T> List<T> arrayExcept(List<T> array, List<T> removed) {
         List<T> kept = new ArrayList<>();
         for (T element : array) {

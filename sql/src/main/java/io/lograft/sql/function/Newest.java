@@ -1,0 +1,31 @@
+package io.lograft.sql.function;
+
+import org.apache.flink.table.functions.AggregateFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The greatest time that a group has ever had. Unlike MAX, it does not go back when a row leaves, and needs no list of all times. */
+public final class Newest extends AggregateFunction<Long, long[]> {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public long[] createAccumulator() {
+        return new long[] {Long.MIN_VALUE};
+    }
+
+    public void accumulate(long[] newest, @Nullable Long timeMs) {
+        if (timeMs != null) {
+            newest[0] = Math.max(newest[0], timeMs);
+        }
+    }
+
+    public void retract(long[] newest, @Nullable Long timeMs) {}
+
+    public void merge(long[] newest, Iterable<long[]> others) {
+        others.forEach(other -> accumulate(newest, other[0]));
+    }
+
+    @Override
+    public Long getValue(long[] newest) {
+        return newest[0];
+    }
+}

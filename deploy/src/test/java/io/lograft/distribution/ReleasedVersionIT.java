@@ -39,12 +39,14 @@ final class ReleasedVersionIT {
           value.converter=org.apache.kafka.connect.storage.StringConverter >source.properties
         $cli connect create source.properties
         $cli sql -e "CREATE STREAM clicks (page INT) WITH (partitions = 1); INSERT INTO clicks VALUES (1); INSERT INTO clicks VALUES (1);
-          SET 'auto.offset.reset' = 'earliest'; CREATE TABLE counts AS SELECT page, COUNT(*) AS n FROM clicks GROUP BY page;"
+          SET 'auto.offset.reset' = 'earliest'; CREATE TABLE counts AS SELECT page, COUNT(*) AS n FROM clicks GROUP BY page;
+          CREATE TABLE hops AS SELECT page, COUNT(*) AS n FROM clicks WINDOW HOPPING (SIZE 2 HOURS, ADVANCE BY 1 HOUR) GROUP BY page;"
         """;
 
     private static final String CONTINUE_SERVICES = """
         echo two >>~/lines.txt
-        $cli sql -e "INSERT INTO clicks VALUES (1);"
+        $cli sql -e "INSERT INTO clicks VALUES (1); CREATE OR REPLACE TABLE hops AS
+          SELECT page, COUNT(*) AS n FROM clicks WINDOW HOPPING (SIZE 2 HOURS, ADVANCE BY 1 HOUR) WHERE page > 0 GROUP BY page;"
         """;
 
     private static final String COUNT = "$cli sql --output json -e 'SELECT n FROM counts WHERE page = 1;'";

@@ -75,13 +75,16 @@ record KsqlScenarios(SqlCluster cluster) {
                 SET 'auto.offset.reset' = 'earliest';
                 CREATE TABLE seats (id INT PRIMARY KEY, room STRING) WITH (partitions=1, retention_ms=-1);
                 INSERT INTO seats (ROWTIME, id, room) VALUES (5, 1, 'a'), (7, 1, 'b');
-                CREATE TABLE rooms AS SELECT room, COUNT(*) AS n FROM seats GROUP BY room;
+                CREATE TABLE rooms AS SELECT room, SUM(CASE WHEN id > 0 THEN 1 ELSE 0 END) AS n FROM seats GROUP BY room;
+                CREATE TABLE highest AS SELECT room, MAX(id) AS n FROM seats GROUP BY room;
                 CREATE STREAM pairs (a INT, b INT, c INT) WITH (partitions=1, format='JSON', retention_ms=-1);
                 INSERT INTO pairs (ROWTIME, c) VALUES (5, 1);
                 CREATE STREAM by_pair AS SELECT * FROM pairs PARTITION BY a, b;
                 """);
         awaitRecords("ROOMS", "a@5={\"N\":1}", "a@5={\"N\":0}", "b@7={\"N\":1}");
         awaitRecords("BY_PAIR", "{\"A\":null,\"B\":null}@5={\"C\":1}");
+        awaitRecords("HIGHEST", "a@5={\"N\":1}", "a@5=null", "b@7={\"N\":1}");
+        cluster.terminateQueryOf("HIGHEST");
         cluster.terminateQueryOf("ROOMS");
         cluster.terminateQueryOf("BY_PAIR");
     }

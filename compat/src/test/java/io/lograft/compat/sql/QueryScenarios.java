@@ -43,11 +43,15 @@ record QueryScenarios(SqlCluster cluster) {
         CREATE STREAM backlog (t BIGINT) WITH (partitions=2, timestamp='t');
         CREATE STREAM single_file (t BIGINT) WITH (partitions=1, timestamp='t');
         INSERT INTO single_file VALUES (0), (80000), (50000), (600000);
+        CREATE STREAM reopened (t BIGINT) WITH (partitions=2, timestamp='t');
         """);
         try (var producer = producer(Map.of())) {
             for (long timeMs : List.of(0L, 50_000L, 2_000L, 600_000L, 1_000L)) {
                 producer.send(new ProducerRecord<>("backlog", 0, null, "{\"t\":" + timeMs + "}"))
                         .get();
+            }
+            for (long timeMs : List.of(0L, 16_000L, 4_000L, 600_000L)) {
+                producer.send(new ProducerRecord<>("reopened", 0, null, "{\"t\":" + timeMs + "}")).get();
             }
             producer.send(new ProducerRecord<>("backlog", 1, null, "{\"t\":3000}"))
                     .get();
@@ -65,6 +69,9 @@ record QueryScenarios(SqlCluster cluster) {
                 List.of("{'s':-30000,'n':2}", "{'s':0,'n':4}"),
                 cluster.texts(count.formatted("backlog WINDOW HOPPING (SIZE 1 MINUTE, ADVANCE BY 30 SECONDS,", 2)));
         assertEquals(List.of("{'s':0,'n':2}"), cluster.texts(count.formatted("backlog WINDOW SESSION (5 SECONDS,", 1)));
+        // The third record overlaps a session that the second has closed.
+        assertEquals(List.of("{'s':0,'n':1}", "{'s':4000,'n':1}"), cluster.texts(count.formatted("reopened WINDOW SESSION (5 SECONDS,", 2)));
+        assertEquals(List.of("{'s':0}"), cluster.texts(count.replace(", COUNT(*) AS n", "").replace("EMIT", "HAVING COUNT(*) = 2 EMIT").formatted("backlog WINDOW SESSION (5 SECONDS,", 1)));
         assertEquals(List.of("{'t':0}", "{'t':3000}", "{'t':600000}"), cluster.texts(EARLIEST + """
                 SELECT a.t FROM backlog a JOIN single_file b WITHIN 5 SECONDS GRACE PERIOD 10 SECONDS ON a.t % 10 = b.t % 10
                 EMIT CHANGES LIMIT 3

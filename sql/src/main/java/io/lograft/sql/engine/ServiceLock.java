@@ -9,7 +9,7 @@ import java.util.Optional;
  * The right to run a service's queries, kept among their checkpoints. A lease would not do, because a server that was frozen would go on
  * writing until it noticed.
  */
-public sealed interface ServiceLock extends Closeable permits MountedLock, MarkerLock, ServiceLock.None {
+public sealed interface ServiceLock extends Closeable permits MountedLock, MarkerLock {
     /** @param service differs between the services that may share the checkpoint directory */
     static ServiceLock of(Settings settings, String service) throws IOException {
         org.apache.flink.core.fs.Path file =
@@ -17,20 +17,11 @@ public sealed interface ServiceLock extends Closeable permits MountedLock, Marke
         if ("file".equals(file.toUri().getScheme())) {
             return new MountedLock(Path.of(file.getPath()));
         }
-        return settings.flinkUrl().isPresent() ? new None() : new MarkerLock(file, settings.stateDirectory());
+        return  new MarkerLock(file, settings.stateDirectory());
     }
 
     /** Takes the lock, or else says who has it and what the operator can do. */
     Optional<String> tryAcquire() throws IOException;
 
-    /** The jobs of a Flink cluster outlive their server, and its successor adopts them. */
-    record None() implements ServiceLock {
-        @Override
-        public Optional<String> tryAcquire() {
-            return Optional.empty();
-        }
-
-        @Override
-        public void close() {}
-    }
+    
 }

@@ -1,7 +1,6 @@
 package io.lograft.sql.function;
 
 import java.util.Locale;
-import java.util.Objects;
 import org.apache.flink.table.functions.ScalarFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +21,7 @@ public final class GeoDistance extends ScalarFunction {
             @Nullable Double lat2,
             @Nullable Double lon2,
             @Nullable String unit) {
-        if (lat1 == null || lon1 == null || lat2 == null || lon2 == null) {
+        if (lat1 == null || lon1 == null || lat2 == null || lon2 == null || unit == null) {
             return null;
         }
         double haversine = Math.pow(Math.sin(Math.toRadians(lat2 - lat1) / 2), 2)
@@ -30,7 +29,7 @@ public final class GeoDistance extends ScalarFunction {
                         * Math.cos(Math.toRadians(lat2))
                         * Math.pow(Math.sin(Math.toRadians(lon2 - lon1) / 2), 2);
         double angle = 2 * Math.asin(Math.min(1, Math.sqrt(haversine)));
-        return switch (Objects.requireNonNullElse(unit, "KM").toUpperCase(Locale.ROOT)) {
+        return switch (unit.toUpperCase(Locale.ROOT)) {
             case "KM", "KILOMETER", "KILOMETERS" -> angle * RADIUS_KM;
             case "MI", "MILE", "MILES" -> angle * RADIUS_MILES;
             default -> null;

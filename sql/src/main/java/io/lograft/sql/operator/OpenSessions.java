@@ -5,6 +5,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.flink.api.common.ExecutionConfig;
 import org.apache.flink.api.common.state.MapState;
@@ -32,6 +34,9 @@ final class OpenSessions extends MergingWindowAssigner<TimeWindow> implements Op
     /** Flink's own state: the current key's sessions. */
     private transient @Nullable MapState<TimeWindow, TimeWindow> sessions;
 
+    /** That of the row which is being assigned. */
+    private transient long watermark;
+
     OpenSessions(SessionWindowAssigner all, int watermarkField, SessionUpdates updates, WindowOperator<?, ?> operator) {
         this.updates = updates;
         this.operator = operator;
@@ -47,15 +52,20 @@ final class OpenSessions extends MergingWindowAssigner<TimeWindow> implements Op
 
     @Override
     public Collection<TimeWindow> assignWindows(RowData row, long timeMs) throws IOException {
-        long watermark = row.getLong(watermarkField);
+        watermark = row.getLong(watermarkField);
         TimeWindow own = all.assignWindows(row, timeMs).iterator().next();
-        return own.maxTimestamp() > watermark || joinsOpen(own, watermark) ? List.of(own) : List.of();
+        return isOpen(own) || joinsOpen(own) ? List.of(own) : List.of();
     }
 
-    private boolean joinsOpen(TimeWindow own, long watermark) throws IOException {
+    /** A closed session stays in the state until the job's watermark passes it, and so for longer in a backlog. */
+    private boolean isOpen(TimeWindow session) {
+        return session.maxTimestamp() > watermark;
+    }
+
+    private boolean joinsOpen(TimeWindow own) throws IOException {
         try {
             return StreamSupport.stream(Objects.requireNonNull(sessions).keys().spliterator(), false)
-                    .anyMatch(session -> session.maxTimestamp() > watermark && session.intersects(own));
+                    .anyMatch(session -> isOpen(session) && session.intersects(own));
         } catch (Exception unreadable) {
             throw new IOException(unreadable);
         }
@@ -66,7 +76,10 @@ final class OpenSessions extends MergingWindowAssigner<TimeWindow> implements Op
             TimeWindow added,
             NavigableSet<TimeWindow> sorted,
             MergeCallback<TimeWindow, Collection<TimeWindow>> callback) {
-        all.mergeWindows(added, sorted, (merged, parts) -> {
+        NavigableSet<TimeWindow> neighbours = new TreeSet<>();
+        Stream.of(sorted.headSet(added, true).descendingSet(), sorted.tailSet(added, true))
+                .forEach(side -> side.stream().filter(this::isOpen).findFirst().ifPresent(neighbours::add));
+        all.mergeWindows(added, neighbours, (merged, parts) -> {
             for (TimeWindow part : parts) {
                 if ((updates == SessionUpdates.ALL || (updates == SessionUpdates.BOUNDS && !part.equals(merged)))
                         && sorted.contains(part)) {

@@ -11,7 +11,10 @@ import org.apache.flink.streaming.api.operators.KeyedProcessOperator;
 import org.apache.flink.streaming.api.operators.SimpleOperatorFactory;
 import org.apache.flink.streaming.api.transformations.OneInputTransformation;
 import org.apache.flink.table.runtime.operators.aggregate.GroupAggFunction;
+import org.apache.flink.table.runtime.operators.aggregate.MiniBatchGlobalGroupAggFunction;
+import org.apache.flink.table.runtime.operators.aggregate.MiniBatchGroupAggFunction;
 import org.apache.flink.table.runtime.operators.aggregate.RecordCounter;
+import org.apache.flink.table.runtime.operators.bundle.KeyedMapBundleOperator;
 import org.apache.flink.table.runtime.operators.window.groupwindow.assigners.GroupWindowAssigner;
 import org.apache.flink.table.runtime.operators.window.groupwindow.assigners.SessionWindowAssigner;
 import org.apache.flink.table.runtime.operators.window.groupwindow.assigners.SlidingWindowAssigner;
@@ -68,10 +71,16 @@ public final class Operators {
                     Internals.set(window, "trigger", ElementTriggers.every());
                 }
             }
-        } else if (job.get(KEEPS_EMPTY_GROUPS)
-                && operator instanceof KeyedProcessOperator<?, ?, ?> keyed
-                && keyed.getUserFunction() instanceof GroupAggFunction aggregation) {
-            Internals.set(aggregation, "recordCounter", RecordCounter.of(-1));
+        } else if (job.get(KEEPS_EMPTY_GROUPS) && operator instanceof KeyedProcessOperator<?, ?, ?> keyed) {
+            keepEmptyGroups(keyed.getUserFunction());
+        } else if (job.get(KEEPS_EMPTY_GROUPS) && operator instanceof KeyedMapBundleOperator<?, ?, ?, ?> bundles) {
+            keepEmptyGroups(Internals.get(bundles, "function"));
+        }
+    }
+
+    private static void keepEmptyGroups(Object function) {
+        if (function instanceof GroupAggFunction || function instanceof MiniBatchGroupAggFunction || function instanceof MiniBatchGlobalGroupAggFunction) {
+            Internals.set(function, "recordCounter", RecordCounter.of(-1));
         }
     }
 

@@ -14,7 +14,7 @@ public enum Pseudocolumn {
     ROWHEADERS,
     /** For queries that keep their input's key. */
     LOGRAFT_KEY_BYTES,
-    /** In a stream-table join, the time for which the table's row is wanted. */
+    /** ROWTIME, which a column may hide. In the lookup of a table, the time for which its row is wanted. */
     LOGRAFT_AS_OF,
     /** Whether a stream's record has no value. Only a query that reads this column gets such records. */
     LOGRAFT_TOMBSTONE,

@@ -15,6 +15,7 @@ import io.lograft.sql.schema.Pseudocolumn;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
+import io.lograft.sql.translate.Context;
 import io.lograft.sql.translate.KsqlDbLimits;
 import io.lograft.sql.translate.QueryTranslator;
 import io.lograft.sql.translate.QueryTranslator.Target;
@@ -153,7 +154,7 @@ final class Create {
                     create, "AS SELECT takes neither a column list nor SOURCE; name the columns in the query");
         }
         Translation translation =
-                QueryTranslator.translate(create.topQuery(), table ? Target.TABLE : Target.STREAM, call.context());
+                QueryTranslator.translate(create.topQuery(), table ? Target.TABLE : Target.STREAM, context());
         PersistentPlan plan = new PersistentPlan(call, translation);
         List<Column> columns = plan.columns();
         if (with.followsKsqlDb()) {
@@ -200,6 +201,12 @@ final class Create {
         }
         warnings.addAll(plan.start(id, name, relation, compiled));
         return "created " + kind() + " " + name + " and query " + id;
+    }
+
+    private Context context() {
+        boolean replacesOldPlan = metastore.queries.all().stream()
+                .anyMatch(query -> query.writes(name) && query.active() && !query.plan().contains(Pseudocolumn.LOGRAFT_WATERMARK.name()));
+        return replacesOldPlan ? call.context().withoutWatermarks() : call.context();
     }
 
     /** Records keep their ROWTIME, by which retention would delete old events at once. */

@@ -50,7 +50,20 @@ final class AggregateRules {
             "VAR_POP",
             "VAR_SAMP");
 
-    private AggregateRules() {}
+    /** Those that ksqlDB has for tables. Each has a value for no rows. */
+    private static final Set<String> OF_NO_ROWS = Set.of(
+            "AVG", "COLLECT_LIST", "CORRELATION", "COUNT", "HISTOGRAM", "STDDEV_SAMP", "STDDEV_SAMPLE", "SUM");
+
+private AggregateRules() {}
+
+    /** Whether every aggregate in the node has a value for a group without rows. */
+    static boolean allowsEmptyGroups(ParseTree node) {
+        if (node instanceof CallContext call && isAggregate(call)) {
+            return OF_NO_ROWS.contains(Words.upper(call.identifier()));
+        }
+        return !(node instanceof ParserRuleContext rule)
+                || rule.children.stream().allMatch(AggregateRules::allowsEmptyGroups);
+    }
 
     /** Whether the node aggregates the rows of its own SELECT. */
     static boolean hasAggregate(ParseTree node) {
@@ -79,7 +92,7 @@ final class AggregateRules {
         rules.put("COUNT", new Rule(0, Rule.MANY, f -> f.count() == 0 ? countRows(f) : f.unchanged()));
         Rule.put(rules, "MIN MAX", new Rule(1, 1, AggregateRules::extreme));
         rules.put("COUNT_DISTINCT", new Rule(1, 1, f -> f.sql("COUNT(DISTINCT", f.arg(0), ")")));
-        rules.put("SUM", new Rule(1, 1, f -> orZero(f, f.unchanged())));
+        rules.put("SUM", new Rule(1, 1, AggregateRules::sum));
         // Flink's average of integers is an integer.
         rules.put("AVG", new Rule(1, 1, f -> orZero(f, f.sql("AVG(" + f.quantifier(), real(f, 0), ")"))));
         Rule.put(rules, "STDDEV_POP VAR_POP VAR_SAMP", new Rule(1, 1, f -> f.sql(f.name + "(", real(f, 0), ")")));
@@ -130,6 +143,12 @@ final class AggregateRules {
         Sql hex = f.sql("'hex'");
         return f.library(
                 "TO_BYTES", List.of(f.sql(f.name + "(", f.library("FROM_BYTES", List.of(f.arg(0), hex)), ")"), hex));
+    }
+
+    /** Flink drops COALESCE around the sum of a NOT NULL column, which a table's empty group would need. */
+    private static Sql sum(Invocation f) {
+        boolean ofTable = f.expressions.scope.sources.stream().allMatch(Scope.Source::isTable);
+        return orZero(f, f.ksqlDb && ofTable && f.call.over() == null ? f.sql("`$SUM0`(" + f.quantifier(), f.arg(0), ")") : f.unchanged());
     }
 
     /** In ksqlDB, an aggregate of no values is 0. */

@@ -18,11 +18,19 @@ public final class Context {
     final Set<String> notices = new LinkedHashSet<>();
     final Typing typing;
 
+    boolean passesWatermarks = true;
+
     /** @param flink is asked at most once, and only if a type is needed that is not evident */
     public Context(
             Function<String, Optional<Relation>> relations, boolean ksqlDb, Supplier<TableEnvironmentInternal> flink) {
         this.relations = relations;
         this.ksqlDb = ksqlDb;
         typing = new Typing(flink);
+    }
+
+    /** For the replacement of a query whose plan has no LOGRAFT_WATERMARK, and whose state must stay as it is. */
+    public Context withoutWatermarks() {
+        passesWatermarks = false;
+        return this;
     }
 }

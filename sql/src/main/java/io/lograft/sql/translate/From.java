@@ -156,7 +156,7 @@ final class From {
         conditions.add(Sql.of(
                 join,
                 "AND " + table.field(Pseudocolumn.LOGRAFT_AS_OF) + " = "
-                        + scope.sources.get(0).field(Pseudocolumn.ROWTIME)));
+                        + scope.sources.get(0).field(Pseudocolumn.LOGRAFT_AS_OF)));
         return Sql.join(conditions);
     }
 
@@ -180,12 +180,12 @@ final class From {
                 within,
                 "AND " + right.field(Pseudocolumn.ROWTIMESTAMP) + " BETWEEN " + time + " - " + Window.interval(before)
                         + " AND " + time + " + " + Window.interval(after),
-                timing.push ? stillOpen(left, after, right) + stillOpen(right, before, left) : "");
+                timing.push && expressions.context.passesWatermarks ? stillOpen(left, after, right) + stillOpen(right, before, left) : "");
     }
 
     /** Flink would keep a row for a late partner as long as the job's watermark lags, and so for longer in a backlog. */
     private static String stillOpen(Source waiting, Duration waits, Source partner) {
-        return " AND " + waiting.field(Pseudocolumn.ROWTIME) + " + " + waits.toMillis() + " > "
+        return " AND " + waiting.field(Pseudocolumn.LOGRAFT_AS_OF) + " + " + waits.toMillis() + " > "
                 + partner.field(Pseudocolumn.LOGRAFT_WATERMARK);
     }
 

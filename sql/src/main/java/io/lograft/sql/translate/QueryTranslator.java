@@ -202,11 +202,11 @@ public final class QueryTranslator {
             }
         });
         List<ExpressionContext> groups = select.groups.stream()
-                .flatMap(QueryTranslator::members)
+                .flatMap(group -> list.nameOf(scope.identity(group)).isPresent() ? Stream.of(group) : members(group))
                 .map(group -> group(select, group, expressions))
                 .toList();
-        Sql having =
-                select.having == null ? Sql.EMPTY : Sql.of(select.having, "HAVING", expressions.visit(select.having));
+        Sql condition = select.having == null ? Sql.EMPTY : expressions.visit(select.having);
+        Sql having = select.having == null ? Sql.EMPTY : Sql.of(select.having, "HAVING", condition);
         scope.aliases.clear();
         if (result && (target == Target.STREAM || target == Target.TABLE)) {
             sink = new SinkColumns(select, expressions, list, groups).find(target == Target.TABLE);
@@ -221,13 +221,18 @@ public final class QueryTranslator {
         if (scope.window != null && passesWatermark(select, scope.window)) {
             String keep =
                     KsqlModule.INTERNAL + "KEEP(" + scope.sources.get(0).field(Pseudocolumn.LOGRAFT_WATERMARK) + ")";
-            list.replaceAggregate(value -> Sql.of(select, "CASE WHEN " + keep + " THEN", value, "END"));
+            // HAVING makes Flink retract each update, but an outer query may prune a column.
+            if (result && select.item().stream().anyMatch(AggregateRules::hasAggregate)) {
+                list.replaceAggregate(value -> Sql.of(select, "CASE WHEN " + keep + " THEN", value, "END"));
+            } else {
+                having = Sql.of(select, "HAVING " + keep, select.having == null ? Sql.EMPTY : Sql.of(select.having, "AND (", condition, ")"));
+            }
         }
         selects++;
         aggregatesTable = !groups.isEmpty()
                 && select.DISTINCT() == null
                 && select.item().stream().anyMatch(AggregateRules::hasAggregate)
-                && !scope.sources.isEmpty()
+                && select.item().stream().allMatch(AggregateRules::allowsEmptyGroups) && (select.having == null || AggregateRules.allowsEmptyGroups(select.having)) && !scope.sources.isEmpty()
                 && scope.sources.stream().allMatch(Scope.Source::isTable);
         return Sql.of(
                 select,
@@ -267,8 +272,7 @@ public final class QueryTranslator {
     /** Whether the window's operator gets each row's LOGRAFT_WATERMARK, which travels with an aggregate. */
     private boolean passesWatermark(SelectContext select, Window window) {
         return timing.push
-                && window.needsWatermark()
-                && select.item().stream().anyMatch(AggregateRules::hasAggregate)
+                && context.passesWatermarks && window.needsWatermark()
                 && select.join().stream().allMatch(join -> join.within() == null);
     }
 

@@ -57,7 +57,7 @@ final class ExpressionsTest {
             MAP_UNION(m, MAP('y' := i)) IN (m, MAP('y' := 10, 'x' := 1)) | true
             FROM_DAYS(i) > FROM_UNIXTIME(i)                    | true
             REPLACE(zip, NULL, 'o')                            | null
-            GEO_DISTANCE(0, 0, 0, 0, CAST(n AS STRING))        | 0.0
+            GEO_DISTANCE(0, 0, 0, 0, CAST(n AS STRING))        | null | 0.0
             a IN (b)                                           | true
             i IN (10.1, 4294967306)                            | false
             JSON_RECORDS('{"a":"b"}')                          | {"a":"b"}

@@ -155,6 +155,7 @@ final class QueryTranslatorTest {
             SELECT name, COUNT(*) FROM t GROUP BY name EMIT CHANGES                      | true
             SELECT name, COUNT(*) FROM t GROUP BY name                                   | false
             SELECT name FROM t GROUP BY name EMIT CHANGES                                | false
+            SELECT name, MAX(id) FROM t GROUP BY name EMIT CHANGES                       | false
             SELECT id, COUNT(*) FROM t WHERE id IN (SELECT uid FROM u) GROUP BY id EMIT CHANGES | false
             """)
     void onlyKsqlDbsAggregationOfATableKeepsEmptyGroups(String query, boolean keeps) {

@@ -42,8 +42,9 @@ final class RatisSettings {
     }
 
     private static void storage(RaftProperties properties, RaftOptions options) {
-        RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("16MB"));
-        RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
+        // Only closed segments are purged, and a barrier's entry takes 11 bytes on disk but over 400 on the heap.
+        RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("256KB"));
+        RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("256KB"));
         // Else one dead voter pins the log for ever; what is kept lets a short absence catch up without a snapshot.
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, options.keptEntries());

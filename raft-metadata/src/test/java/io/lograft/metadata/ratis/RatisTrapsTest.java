@@ -13,6 +13,7 @@ import io.lograft.base.real.FreePorts;
 import io.lograft.metadata.identity.QuorumIdentity;
 import io.lograft.metadata.identity.QuorumVoters;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.log.EntryCodec;
 import io.lograft.metadata.log.RecordingListener;
 import io.lograft.metadata.log.TestEntries;
 import java.io.IOException;
@@ -148,6 +149,24 @@ class RatisTrapsTest {
             quorum.restart(leader);
             quorum.awaitLeader(quorum.ids());
             assertEquals(30, quorum.heard(leader).image().clusterConfigs().size());
+        }
+    }
+
+    /** Barriers append such entries on a cluster where nothing else happens. */
+    @Test
+    void tinyEntriesDoNotPileUpInTheOpenSegment() throws IOException {
+        try (RatisTestQuorum quorum = new RatisTestQuorum(directory, 1, UNPURGED)) {
+            int leader = quorum.awaitLeader(quorum.ids());
+            AtomicInteger outcomes = new AtomicInteger();
+            for (int sent = 1; sent <= 30_000; sent++) {
+                quorum.log(leader).append(EntryCodec.encode(0, 0, List.of()), outcome -> outcomes.incrementAndGet());
+                if (sent % 500 == 0) {
+                    int awaited = sent;
+                    quorum.await("the outcomes", () -> outcomes.get() == awaited);
+                }
+            }
+            String open = openLog(quorum.raftDirectory(leader)).getFileName().toString();
+            assertTrue(Long.parseLong(open.replace("log_inprogress_", "")) > 5_000, open);
         }
     }
 

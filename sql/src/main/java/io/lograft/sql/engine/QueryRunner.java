@@ -53,10 +53,12 @@ public final class QueryRunner {
         TableResultInternal result = null;
         if (!translation.push() && !translation.sessions()) {
             TableEnvironmentInternal flink = open(request, true);
-            Sql limited = translation.limit().isEmpty() || request.limit() > Integer.MAX_VALUE
-                    ? sql
-                    : Sql.join(List.of(sql, Sql.verbatim(SqlError.NOWHERE, "LIMIT " + request.limit())));
-            Operation operation = parse(flink, limited);
+            Operation operation = parse(flink, sql);
+            // Flink's LIMIT makes a sort cheaper, but otherwise holds the rows back until all input is read.
+            if (request.limit() <= Integer.MAX_VALUE && isSorted(operation)) {
+                operation = parse(
+                        flink, Sql.join(List.of(sql, Sql.verbatim(SqlError.NOWHERE, "LIMIT " + request.limit()))));
+            }
             try {
                 result = flink.executeInternal(operation);
             } catch (RuntimeException | AssertionError failure) {
@@ -104,6 +106,12 @@ public final class QueryRunner {
             throw new SqlError("EMIT CHANGES applies to a SELECT; remove it");
         }
         return operation;
+    }
+
+    private static boolean isSorted(Operation operation) {
+        return operation instanceof PlannerQueryOperation planned
+                && (planned.getCalciteTree() instanceof Sort
+                        || planned.getCalciteTree().getInputs().stream().anyMatch(Sort.class::isInstance));
     }
 
     /** Throws the failure unless streaming mode may give the result. */

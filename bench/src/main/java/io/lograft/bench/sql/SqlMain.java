@@ -34,7 +34,7 @@ public final class SqlMain implements Callable<Integer> {
     private static final int FIRST_ROWS = 50;
 
     @Option(names = "--copies", description = "Copies of testdata/flights.jsonl in the topic.")
-    private int copies = 200;
+    private int copies = 300;
 
     @Option(names = "--rounds", description = "Measured rounds per side.")
     private int rounds = 3;

@@ -95,9 +95,9 @@ record KsqlScenarios(SqlCluster cluster) {
                 .run("""
                 SET 'sql.semantics' = 'ksqldb';
                 SET 'auto.offset.reset' = 'earliest';
-                CREATE STREAM visits (k STRING KEY, t BIGINT) WITH (partitions=1, timestamp='t');
-                INSERT INTO visits VALUES ('a', 0), ('a', 1500), ('a', 700), ('a', 800);
-                SELECT WINDOWSTART AS s, COUNT(*) AS n FROM visits WINDOW SESSION (1 SECOND) GROUP BY k EMIT CHANGES LIMIT 6
+                CREATE STREAM stays (k STRING KEY, t BIGINT) WITH (partitions=1, timestamp='t');
+                INSERT INTO stays VALUES ('a', 0), ('a', 1500), ('a', 700), ('a', 800);
+                SELECT WINDOWSTART AS s, COUNT(*) AS n FROM stays WINDOW SESSION (1 SECOND) GROUP BY k EMIT CHANGES LIMIT 6
                 """, (row, deleted) -> changes.add((deleted ? "-" : "+") + row.get("S") + ":" + row.get("N")));
         assertEquals(Optional.empty(), failure);
         Collections.sort(changes.subList(2, 4));

@@ -51,7 +51,8 @@ record QueryScenarios(SqlCluster cluster) {
                         .get();
             }
             for (long timeMs : List.of(0L, 16_000L, 4_000L, 600_000L)) {
-                producer.send(new ProducerRecord<>("reopened", 0, null, "{\"t\":" + timeMs + "}")).get();
+                producer.send(new ProducerRecord<>("reopened", 0, null, "{\"t\":" + timeMs + "}"))
+                        .get();
             }
             producer.send(new ProducerRecord<>("backlog", 1, null, "{\"t\":3000}"))
                     .get();
@@ -70,8 +71,14 @@ record QueryScenarios(SqlCluster cluster) {
                 cluster.texts(count.formatted("backlog WINDOW HOPPING (SIZE 1 MINUTE, ADVANCE BY 30 SECONDS,", 2)));
         assertEquals(List.of("{'s':0,'n':2}"), cluster.texts(count.formatted("backlog WINDOW SESSION (5 SECONDS,", 1)));
         // The third record overlaps a session that the second has closed.
-        assertEquals(List.of("{'s':0,'n':1}", "{'s':4000,'n':1}"), cluster.texts(count.formatted("reopened WINDOW SESSION (5 SECONDS,", 2)));
-        assertEquals(List.of("{'s':0}"), cluster.texts(count.replace(", COUNT(*) AS n", "").replace("EMIT", "HAVING COUNT(*) = 2 EMIT").formatted("backlog WINDOW SESSION (5 SECONDS,", 1)));
+        assertEquals(
+                List.of("{'s':0,'n':1}", "{'s':4000,'n':1}"),
+                cluster.texts(count.formatted("reopened WINDOW SESSION (5 SECONDS,", 2)));
+        assertEquals(
+                List.of("{'s':0}"),
+                cluster.texts(count.replace(", COUNT(*) AS n", "")
+                        .replace("EMIT", "HAVING COUNT(*) = 2 EMIT")
+                        .formatted("backlog WINDOW SESSION (5 SECONDS,", 1)));
         assertEquals(List.of("{'t':0}", "{'t':3000}", "{'t':600000}"), cluster.texts(EARLIEST + """
                 SELECT a.t FROM backlog a JOIN single_file b WITHIN 5 SECONDS GRACE PERIOD 10 SECONDS ON a.t % 10 = b.t % 10
                 EMIT CHANGES LIMIT 3

@@ -106,6 +106,7 @@ public final class FlinkCluster implements AutoCloseable {
     }
 
     /** An environment whose jobs run here. */
+    @SuppressWarnings("try") // Flink declares that closing it may be interrupted.
     StreamExecutionEnvironment environment(Configuration configuration) {
         configuration.set(DeploymentOptions.TARGET, Executor.NAME);
         configuration.set(PipelineOptions.JARS, jars);

@@ -17,11 +17,9 @@ public sealed interface ServiceLock extends Closeable permits MountedLock, Marke
         if ("file".equals(file.toUri().getScheme())) {
             return new MountedLock(Path.of(file.getPath()));
         }
-        return  new MarkerLock(file, settings.stateDirectory());
+        return new MarkerLock(file, settings.stateDirectory());
     }
 
     /** Takes the lock, or else says who has it and what the operator can do. */
     Optional<String> tryAcquire() throws IOException;
-
-    
 }

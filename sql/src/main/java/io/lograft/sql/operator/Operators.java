@@ -79,7 +79,9 @@ public final class Operators {
     }
 
     private static void keepEmptyGroups(Object function) {
-        if (function instanceof GroupAggFunction || function instanceof MiniBatchGroupAggFunction || function instanceof MiniBatchGlobalGroupAggFunction) {
+        if (function instanceof GroupAggFunction
+                || function instanceof MiniBatchGroupAggFunction
+                || function instanceof MiniBatchGlobalGroupAggFunction) {
             Internals.set(function, "recordCounter", RecordCounter.of(-1));
         }
     }

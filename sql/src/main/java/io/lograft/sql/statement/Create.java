@@ -205,7 +205,9 @@ final class Create {
 
     private Context context() {
         boolean replacesOldPlan = metastore.queries.all().stream()
-                .anyMatch(query -> query.writes(name) && query.active() && !query.plan().contains(Pseudocolumn.LOGRAFT_WATERMARK.name()));
+                .anyMatch(query -> query.writes(name)
+                        && query.active()
+                        && !query.plan().contains(Pseudocolumn.LOGRAFT_WATERMARK.name()));
         return replacesOldPlan ? call.context().withoutWatermarks() : call.context();
     }
 

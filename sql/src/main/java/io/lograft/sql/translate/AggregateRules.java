@@ -51,10 +51,10 @@ final class AggregateRules {
             "VAR_SAMP");
 
     /** Those that ksqlDB has for tables. Each has a value for no rows. */
-    private static final Set<String> OF_NO_ROWS = Set.of(
-            "AVG", "COLLECT_LIST", "CORRELATION", "COUNT", "HISTOGRAM", "STDDEV_SAMP", "STDDEV_SAMPLE", "SUM");
+    private static final Set<String> OF_NO_ROWS =
+            Set.of("AVG", "COLLECT_LIST", "CORRELATION", "COUNT", "HISTOGRAM", "STDDEV_SAMP", "STDDEV_SAMPLE", "SUM");
 
-private AggregateRules() {}
+    private AggregateRules() {}
 
     /** Whether every aggregate in the node has a value for a group without rows. */
     static boolean allowsEmptyGroups(ParseTree node) {
@@ -148,7 +148,11 @@ private AggregateRules() {}
     /** Flink drops COALESCE around the sum of a NOT NULL column, which a table's empty group would need. */
     private static Sql sum(Invocation f) {
         boolean ofTable = f.expressions.scope.sources.stream().allMatch(Scope.Source::isTable);
-        return orZero(f, f.ksqlDb && ofTable && f.call.over() == null ? f.sql("`$SUM0`(" + f.quantifier(), f.arg(0), ")") : f.unchanged());
+        return orZero(
+                f,
+                f.ksqlDb && ofTable && f.call.over() == null
+                        ? f.sql("`$SUM0`(" + f.quantifier(), f.arg(0), ")")
+                        : f.unchanged());
     }
 
     /** In ksqlDB, an aggregate of no values is 0. */

@@ -180,7 +180,9 @@ final class From {
                 within,
                 "AND " + right.field(Pseudocolumn.ROWTIMESTAMP) + " BETWEEN " + time + " - " + Window.interval(before)
                         + " AND " + time + " + " + Window.interval(after),
-                timing.push && expressions.context.passesWatermarks ? stillOpen(left, after, right) + stillOpen(right, before, left) : "");
+                timing.push && expressions.context.passesWatermarks
+                        ? stillOpen(left, after, right) + stillOpen(right, before, left)
+                        : "");
     }
 
     /** Flink would keep a row for a late partner as long as the job's watermark lags, and so for longer in a backlog. */

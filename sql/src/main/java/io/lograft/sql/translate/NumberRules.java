@@ -14,7 +14,14 @@ final class NumberRules {
 
     static void addTo(Map<String, Rule> rules) {
         Rule.put(rules, "CBRT GENERATE_SERIES", Rule.LIBRARY);
-        rules.put("GEO_DISTANCE", new Rule(4, 5, f -> f.ksqlDb && f.count() == 5 ? f.sql("GEO_DISTANCE(", f.args().subList(0, 4), ", COALESCE(", f.arg(4), ", 'KM'))") : f.unchanged()));
+        rules.put(
+                "GEO_DISTANCE",
+                new Rule(
+                        4,
+                        5,
+                        f -> f.ksqlDb && f.count() == 5
+                                ? f.sql("GEO_DISTANCE(", f.args().subList(0, 4), ", COALESCE(", f.arg(4), ", 'KM'))")
+                                : f.unchanged()));
         rules.put("RANDOM", new Rule(0, 0, f -> f.sql("RAND()")));
         rules.put("GREATEST", new Rule(1, Rule.MANY, f -> f.sql("ARRAY_MAX(ARRAY[", f.commonArgs(true), "])")));
         rules.put("LEAST", new Rule(1, Rule.MANY, f -> f.sql("ARRAY_MIN(ARRAY[", f.commonArgs(true), "])")));

@@ -225,14 +225,19 @@ public final class QueryTranslator {
             if (result && select.item().stream().anyMatch(AggregateRules::hasAggregate)) {
                 list.replaceAggregate(value -> Sql.of(select, "CASE WHEN " + keep + " THEN", value, "END"));
             } else {
-                having = Sql.of(select, "HAVING " + keep, select.having == null ? Sql.EMPTY : Sql.of(select.having, "AND (", condition, ")"));
+                having = Sql.of(
+                        select,
+                        "HAVING " + keep,
+                        select.having == null ? Sql.EMPTY : Sql.of(select.having, "AND (", condition, ")"));
             }
         }
         selects++;
         aggregatesTable = !groups.isEmpty()
                 && select.DISTINCT() == null
                 && select.item().stream().anyMatch(AggregateRules::hasAggregate)
-                && select.item().stream().allMatch(AggregateRules::allowsEmptyGroups) && (select.having == null || AggregateRules.allowsEmptyGroups(select.having)) && !scope.sources.isEmpty()
+                && select.item().stream().allMatch(AggregateRules::allowsEmptyGroups)
+                && (select.having == null || AggregateRules.allowsEmptyGroups(select.having))
+                && !scope.sources.isEmpty()
                 && scope.sources.stream().allMatch(Scope.Source::isTable);
         return Sql.of(
                 select,
@@ -272,7 +277,8 @@ public final class QueryTranslator {
     /** Whether the window's operator gets each row's LOGRAFT_WATERMARK, which travels with an aggregate. */
     private boolean passesWatermark(SelectContext select, Window window) {
         return timing.push
-                && context.passesWatermarks && window.needsWatermark()
+                && context.passesWatermarks
+                && window.needsWatermark()
                 && select.join().stream().allMatch(join -> join.within() == null);
     }
 

@@ -10,6 +10,7 @@ import { accessScreen } from './screens/access.js';
 import { connectorsScreen } from './screens/connectors.js';
 import { groupScreen } from './screens/group.js';
 import { groupsScreen } from './screens/groups.js';
+import { linkScreen, linksScreen } from './screens/links.js';
 import { loginScreen } from './screens/login.js';
 import { overviewScreen } from './screens/overview.js';
 import { schemasScreen, subjectScreen } from './screens/schemas.js';
@@ -20,7 +21,7 @@ import { topicsScreen } from './screens/topics.js';
 /** @import {Session} from './common/model.js' */
 /** @import {Setup} from './common/state.js' */
 
-const SECTIONS = ['Overview', 'Topics', 'Groups', 'Schemas', 'SQL', 'Connectors', 'Access'];
+const SECTIONS = ['Overview', 'Topics', 'Groups', 'Schemas', 'SQL', 'Connectors', 'Links', 'Access'];
 
 /** @type {Map<string, [string, Setup]>} */
 const SCREENS = new Map([
@@ -33,6 +34,8 @@ const SCREENS = new Map([
   ['subject', ['Schemas', subjectScreen]],
   ['sql', ['SQL', sqlScreen]],
   ['connectors', ['Connectors', connectorsScreen]],
+  ['links', ['Links', linksScreen]],
+  ['link', ['Links', linkScreen]],
   ['access', ['Access', accessScreen]],
 ]);
 

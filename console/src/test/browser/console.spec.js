@@ -166,6 +166,33 @@ test('a connector is validated, shows the root cause of its failure, and is rest
   await expect(rows(page, 'Connectors')).toContainText([/running1 of 1/]);
 });
 
+test('a link is created, paused, promoted and deleted', async ({ page }) => {
+  const dialog = page.getByRole('dialog');
+  const source = new Cluster(10_700);
+  try {
+    await source.up('--nodes', '1');
+    await source.run(['topic', 'create', 'mirrored']);
+    await page.goto(`${cluster.url}#/links`);
+    await click(page, 'Create link');
+    await fill(dialog, 'Name', 'old');
+    await fill(dialog, 'Brokers of the source', '127.0.0.1:10700');
+    await click(dialog, 'Create');
+    await rows(page, 'Links').getByRole('link', { name: 'old' }).click();
+    await expect(rows(page, 'Topics')).toContainText([/mirrored.*mirroring/]);
+    await review(page, 'link');
+    await click(page, 'Pause');
+    await click(page, 'Resume');
+    await click(page, 'Promote');
+    await click(dialog, 'Promote');
+    await expect(rows(page, 'Topics')).toContainText([/mirrored.*promoted/]);
+    await click(page, 'Delete');
+    await click(dialog, 'Delete');
+    await expect(page.getByText('No links yet')).toBeVisible();
+  } finally {
+    await source.wipe();
+  }
+});
+
 test('a killed node goes and returns', async ({ page }) => {
   const health = page.getByRole('region', { name: 'Health' });
   await page.setViewportSize({ width: 1360, height: 1240 });

@@ -426,3 +426,22 @@ tests:
       - alertname: LograftSqlQueryStalled
         eval_time: 6m
         exp_alerts: []
+  # LograftLinkBehind
+  - interval: 1m
+    input_series:
+      - series: 'lograft_link_lag_seconds{job="lograft",link="late",topic="orders"}'
+        values: '0x2 90x8'
+      - series: 'lograft_link_lag_seconds{job="lograft",link="paused",topic="payments"}'
+        values: '90x10'
+      - series: 'lograft_link_paused{job="lograft",link="paused"}'
+        values: '1x10'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftLinkBehind",alertstate="firing"}
+        eval_time: 9m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftLinkBehind",alertstate="firing",severity="warning",link="late",job="lograft"}'
+            value: 1
+    alert_rule_test:
+      - alertname: LograftLinkBehind
+        eval_time: 6m
+        exp_alerts: []

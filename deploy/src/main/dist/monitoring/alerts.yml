@@ -224,3 +224,19 @@ groups:
           summary: "The persistent query {{ $labels.query }} commits no results"
           description: "It has failed, or has not completed a checkpoint for a long time."
           runbook: docs/runbooks/LograftSqlQueryStalled.md
+
+  - name: lograft-links
+    rules:
+      - alert: LograftLinkBehind
+        expr: >-
+          (max by (job, link) (lograft_link_lag_seconds) > 60
+          or max by (job, link) (lograft_link_stopped_partitions) > 0
+          or max by (job, link) (lograft_link_problems) > 0)
+          unless max by (job, link) (lograft_link_paused) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The cluster link {{ $labels.link }} does not keep up with its source"
+          description: "It lags, has stopped a partition, or cannot follow a topic or a group."
+          runbook: docs/runbooks/LograftLinkBehind.md

@@ -355,7 +355,20 @@ public enum ErrorCode {
             false,
             false,
             "the subject's mode or the registry's content forbids the change",
-            "the message names the cause; `lograft schema config` shows the mode");
+            "the message names the cause; `lograft schema config` shows the mode"),
+    UNKNOWN_LINK(70, false, false, "the cluster link does not exist", "`lograft link list` shows the links"),
+    LINK_EXISTS(
+            71,
+            false,
+            false,
+            "another cluster link has this name",
+            "choose another name, or change it with `lograft link update`"),
+    LINK_REFUSED(
+            72,
+            false,
+            false,
+            "the cluster link or its source does not allow the change now",
+            "the message names the cause; `lograft link status` shows more");
 
     private static final ErrorCode[] BY_NUMBER = values();
 

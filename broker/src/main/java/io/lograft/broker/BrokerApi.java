@@ -12,6 +12,7 @@ import io.lograft.broker.admin.BrokerCalls;
 import io.lograft.broker.admin.PlanCalls;
 import io.lograft.broker.admin.SecurityCalls;
 import io.lograft.broker.group.GroupApi;
+import io.lograft.broker.link.Links;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.InternalTopicCreation;
@@ -47,6 +48,7 @@ public final class BrokerApi {
     private final PartitionApi partitions;
     private final GroupApi groups;
     private final TransactionApi transactions;
+    private final Links links;
     private final Barrier barrier;
     private final TopicCreation topicCreation;
     private final AccessChanges accessChanges;
@@ -98,8 +100,10 @@ public final class BrokerApi {
                 new PlanCalls(barrier, view, cluster.disks(), planner),
                 cluster.voters(),
                 () -> dataPlane.groups().kafkaTimeouts());
+        this.links = new Links(view, cluster.net(), internalTopics, dataPlane.groups(), chain.memory());
         Stream.of(
                         admin.calls(),
+                        links.calls(),
                         new SecurityCalls(cluster.controller(), view, barrier, chain.authorizer(), planner).calls(),
                         schemas.calls(),
                         partitions.calls(producerIds),
@@ -131,6 +135,10 @@ public final class BrokerApi {
 
     public PartitionApi partitions() {
         return partitions;
+    }
+
+    public Links links() {
+        return links;
     }
 
     public GroupApi groups() {

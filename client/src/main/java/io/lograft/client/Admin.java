@@ -2,7 +2,6 @@ package io.lograft.client;
 
 import io.lograft.base.CallType;
 import io.lograft.base.ErrorCode;
-import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
 import io.lograft.client.core.AdminCalls;
 import io.lograft.client.core.AdminCalls.Answer;
@@ -87,6 +86,11 @@ public final class Admin {
     /** The same calls with another time limit. */
     public Admin within(Duration timeout) {
         return new Admin(calls, offsets, deletion, groups, transactions, timeout.toMillis());
+    }
+
+    /** Cluster links, with this admin's time limit. */
+    public LinkAdmin links() {
+        return new LinkAdmin(calls, timeoutMs);
     }
 
     /** The schema registry, with this admin's time limit. */

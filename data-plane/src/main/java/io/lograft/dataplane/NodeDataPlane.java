@@ -1,6 +1,8 @@
 package io.lograft.dataplane;
 
+import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
+import io.lograft.base.LograftException;
 import io.lograft.base.Net;
 import io.lograft.base.NetServer;
 import io.lograft.base.TopicIdPartition;
@@ -14,6 +16,7 @@ import io.lograft.dataplane.api.DeleteReply;
 import io.lograft.dataplane.api.FetchSubscription;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.MetadataUpdate;
+import io.lograft.dataplane.api.MirrorLogs;
 import io.lograft.dataplane.api.OffsetQuery;
 import io.lograft.dataplane.api.OffsetReply;
 import io.lograft.dataplane.api.PartitionState;
@@ -29,6 +32,7 @@ import io.lograft.dataplane.link.LeaderLink;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.replica.Counters;
 import io.lograft.dataplane.replica.LargePushes;
+import io.lograft.dataplane.replica.MirrorLeader;
 import io.lograft.dataplane.replica.Partition;
 import io.lograft.dataplane.replica.ReplicaContext;
 import io.lograft.dataplane.replica.Subscription;
@@ -43,16 +47,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
  * The data plane of a node: replicas hashed to data loops. Thread-safe; does nothing itself but to find the loop.
  */
-public final class NodeDataPlane implements DataPlane {
+public final class NodeDataPlane implements DataPlane, MirrorLogs {
     private record Leadership(int leader, int leaderEpoch) {}
 
     private final CatchUpThrottle catchUp = new CatchUpThrottle();
@@ -225,6 +231,36 @@ public final class NodeDataPlane implements DataPlane {
     public void describeProducers(TopicIdPartition id, int countMax, Consumer<Optional<List<ActiveProducer>>> reply) {
         int index = indexOf(id);
         loops.get(index).run(() -> reply.accept(replicas.get(index).describeProducers(id, countMax)));
+    }
+
+    @Override
+    public CompletableFuture<MirrorLogs.Position> describe(TopicIdPartition id, int leaderEpoch, boolean forAppends) {
+        return onMirror(id, leaderEpoch, mirror -> mirror.describe(forAppends));
+    }
+
+    @Override
+    public CompletableFuture<Void> append(TopicIdPartition id, int leaderEpoch, ByteBuffer batches) {
+        return onMirror(id, leaderEpoch, mirror -> mirror.append(batches));
+    }
+
+    @Override
+    public CompletableFuture<Long> advanceStart(TopicIdPartition id, int leaderEpoch, long offset) {
+        return onMirror(id, leaderEpoch, mirror -> mirror.advanceStart(offset));
+    }
+
+    /** The step runs as a task of its own, so that a defect in it stops the node instead of failing the future. */
+    private <T> CompletableFuture<T> onMirror(
+            TopicIdPartition id, int leaderEpoch, Function<MirrorLeader, CompletableFuture<T>> step) {
+        int index = indexOf(id);
+        CompletableFuture<CompletableFuture<T>> started = new CompletableFuture<>();
+        loops.get(index)
+                .execute(() ->
+                        started.complete(Optional.ofNullable(replicas.get(index).partition(id))
+                                .flatMap(partition -> partition.mirror(leaderEpoch))
+                                .map(step)
+                                .orElseGet(() -> CompletableFuture.failedFuture(new LograftException(
+                                        ErrorCode.NOT_LEADER, "this node does not lead it in epoch " + leaderEpoch)))));
+        return started.thenCompose(Function.identity());
     }
 
     @Override

@@ -6,10 +6,14 @@ import io.lograft.proto.internal.v1.ControlRequest;
 import io.lograft.proto.internal.v1.ControlResponse;
 import io.lograft.proto.internal.v1.IdentityRequest;
 import io.lograft.proto.internal.v1.IdentityResponse;
+import io.lograft.proto.internal.v1.LinkProgressRequest;
+import io.lograft.proto.internal.v1.LinkProgressResponse;
 import io.lograft.proto.internal.v1.LivenessRequest;
 import io.lograft.proto.internal.v1.LivenessResponse;
 import io.lograft.proto.internal.v1.MetadataRequest;
 import io.lograft.proto.internal.v1.MetadataResponse;
+import io.lograft.proto.internal.v1.MirrorOffsetsRequest;
+import io.lograft.proto.internal.v1.MirrorOffsetsResponse;
 import io.lograft.proto.internal.v1.PrepareVoterRequest;
 import io.lograft.proto.internal.v1.PrepareVoterResponse;
 import io.lograft.proto.internal.v1.ProbeRequest;
@@ -30,6 +34,8 @@ import io.lograft.proto.v1.AddToTransactionRequest;
 import io.lograft.proto.v1.AddToTransactionResponse;
 import io.lograft.proto.v1.AlterConfigRequest;
 import io.lograft.proto.v1.AlterConfigResponse;
+import io.lograft.proto.v1.AlterLinkRequest;
+import io.lograft.proto.v1.AlterLinkResponse;
 import io.lograft.proto.v1.AlterLogLevelsRequest;
 import io.lograft.proto.v1.AlterLogLevelsResponse;
 import io.lograft.proto.v1.AlterPartitionReassignmentsRequest;
@@ -44,6 +50,8 @@ import io.lograft.proto.v1.AlterUserRequest;
 import io.lograft.proto.v1.AlterUserResponse;
 import io.lograft.proto.v1.CheckAccessRequest;
 import io.lograft.proto.v1.CheckAccessResponse;
+import io.lograft.proto.v1.CheckLinkRequest;
+import io.lograft.proto.v1.CheckLinkResponse;
 import io.lograft.proto.v1.CheckPasswordRequest;
 import io.lograft.proto.v1.CheckPasswordResponse;
 import io.lograft.proto.v1.CheckSchemaRequest;
@@ -52,12 +60,16 @@ import io.lograft.proto.v1.CommitOffsetsRequest;
 import io.lograft.proto.v1.CommitOffsetsResponse;
 import io.lograft.proto.v1.CreateAclsRequest;
 import io.lograft.proto.v1.CreateAclsResponse;
+import io.lograft.proto.v1.CreateLinkRequest;
+import io.lograft.proto.v1.CreateLinkResponse;
 import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.CreateTopicResponse;
 import io.lograft.proto.v1.DeleteAclsRequest;
 import io.lograft.proto.v1.DeleteAclsResponse;
 import io.lograft.proto.v1.DeleteGroupRequest;
 import io.lograft.proto.v1.DeleteGroupResponse;
+import io.lograft.proto.v1.DeleteLinkRequest;
+import io.lograft.proto.v1.DeleteLinkResponse;
 import io.lograft.proto.v1.DeleteOffsetsRequest;
 import io.lograft.proto.v1.DeleteOffsetsResponse;
 import io.lograft.proto.v1.DeleteRecordsRequest;
@@ -76,6 +88,8 @@ import io.lograft.proto.v1.DescribeGroupRequest;
 import io.lograft.proto.v1.DescribeGroupResponse;
 import io.lograft.proto.v1.DescribeLimitsRequest;
 import io.lograft.proto.v1.DescribeLimitsResponse;
+import io.lograft.proto.v1.DescribeLinksRequest;
+import io.lograft.proto.v1.DescribeLinksResponse;
 import io.lograft.proto.v1.DescribeLogLevelsRequest;
 import io.lograft.proto.v1.DescribeLogLevelsResponse;
 import io.lograft.proto.v1.DescribeProducersRequest;
@@ -138,6 +152,8 @@ import io.lograft.proto.v1.PlanReassignmentRequest;
 import io.lograft.proto.v1.PlanReassignmentResponse;
 import io.lograft.proto.v1.ProduceRequest;
 import io.lograft.proto.v1.ProduceResponse;
+import io.lograft.proto.v1.PromoteLinkRequest;
+import io.lograft.proto.v1.PromoteLinkResponse;
 import io.lograft.proto.v1.PublishRequest;
 import io.lograft.proto.v1.PublishResponse;
 import io.lograft.proto.v1.PublishStreamRequest;
@@ -303,6 +319,19 @@ public final class Rpc {
     public static final CallType<AlterSchemaSettingsRequest, AlterSchemaSettingsResponse> ALTER_SCHEMA_SETTINGS =
             new CallType<>("lograft.v1.SchemaService/AlterSchemaSettings");
 
+    public static final CallType<CreateLinkRequest, CreateLinkResponse> CREATE_LINK =
+            new CallType<>("lograft.v1.LinkService/CreateLink");
+    public static final CallType<CheckLinkRequest, CheckLinkResponse> CHECK_LINK =
+            new CallType<>("lograft.v1.LinkService/CheckLink");
+    public static final CallType<DescribeLinksRequest, DescribeLinksResponse> DESCRIBE_LINKS =
+            new CallType<>("lograft.v1.LinkService/DescribeLinks");
+    public static final CallType<AlterLinkRequest, AlterLinkResponse> ALTER_LINK =
+            new CallType<>("lograft.v1.LinkService/AlterLink");
+    public static final CallType<PromoteLinkRequest, PromoteLinkResponse> PROMOTE_LINK =
+            new CallType<>("lograft.v1.LinkService/PromoteLink");
+    public static final CallType<DeleteLinkRequest, DeleteLinkResponse> DELETE_LINK =
+            new CallType<>("lograft.v1.LinkService/DeleteLink");
+
     // lograft.internal.v1, on the node port.
     public static final StreamType<LivenessRequest, LivenessResponse> LIVENESS =
             new StreamType<>("lograft.internal.v1.ControllerService/Liveness");
@@ -325,6 +354,11 @@ public final class Rpc {
 
     public static final StreamType<RunStepsRequest, RunStepsResponse> RUN_TRANSACTION_STEPS =
             new StreamType<>("lograft.internal.v1.TransactionPeerService/RunSteps");
+
+    public static final CallType<LinkProgressRequest, LinkProgressResponse> LINK_PROGRESS =
+            new CallType<>("lograft.internal.v1.LinkPeerService/LinkProgress");
+    public static final CallType<MirrorOffsetsRequest, MirrorOffsetsResponse> MIRROR_OFFSETS =
+            new CallType<>("lograft.internal.v1.LinkPeerService/MirrorOffsets");
 
     private Rpc() {}
 }

@@ -8,6 +8,7 @@ import io.grpc.ServiceDescriptor;
 import io.lograft.base.CallType;
 import io.lograft.base.StreamType;
 import io.lograft.proto.internal.v1.ControllerServiceGrpc;
+import io.lograft.proto.internal.v1.LinkPeerServiceGrpc;
 import io.lograft.proto.internal.v1.NodeServiceGrpc;
 import io.lograft.proto.internal.v1.ReplicationServiceGrpc;
 import io.lograft.proto.internal.v1.TransactionPeerServiceGrpc;
@@ -15,6 +16,7 @@ import io.lograft.proto.v1.AdminServiceGrpc;
 import io.lograft.proto.v1.BatchLogServiceGrpc;
 import io.lograft.proto.v1.ClusterServiceGrpc;
 import io.lograft.proto.v1.GroupServiceGrpc;
+import io.lograft.proto.v1.LinkServiceGrpc;
 import io.lograft.proto.v1.MessagingServiceGrpc;
 import io.lograft.proto.v1.SchemaServiceGrpc;
 import io.lograft.proto.v1.SecurityServiceGrpc;
@@ -38,6 +40,8 @@ class RpcTest {
             ClusterServiceGrpc.getServiceDescriptor(),
             GroupServiceGrpc.getServiceDescriptor(),
             SchemaServiceGrpc.getServiceDescriptor(),
+            LinkServiceGrpc.getServiceDescriptor(),
+            LinkPeerServiceGrpc.getServiceDescriptor(),
             SecurityServiceGrpc.getServiceDescriptor(),
             TransactionServiceGrpc.getServiceDescriptor(),
             TransactionPeerServiceGrpc.getServiceDescriptor(),

@@ -43,6 +43,11 @@ public record ClientSecurity(@Nullable Tls tls, @Nullable Credentials credential
         return new KafkaSecurityProperties(properties).read();
     }
 
+    /** The options of a login module in {@code sasl.jaas.config}, without their quotes. */
+    public static Map<String, String> jaasOptions(String config) {
+        return KafkaSecurityProperties.jaasOptions(config);
+    }
+
     public ClientSecurity withPassword(String user, String password) {
         return withCredentials(Credentials.password(user, password));
     }

@@ -8,6 +8,7 @@ import io.lograft.security.tls.Tls;
 import io.lograft.security.tls.TlsFiles;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -88,12 +89,19 @@ final class KafkaSecurityProperties {
         };
     }
 
+    static Map<String, String> jaasOptions(String config) {
+        Map<String, String> options = new HashMap<>();
+        for (Matcher found = JAAS_OPTION.matcher(config); found.find(); ) {
+            String quoted = found.group(2) != null ? found.group(2) : found.group(3);
+            options.putIfAbsent(found.group(1), quoted == null ? found.group(4) : quoted.replaceAll("\\\\(.)", "$1"));
+        }
+        return options;
+    }
+
     private String login(String option) {
-        for (Matcher found = JAAS_OPTION.matcher(text("sasl.jaas.config", "")); found.find(); ) {
-            if (found.group(1).equals(option)) {
-                String quoted = found.group(2) != null ? found.group(2) : found.group(3);
-                return quoted == null ? found.group(4) : quoted.replaceAll("\\\\(.)", "$1");
-            }
+        String written = jaasOptions(text("sasl.jaas.config", "")).get(option);
+        if (written != null) {
+            return written;
         }
         String value = text("sasl." + option, "");
         if (value.isEmpty()) {

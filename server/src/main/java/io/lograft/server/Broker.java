@@ -127,6 +127,8 @@ final class Broker {
         deferred.defer(nodePort, Rpc.DESCRIBE_STORAGE);
         deferred.defer(nodePort, Rpc.DESCRIBE_LIMITS);
         deferred.defer(nodePort, Rpc.TRAFFIC);
+        deferred.defer(nodePort, Rpc.LINK_PROGRESS);
+        deferred.defer(nodePort, Rpc.MIRROR_OFFSETS);
     }
 
     /** What is served on the node port once the logs are recovered. */
@@ -156,13 +158,13 @@ final class Broker {
     }
 
     /** The logs are recovered: replicas come to life as the metadata says, once the broker has joined. */
-    DataPlane open(LogStore store, LiveOptions live) {
+    NodeDataPlane open(LogStore store, LiveOptions live) {
         replicas.recovered(store);
         DataPlaneOptions settingsOfReplicas = DataPlaneOptions.of(
                         options.nodeId().value())
                 .withReplicaLagTimeMaxMs(options.get(ReplicationOptions.REPLICA_LAG_TIME_MAX))
                 .withControllerSessionTimeoutMs(settings.sessionTimeoutMs());
-        DataPlane made = new NodeDataPlane(
+        NodeDataPlane made = new NodeDataPlane(
                 settingsOfReplicas,
                 threads.data().all(),
                 store,

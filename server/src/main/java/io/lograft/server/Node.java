@@ -7,8 +7,9 @@ import io.lograft.base.Peer;
 import io.lograft.base.Version;
 import io.lograft.base.real.SystemClock;
 import io.lograft.broker.BrokerApi;
+import io.lograft.broker.link.Links;
 import io.lograft.broker.request.Listener;
-import io.lograft.dataplane.DataPlane;
+import io.lograft.dataplane.NodeDataPlane;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.log.CleanerOptions;
 import io.lograft.dataplane.log.LogStore;
@@ -30,6 +31,7 @@ import io.lograft.server.lag.GroupLag;
 import io.lograft.server.lag.LagSettings;
 import io.lograft.server.limit.ClientLimits;
 import io.lograft.server.limit.ReachedLimits;
+import io.lograft.server.link.NodeLinks;
 import io.lograft.server.metrics.ReplicaMetrics;
 import io.lograft.server.metrics.TopicSettings;
 import io.lograft.server.options.GroupOptions;
@@ -82,6 +84,7 @@ final class Node {
     private NodeStore store;
     private GrpcServer clientPort;
     private ClientServices clientServices;
+    private Links links;
     private boolean rehearses;
     private boolean stopped;
 
@@ -231,7 +234,7 @@ final class Node {
         broker.follow();
         store = recover();
         LogStore logs = store.logs();
-        DataPlane dataPlane = broker.open(logs, live);
+        NodeDataPlane dataPlane = broker.open(logs, live);
         NodeFigures figures = new NodeFigures(parts.metrics());
         figures.bind(dataPlane.metrics());
         new ReplicaMetrics(dataPlane, httpLoop(), topicSettings()).bindTo(parts.metrics());
@@ -261,6 +264,14 @@ final class Node {
                 httpLoop());
         broker.deferred().serve(Rpc.DESCRIBE_LIMITS, (request, peer, loop, reply) -> reply.reply(limits.describe()));
         clientServices.serveGateways(broker.deferred());
+        NodeLinks.start(
+                requests,
+                dataPlane,
+                options.nodeId().value(),
+                parts.threads().links(),
+                broker.deferred(),
+                parts.metrics());
+        links = requests.links();
         broker.deferred().serve(Rpc.TRAFFIC, new TrafficService(dataPlane.metrics()));
         applications.forEach(application -> application.attach(clientServices.forConsole()));
         broker.deferred()
@@ -427,6 +438,9 @@ final class Node {
             readiness.stage("the node is stopping");
             if (clientServices != null) {
                 clientServices.setServing(false);
+            }
+            if (links != null) {
+                links.close();
             }
             // What callers gave this node goes on to the leaders while these move away.
             CompletableFuture<Void> drained =

@@ -17,6 +17,7 @@ import io.lograft.client.grpc.NettyLoops;
  * @param controller decides, while this node is the active controller
  * @param feed encodes metadata for brokers
  * @param planner works out who should hold and lead what, when somebody asks
+ * @param links runs cluster links
  */
 record NodeThreads(
         NettyLoops data,
@@ -26,7 +27,8 @@ record NodeThreads(
         LoopThread liveness,
         LoopThread controller,
         LoopThread feed,
-        LoopThread planner) {
+        LoopThread planner,
+        LoopThread links) {
     private static final long CLOSE_MS = 500;
 
     static NodeThreads start(int dataLoops, Clock clock, FatalHandler fatal) {
@@ -38,13 +40,15 @@ record NodeThreads(
                 new LoopThread("liveness", clock, fatal),
                 new LoopThread("controller", clock, fatal),
                 new LoopThread("feed", clock, fatal),
-                new LoopThread("planner", clock, fatal));
+                new LoopThread("planner", clock, fatal),
+                new LoopThread("links", clock, fatal));
     }
 
     void stop() {
         controller.closeWithin(CLOSE_MS);
         feed.closeWithin(CLOSE_MS);
         planner.closeWithin(CLOSE_MS);
+        links.closeWithin(CLOSE_MS);
         liveness.closeWithin(CLOSE_MS);
         intake.closeWithin(CLOSE_MS);
         http.close();

@@ -6,6 +6,7 @@ import io.lograft.client.grpc.GrpcLimits;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.client.grpc.NettyLoops;
 import io.lograft.proto.internal.v1.ControllerServiceGrpc;
+import io.lograft.proto.internal.v1.LinkPeerServiceGrpc;
 import io.lograft.proto.internal.v1.NodeServiceGrpc;
 import io.lograft.proto.internal.v1.ReplicationServiceGrpc;
 import io.lograft.proto.internal.v1.TransactionPeerServiceGrpc;
@@ -36,6 +37,7 @@ final class Ports {
     private static MethodTable methods() {
         List<ServiceDescriptor> services = new ArrayList<>(MethodTable.publicServices());
         services.add(ControllerServiceGrpc.getServiceDescriptor());
+        services.add(LinkPeerServiceGrpc.getServiceDescriptor());
         services.add(NodeServiceGrpc.getServiceDescriptor());
         services.add(ReplicationServiceGrpc.getServiceDescriptor());
         services.add(TransactionPeerServiceGrpc.getServiceDescriptor());

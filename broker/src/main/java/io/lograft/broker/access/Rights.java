@@ -29,6 +29,11 @@ public final class Rights {
                     UNREGISTER_BROKER,
                     ALTER_USER,
                     CHECK_PASSWORD,
+                    CREATE_LINK,
+                    CHECK_LINK,
+                    ALTER_LINK,
+                    PROMOTE_LINK,
+                    DELETE_LINK,
                     CREATE_ACLS,
                     DELETE_ACLS -> AclOperation.ACL_OPERATION_ALTER;
             case ALTER_CONFIG, ALTER_LOG_LEVELS, ALTER_QUOTA -> AclOperation.ACL_OPERATION_ALTER_CONFIGS;
@@ -52,6 +57,7 @@ public final class Rights {
                     LIST_TRANSACTIONS,
                     LIST_USERS,
                     LIST_ACLS,
+                    DESCRIBE_LINKS,
                     CHECK_ACCESS -> AclOperation.ACL_OPERATION_DESCRIBE;
             case JOIN_GROUP, SYNC_GROUP, GROUP_HEARTBEAT, LEAVE_GROUP ->
                 topic ? AclOperation.ACL_OPERATION_DESCRIBE : AclOperation.ACL_OPERATION_READ;

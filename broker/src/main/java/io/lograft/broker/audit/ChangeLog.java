@@ -1,5 +1,6 @@
 package io.lograft.broker.audit;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.Peer;
@@ -62,6 +63,8 @@ public final class ChangeLog implements Audit {
                     UNREGISTER_BROKER -> AdminLog.onAnswered(peer, message, outcome);
             case REGISTER_SCHEMA ->
                 audited(message, response, outcome).ifPresent(shown -> AdminLog.onAnswered(peer, shown, outcome));
+            case CREATE_LINK, ALTER_LINK, PROMOTE_LINK, DELETE_LINK ->
+                AdminLog.onAnswered(peer, withoutSourceConfig(message), outcome);
             case DELETE_RECORDS ->
                 ((DeleteRecordsResponse) response).getResultsList().forEach(result -> onDeleted(peer, result));
             case DELETE_GROUP, DELETE_OFFSETS, COMMIT_OFFSETS -> {
@@ -85,6 +88,12 @@ public final class ChangeLog implements Audit {
                                 .setVersion(result.getVersion().getVersion())
                                 .build())
                 : Optional.empty();
+    }
+
+    /** A request without the credentials of a link's source. */
+    public static Message withoutSourceConfig(Message request) {
+        FieldDescriptor secret = request.getDescriptorForType().findFieldByName("source_config");
+        return secret == null ? request : request.toBuilder().clearField(secret).build();
     }
 
     private static void onDeleted(Peer peer, DeleteRecordsResult result) {

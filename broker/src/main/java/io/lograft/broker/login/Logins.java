@@ -18,12 +18,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +38,9 @@ import org.jspecify.annotations.Nullable;
 public final class Logins {
     public static final String PLAIN = "PLAIN";
     public static final String OAUTH = "OAUTHBEARER";
+    public static final String GSSAPI = "GSSAPI";
     public static final Set<String> MECHANISMS =
-            Set.of(ScramHash.SHA_256.mechanism(), ScramHash.SHA_512.mechanism(), PLAIN, OAUTH);
+            Set.of(ScramHash.SHA_256.mechanism(), ScramHash.SHA_512.mechanism(), PLAIN, OAUTH, GSSAPI);
 
     /** Every failure is answered this long after its attempt, whatever its cause. */
     private static final long FAILURE_DELAY_MS = 250;
@@ -45,6 +50,7 @@ public final class Logins {
     private final Supplier<ClusterImage> images;
     private final boolean anonymousAllowed;
     private final @Nullable TokenVerifier tokens;
+    private final @Nullable Kerberos kerberos;
     private final Executor hashing;
     private final LoginAudit audit;
     private final FailedLogins failures = new FailedLogins();
@@ -63,6 +69,18 @@ public final class Logins {
             @Nullable TokenVerifier tokens,
             Executor hashing,
             LoginAudit audit) {
+        this(images, anonymousAllowed, tokens, null, hashing, audit);
+    }
+
+    /** As above, with Kerberos. */
+    public Logins(
+            Supplier<ClusterImage> images,
+            boolean anonymousAllowed,
+            @Nullable TokenVerifier tokens,
+            @Nullable Kerberos kerberos,
+            Executor hashing,
+            LoginAudit audit) {
+        this.kerberos = kerberos;
         this.images = images;
         this.anonymousAllowed = anonymousAllowed;
         this.tokens = tokens;
@@ -70,11 +88,14 @@ public final class Logins {
         this.audit = audit;
     }
 
-    /** The SASL mechanisms of a connection. Only SCRAM keeps the secret from the network. */
+    /** The SASL mechanisms of a connection. Only SCRAM and Kerberos keep the secret from the network. */
     public List<String> mechanisms(Transport from) {
         List<String> names = new ArrayList<>(List.of(ScramHash.SHA_256.mechanism(), ScramHash.SHA_512.mechanism()));
         if (from.encrypted()) {
             names.addAll(tokens == null ? List.of(PLAIN) : List.of(PLAIN, OAUTH));
+        }
+        if (kerberos != null) {
+            names.add(GSSAPI);
         }
         names.retainAll(from.mechanisms());
         return names;
@@ -140,7 +161,8 @@ public final class Logins {
         }
         boolean bearer = parts.length == 2 && parts[0].equalsIgnoreCase("Bearer");
         // Clients send a password as Basic, whatever their mechanism.
-        if (from.mechanisms().stream().noneMatch(enabled -> enabled.equals(OAUTH) == bearer)) {
+        if (from.mechanisms().stream()
+                .noneMatch(enabled -> !enabled.equals(GSSAPI) && enabled.equals(OAUTH) == bearer)) {
             return fail(
                     from,
                     "none",
@@ -221,6 +243,39 @@ public final class Logins {
     /** Starts a SCRAM login with the client's first message; an {@link IllegalArgumentException} if that is malformed. */
     public Scram scram(Transport from, ScramMechanism mechanism, String firstMessage) {
         return new Scram(from, mechanism, firstMessage);
+    }
+
+    /** For a connection whose {@link #mechanisms} include {@link #GSSAPI}. */
+    public Kerberos.Exchange startKerberos() {
+        return Objects.requireNonNull(kerberos).start();
+    }
+
+    /** Takes the client's next message, and passes on the reply. The result is empty while more messages are needed. */
+    public CompletableFuture<Optional<Login>> kerberos(
+            Transport from, Kerberos.Exchange exchange, byte[] message, Consumer<byte[]> reply, EventLoop loop) {
+        Attempt attempt = new Attempt(from, GSSAPI, "", loop);
+        CompletableFuture<Optional<Login>> unfinished = new CompletableFuture<>();
+        try {
+            hashing.execute(() -> {
+                try {
+                    reply.accept(exchange.next(message));
+                    Optional<String> user = exchange.user();
+                    if (user.isEmpty()) {
+                        loop.execute(() -> unfinished.complete(Optional.empty()));
+                    } else if (isName(user.get())) {
+                        attempt.succeed(Login.of(user.get()));
+                    } else {
+                        attempt.fail(refused(Values.shown(user.get())
+                                + " is not a valid name; check sasl.kerberos.principal.to.local.rules"));
+                    }
+                } catch (LograftException failed) {
+                    attempt.fail(failed);
+                }
+            });
+        } catch (RejectedExecutionException full) {
+            attempt.fail(new LograftException(ErrorCode.NOT_READY, "too many logins are waiting on this node; retry"));
+        }
+        return attempt.result.thenApply(Optional::of).applyToEither(unfinished, Function.identity());
     }
 
     /** Fails an attempt that a front end could not parse. */

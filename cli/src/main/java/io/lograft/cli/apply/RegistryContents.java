@@ -2,7 +2,6 @@ package io.lograft.cli.apply;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.cli.common.Connection;
-import io.lograft.cli.schema.KnownVersions;
 import io.lograft.client.SchemaAdmin;
 import io.lograft.proto.v1.DescribeSchemaSettingsRequest;
 import io.lograft.proto.v1.DescribeSchemaSettingsResponse;
@@ -10,6 +9,7 @@ import io.lograft.proto.v1.ListSchemaVersionsRequest;
 import io.lograft.proto.v1.SchemaCompatibility;
 import io.lograft.proto.v1.SchemaSettings;
 import io.lograft.proto.v1.SchemaVersion;
+import io.lograft.serde.KnownVersions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

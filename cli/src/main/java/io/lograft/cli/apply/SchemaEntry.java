@@ -2,13 +2,13 @@ package io.lograft.cli.apply;
 
 import io.lograft.base.LograftException;
 import io.lograft.cli.common.InputFile;
-import io.lograft.cli.schema.KnownVersions;
 import io.lograft.cli.schema.SchemaFile;
 import io.lograft.proto.v1.Schema;
 import io.lograft.proto.v1.SchemaCompatibility;
 import io.lograft.proto.v1.SchemaVersion;
 import io.lograft.schema.Compatibility;
 import io.lograft.schema.SchemaJson;
+import io.lograft.serde.KnownVersions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

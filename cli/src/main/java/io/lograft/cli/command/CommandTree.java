@@ -68,6 +68,16 @@ import io.lograft.cli.kubernetes.Await;
 import io.lograft.cli.kubernetes.FillSecrets;
 import io.lograft.cli.kubernetes.KubernetesCommand;
 import io.lograft.cli.kubernetes.Supervise;
+import io.lograft.cli.link.LinkCheck;
+import io.lograft.cli.link.LinkCommand;
+import io.lograft.cli.link.LinkCreate;
+import io.lograft.cli.link.LinkDelete;
+import io.lograft.cli.link.LinkList;
+import io.lograft.cli.link.LinkPause;
+import io.lograft.cli.link.LinkPromote;
+import io.lograft.cli.link.LinkResume;
+import io.lograft.cli.link.LinkShow;
+import io.lograft.cli.link.LinkUpdate;
 import io.lograft.cli.log.LogCommand;
 import io.lograft.cli.log.LogDiffCommand;
 import io.lograft.cli.log.LogDumpCommand;
@@ -193,6 +203,7 @@ public final class CommandTree {
                         "group",
                         "transaction",
                         "connect",
+                        "link",
                         "migrate",
                         "sql",
                         "perf",
@@ -252,6 +263,8 @@ public final class CommandTree {
             case "user" -> List.of("create", "password", "list", "delete");
             case "acl" -> List.of("grant", "revoke", "list", "check");
             case "schema" -> List.of("register", "list", "get", "check", "delete", "config", "import");
+            case "link" ->
+                List.of("check", "create", "list", "status", "pause", "resume", "update", "promote", "delete");
             case "quota" -> List.of("set", "list", "delete");
             case "tls" -> List.of("init", "issue");
             case "cluster" -> List.of("describe", "health", "balance");
@@ -317,6 +330,16 @@ public final class CommandTree {
             case "connect plugin" -> new PluginCommand();
             case "connect plugin install" -> new PluginInstall();
             case "connect plugin list" -> new PluginList();
+            case "link" -> new LinkCommand();
+            case "link check" -> new LinkCheck();
+            case "link create" -> new LinkCreate();
+            case "link list" -> new LinkList();
+            case "link status" -> new LinkShow();
+            case "link pause" -> new LinkPause();
+            case "link resume" -> new LinkResume();
+            case "link update" -> new LinkUpdate();
+            case "link promote" -> new LinkPromote();
+            case "link delete" -> new LinkDelete();
             case "migrate" -> new Migrate();
             case "sql" -> new SqlCommand();
             case "sql server" -> new SqlServer();

@@ -10,10 +10,11 @@ import io.lograft.client.SchemaAdmin;
 import io.lograft.proto.v1.AlterSchemaSettingsRequest;
 import io.lograft.proto.v1.DeleteSchemaVersionsRequest;
 import io.lograft.proto.v1.ListSchemaVersionsRequest;
-import io.lograft.proto.v1.RegisterSchemaRequest;
 import io.lograft.proto.v1.Schema;
 import io.lograft.proto.v1.SchemaVersion;
 import io.lograft.schema.Resolved;
+import io.lograft.serde.KnownVersions;
+import io.lograft.serde.OtherRegistry;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.ExitCode;
 import io.lograft.service.command.Terminal;
@@ -118,7 +119,9 @@ public final class SchemaImport implements Callable<Integer> {
             Resolved.of(schema, source.versions());
             if (schema.getReferencesList().stream()
                     .allMatch(reference -> has(present, reference.getSubject(), reference.getVersion()))) {
-                return schemas.register(request(version).setValidateOnly(true).build())
+                return schemas.register(OtherRegistry.request(version)
+                                .setValidateOnly(true)
+                                .build())
                         .join()
                         .getCreated();
             }
@@ -142,7 +145,7 @@ public final class SchemaImport implements Callable<Integer> {
             throws CommandFailure {
         for (int i = 0; i < missing.size(); i++) {
             try {
-                schemas.register(request(missing.get(i)).build()).join();
+                schemas.register(OtherRegistry.request(missing.get(i)).build()).join();
             } catch (CompletionException refused) {
                 throw failure(missing.get(i), refused, i + " of " + missing.size() + " versions were imported");
             }
@@ -153,17 +156,6 @@ public final class SchemaImport implements Callable<Integer> {
                                 .setSet(settings)
                                 .build())
                         .join());
-    }
-
-    private static RegisterSchemaRequest.Builder request(SchemaVersion version) {
-        return RegisterSchemaRequest.newBuilder()
-                .setImported(true)
-                .setSubject(version.getSubject())
-                .setVersion(version.getVersion())
-                .setDeleted(version.getDeleted())
-                .setId(version.getRegistered().getId())
-                .setGuid(version.getRegistered().getGuid())
-                .setSchema(version.getRegistered().getSchema());
     }
 
     private static CommandFailure failure(SchemaVersion version, RuntimeException failure, String state) {

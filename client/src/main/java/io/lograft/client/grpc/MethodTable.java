@@ -9,6 +9,7 @@ import io.lograft.proto.v1.AdminServiceGrpc;
 import io.lograft.proto.v1.BatchLogServiceGrpc;
 import io.lograft.proto.v1.ClusterServiceGrpc;
 import io.lograft.proto.v1.GroupServiceGrpc;
+import io.lograft.proto.v1.LinkServiceGrpc;
 import io.lograft.proto.v1.MessagingServiceGrpc;
 import io.lograft.proto.v1.SchemaServiceGrpc;
 import io.lograft.proto.v1.SecurityServiceGrpc;
@@ -45,6 +46,7 @@ public final class MethodTable {
                 BatchLogServiceGrpc.getServiceDescriptor(),
                 ClusterServiceGrpc.getServiceDescriptor(),
                 GroupServiceGrpc.getServiceDescriptor(),
+                LinkServiceGrpc.getServiceDescriptor(),
                 MessagingServiceGrpc.getServiceDescriptor(),
                 SchemaServiceGrpc.getServiceDescriptor(),
                 SecurityServiceGrpc.getServiceDescriptor(),

@@ -21,6 +21,7 @@ import java.util.List;
  * @param recovering the leader has yet to recover after an unclean election: the ISR must stay the leader alone
  * @param minInsyncReplicas effective value: min(configured, number of replicas)
  * @param config the topic's settings
+ * @param mirroring what a cluster link means for it
  */
 public record PartitionState(
         TopicIdPartition id,
@@ -35,4 +36,37 @@ public record PartitionState(
         boolean offline,
         boolean recovering,
         int minInsyncReplicas,
-        LogConfig config) {}
+        LogConfig config,
+        Mirroring mirroring) {
+    /** Of a partition without a link. */
+    public PartitionState(
+            TopicIdPartition id,
+            String topic,
+            int leader,
+            int leaderEpoch,
+            int partitionEpoch,
+            long leaderEpochIndex,
+            List<Integer> replicas,
+            List<Integer> isr,
+            List<Integer> elr,
+            boolean offline,
+            boolean recovering,
+            int minInsyncReplicas,
+            LogConfig config) {
+        this(
+                id,
+                topic,
+                leader,
+                leaderEpoch,
+                partitionEpoch,
+                leaderEpochIndex,
+                replicas,
+                isr,
+                elr,
+                offline,
+                recovering,
+                minInsyncReplicas,
+                config,
+                Mirroring.NONE);
+    }
+}

@@ -9,6 +9,7 @@ import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.GroupReply;
 import io.lograft.dataplane.api.group.GroupSummary;
+import io.lograft.dataplane.api.group.OffsetCopy;
 import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.dataplane.api.group.TopicCatalog;
 import io.lograft.dataplane.api.transaction.TransactionCoordinator;
@@ -26,6 +27,7 @@ import io.lograft.dataplane.group.op.CommitReply;
 import io.lograft.dataplane.group.op.DeleteGroup;
 import io.lograft.dataplane.group.op.DeleteOffsets;
 import io.lograft.dataplane.group.op.GroupErrors;
+import io.lograft.dataplane.group.op.MirrorOffsets;
 import io.lograft.dataplane.group.op.Outcome;
 import io.lograft.dataplane.group.op.SetOffsets;
 import io.lograft.proto.batch.BatchLayout;
@@ -213,6 +215,15 @@ final class GroupRequests {
                 offsets,
                 reply,
                 topics -> owner.budget().externalCommit(new SetOffsets(group, offsets, topics, owner.limits(), reset)));
+    }
+
+    void mirrorOffsets(
+            String group, List<GroupOffset> offsets, OffsetCopy copy, GroupReply<List<RefusedOffset>> reply) {
+        commit(
+                group,
+                offsets,
+                reply,
+                topics -> owner.budget().mirror(new MirrorOffsets(group, offsets, copy, topics, owner.limits())));
     }
 
     /** Commits as the operation says that is made for the topics of now. */

@@ -18,6 +18,7 @@ import io.lograft.dataplane.api.group.KafkaTimeouts;
 import io.lograft.dataplane.api.group.MemberRequest;
 import io.lograft.dataplane.api.group.MemberResult;
 import io.lograft.dataplane.api.group.MemberStart;
+import io.lograft.dataplane.api.group.OffsetCopy;
 import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.dataplane.api.group.TopicAccess;
 import io.lograft.dataplane.api.group.TopicCatalog;
@@ -291,6 +292,16 @@ public final class NodeGroups implements GroupCoordinator, ShardHost<GroupsImage
     @Override
     public void resetOffsets(String group, List<GroupOffset> offsets, GroupReply<List<RefusedOffset>> reply) {
         ask(group, reply, shard -> shard.requests().setOffsets(group, offsets, true, reply));
+    }
+
+    @Override
+    public void mirrorOffsets(
+            String group, List<GroupOffset> offsets, OffsetCopy copy, GroupReply<List<RefusedOffset>> reply) {
+        on(
+                partitionOf(group),
+                group,
+                shard -> shard.requests().mirrorOffsets(group, offsets, copy, reply),
+                reply::onError);
     }
 
     @Override

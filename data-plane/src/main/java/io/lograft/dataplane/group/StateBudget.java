@@ -11,6 +11,7 @@ import io.lograft.dataplane.group.image.GroupsImage;
 import io.lograft.dataplane.group.image.Offsets;
 import io.lograft.dataplane.group.op.CommitOffsets;
 import io.lograft.dataplane.group.op.CommitReply;
+import io.lograft.dataplane.group.op.MirrorOffsets;
 import io.lograft.dataplane.group.op.Outcome;
 import io.lograft.dataplane.group.op.Rebalance;
 import io.lograft.dataplane.group.op.SetOffsets;
@@ -69,6 +70,11 @@ record StateBudget(long usedBytes, long limitBytes) {
                     : bounded(operation.group(), operation, why -> new CommitReply(ErrorCode.THROTTLED, why, List.of()))
                             .decide(image, nowMs);
         };
+    }
+
+    /** Bounds what a cluster link copies. */
+    Operation<GroupsImage, CommitReply> mirror(MirrorOffsets operation) {
+        return bounded(operation.group(), operation, why -> new CommitReply(ErrorCode.THROTTLED, why, List.of()));
     }
 
     /**

@@ -14,7 +14,9 @@ import io.lograft.proto.batch.BatchCheck;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.TransactionMarker;
 import io.lograft.proto.internal.v1.Marker;
+import io.lograft.proto.v1.ActiveProducer;
 import java.nio.ByteBuffer;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 
@@ -32,6 +34,7 @@ final class LeaderAppends {
     private final int leaderEpoch;
     private final PartitionGauges gauges;
     private final LongConsumer onAppended;
+    private final Function<ByteBuffer, AppendResult> asLeader;
     private final AdmissionQueue queue;
     private final TransactionGate gate;
     private final EvictionGate evicted;
@@ -60,6 +63,7 @@ final class LeaderAppends {
         this.highWatermark = highWatermark;
         this.gauges = gauges;
         this.onAppended = onAppended;
+        this.asLeader = batch -> log.appendAsLeader(batch, leaderEpoch);
         this.queue = new AdmissionQueue(context.admissionBudget());
         this.evicted = new EvictionGate(context, log, this::answer);
         this.gate = new TransactionGate(
@@ -119,6 +123,36 @@ final class LeaderAppends {
                 marker.getTransactionNumber(),
                 context.loop().clock().wallMs());
         submit(new PendingProduce(Acks.ALL, context.nowMs() + MARKER_TIMEOUT_MS, batch, reply, marker));
+    }
+
+    /** Batches of a link's source, which has checked them and their producers. */
+    void appendMirrored(int missing, PendingProduce produce) {
+        if (missing > 0) {
+            refuse(
+                    produce.reply(),
+                    ErrorCode.NOT_ENOUGH_REPLICAS,
+                    missing + " in-sync replicas are missing to reach min.insync.replicas");
+        } else if (diskFull != null) {
+            refuse(produce.reply(), ErrorCode.DISK_FULL, diskFull);
+        } else {
+            append(produce, log::appendAsFollower);
+        }
+    }
+
+    /** Whether the log has taken the marker. */
+    boolean appendAbort(ActiveProducer open) {
+        long oldEnd = log.endOffset();
+        ByteBuffer marker = TransactionMarker.of(
+                open.getProducerId(),
+                (short) open.getProducerEpoch(),
+                false,
+                TransactionMarker.NO_NUMBER,
+                context.loop().clock().wallMs());
+        boolean appended = log.appendAsLeader(marker, leaderEpoch).error() == ErrorCode.NONE;
+        if (appended) {
+            onAppended.accept(oldEnd);
+        }
+        return appended;
     }
 
     private void submit(PendingProduce produce) {
@@ -214,9 +248,13 @@ final class LeaderAppends {
     }
 
     private void append(PendingProduce produce) {
+        append(produce, asLeader);
+    }
+
+    private void append(PendingProduce produce, Function<ByteBuffer, AppendResult> write) {
         long oldEnd = log.endOffset();
         int bytes = produce.batch().remaining();
-        AppendResult result = log.appendAsLeader(produce.batch(), leaderEpoch);
+        AppendResult result = write.apply(produce.batch());
         answer(produce, result);
         if (result.error() == ErrorCode.NONE && !result.duplicate()) {
             gauges.produced(bytes, result.endOffset() - result.baseOffset());

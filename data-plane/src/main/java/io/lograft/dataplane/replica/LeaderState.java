@@ -30,6 +30,7 @@ final class LeaderState {
     private final ReplicaReads reads;
     private final PendingDeletions deletions;
     private final ReplicaListener listener;
+    private final MirrorLeader mirror;
     private PartitionState state;
     private boolean closed;
 
@@ -50,11 +51,17 @@ final class LeaderState {
         this.deletions = new PendingDeletions(context, log, followers);
         this.appends = new LeaderAppends(context, log, leaderEpoch, highWatermark.offset(), gauges, this::onAppended);
         this.reads = new ReplicaReads(context, log, leaderEpoch, epochStart, highWatermark.offset(), gauges);
+        this.mirror = new MirrorLeader(context, log, this, appends, state);
     }
 
     void start() {
         followers.start();
         advance();
+        mirror.start();
+    }
+
+    MirrorLeader mirror() {
+        return mirror;
     }
 
     TopicIdPartition id() {
@@ -102,9 +109,17 @@ final class LeaderState {
                     LeaderEpochs.message(requestedEpoch, leaderEpoch));
             return;
         }
+        if (refusesAppends(reply) || mirror.refuses((code, why) -> refuse(reply, code, why))) {
+            return;
+        }
+        appends.produce(acks, acks == Acks.ALL ? missingReplicas() : 0, timeoutMs, batch, state.config(), reply);
+    }
+
+    /** Whether the reply was told that this leader takes no batch now. */
+    boolean refusesAppends(ProduceReply reply) {
         if (context.isStopping()) {
             refuse(reply, ErrorCode.SHUTTING_DOWN, "the node is stopping; another node takes over, retry there");
-            return;
+            return true;
         }
         if (context.isCutOffFromController()) {
             refuse(
@@ -112,7 +127,7 @@ final class LeaderState {
                     ErrorCode.NOT_LEADER,
                     "this leader has not heard from the controller for more than two"
                             + " session timeouts, another may have been elected; refresh metadata and retry");
-            return;
+            return true;
         }
         if (followers.fullFollower() >= 0) {
             refuse(
@@ -121,13 +136,15 @@ final class LeaderState {
                     "the disk of broker " + followers.fullFollower()
                             + " is below disk.reserve.bytes, and min.insync.replicas=" + state.minInsyncReplicas()
                             + " needs its replica of " + id() + "; free space there, or lower the topics' retention");
-            return;
+            return true;
         }
-        appends.produce(acks, acks == Acks.ALL ? missingReplicas() : 0, timeoutMs, batch, state.config(), reply);
+        return false;
     }
 
     void writeMarker(Marker marker, ProduceReply reply) {
-        appends.writeMarker(marker, reply);
+        if (!mirror.answers(marker, reply)) {
+            appends.writeMarker(marker, reply);
+        }
     }
 
     void read(Subscription subscription) {
@@ -199,6 +216,9 @@ final class LeaderState {
                     context.hint(id()));
             return;
         }
+        if (mirror.refuses((code, why) -> reply.onError(code, why, context.hint(id())))) {
+            return;
+        }
         long end = highWatermark.offset();
         if (beforeOffset < -1 || beforeOffset > end) {
             reply.onError(
@@ -258,6 +278,7 @@ final class LeaderState {
     /** The leadership is over. Who waits learns nothing of the outcome, only that it was not awaited here. */
     void close(ErrorCode code, String message) {
         closed = true;
+        mirror.close();
         followers.close();
         appends.failAll(code, message);
         reads.endAll(code, message);
@@ -286,7 +307,7 @@ final class LeaderState {
     }
 
     /** How many in-sync replicas are missing to accept {@code acks=all}; 0 if none. */
-    private int missingReplicas() {
+    int missingReplicas() {
         return Math.max(0, state.minInsyncReplicas() - followers.inSync());
     }
 

@@ -8,17 +8,20 @@ import io.lograft.dataplane.api.ControllerCalls.Kind;
 import io.lograft.dataplane.api.ControllerCalls.ReplicaHealth;
 import io.lograft.dataplane.api.DeleteReply;
 import io.lograft.dataplane.api.FetchSubscription.End;
+import io.lograft.dataplane.api.Mirroring;
 import io.lograft.dataplane.api.OffsetQuery;
 import io.lograft.dataplane.api.OffsetReply;
 import io.lograft.dataplane.api.PartitionState;
 import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.dataplane.api.ReplicaFigures;
+import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.replica.EarlyProduces.Early;
 import io.lograft.proto.internal.v1.Marker;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -201,6 +204,13 @@ public final class Partition implements ReplicaLog.Listener {
             return;
         }
         reply.onError(refusalCode(-1), refusalMessage(-1), context.hint(id()));
+    }
+
+    /** Empty unless this replica leads in that epoch. */
+    public Optional<MirrorLeader> mirror(int leaderEpoch) {
+        return role == ReplicaState.LEADING && leader.leaderEpoch() == leaderEpoch
+                ? Optional.of(leader.mirror())
+                : Optional.empty();
     }
 
     public void read(Subscription subscription) {
@@ -420,6 +430,9 @@ public final class Partition implements ReplicaLog.Listener {
                 ErrorCode.NOT_LEADER,
                 "the leadership of " + id() + " moved at leader epoch " + metadata.leaderEpoch()
                         + "; the batch may be written, an idempotent retry at the new leader is safe");
+        if (truncateToCommonEnd()) {
+            return;
+        }
         role = target;
         switch (target) {
             case LEADING -> lead();
@@ -427,6 +440,32 @@ public final class Partition implements ReplicaLog.Listener {
             default -> {}
         }
         parked.takeAll().forEach(waiting -> onOffer(waiting.offer(), waiting.answers()));
+    }
+
+    /** After a link has adopted the partition, drops what its source never had. Whether a truncation has begun. */
+    private boolean truncateToCommonEnd() {
+        Mirroring mirroring = metadata.mirroring();
+        if (mirroring.mode() != Mirroring.Mode.MIRRORED || mirroring.sinceEpoch() == 0) {
+            return false;
+        }
+        EpochEnd before = log.endOffsetFor(mirroring.sinceEpoch() - 1);
+        if (before.epoch() < 0 || before.endOffset() <= mirroring.commonEnd()) {
+            return false;
+        }
+        LOG.warn(
+                "{}: truncating from {} to {}, where the log of its link's source differs",
+                id(),
+                log.endOffset(),
+                mirroring.commonEnd());
+        CutGuard guard = new CutGuard();
+        guard.onCutBegins();
+        inForce = null;
+        if (log.startOffset() > mirroring.commonEnd()) {
+            log.resetTo(mirroring.commonEnd(), guard::onCutDone);
+        } else {
+            log.truncateTo(mirroring.commonEnd(), guard::onCutDone);
+        }
+        return true;
     }
 
     /** A broker refuses to lead at an epoch that was assigned before it registered: its former self may have led there. */

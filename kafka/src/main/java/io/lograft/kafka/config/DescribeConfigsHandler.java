@@ -1,5 +1,6 @@
 package io.lograft.kafka.config;
 
+import io.lograft.broker.link.Origin;
 import io.lograft.kafka.request.AdminError;
 import io.lograft.kafka.request.AdminRequests;
 import io.lograft.kafka.request.KafkaHandler;
@@ -13,6 +14,7 @@ import io.lograft.proto.v1.DescribeConfigRequest;
 import io.lograft.proto.v1.DescribeConfigResponse;
 import io.lograft.proto.v1.DescribeLogLevelsRequest;
 import io.lograft.proto.v1.DescribeLogLevelsResponse;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -56,7 +58,23 @@ final class DescribeConfigsHandler implements KafkaHandler<DescribeConfigsReques
                                 .filter(entry -> entry.getIsSet() || !target.isCluster())
                                 .map(entry -> translate(entry, target, message))
                                 .toList()))
+                .thenApply(result -> withOrigin(result, keys, request))
                 .thenApply(result -> charge(result, request));
+    }
+
+    private static DescribeConfigsResult withOrigin(
+            DescribeConfigsResult result, List<String> keys, KafkaRequest request) {
+        if (keys.isEmpty() || result.resourceType() != ConfigTarget.TOPIC || result.errorCode() != Errors.NONE.code()) {
+            return result;
+        }
+        List<DescribeConfigsResourceResult> configs = new ArrayList<>(result.configs());
+        Origin.settings(request.image(), result.resourceName(), keys)
+                .forEach((key, value) -> configs.add(new DescribeConfigsResourceResult()
+                        .setName(key)
+                        .setValue(value)
+                        .setReadOnly(true)
+                        .setConfigSource(ConfigValues.DEFAULT)));
+        return result.setConfigs(configs);
     }
 
     private static DescribeConfigsResult charge(DescribeConfigsResult result, KafkaRequest request) {

@@ -1,27 +1,38 @@
 package io.lograft.kafka.sasl;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.ByteString;
 import io.lograft.base.EventLoop;
+import io.lograft.broker.login.Kerberos;
 import io.lograft.broker.login.Login;
 import io.lograft.broker.login.Logins;
 import io.lograft.broker.login.Transport;
 import io.lograft.proto.v1.ScramMechanism;
 import io.lograft.security.scram.ScramHash;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The messages of one SASL login. Owned by the connection's loop. */
 abstract class SaslMechanism {
     /** {@code login} is null while more messages are needed. */
-    record Step(String reply, @Nullable Login login) {}
+    record Step(ByteString reply, @Nullable Login login) {
+        Step(String reply, @Nullable Login login) {
+            this(ByteString.copyFromUtf8(reply), login);
+        }
+    }
 
     /** Takes the client's next message. Fails with a {@link LograftException}; an {@link IllegalArgumentException} if it is malformed. */
-    abstract CompletableFuture<Step> next(String message);
+    abstract CompletableFuture<Step> next(byte[] message);
 
     static SaslMechanism of(String name, Logins logins, Transport from, EventLoop loop) {
         return switch (name) {
             case Logins.PLAIN -> single(message -> plain(message, logins, from, loop));
             case Logins.OAUTH -> single(message -> bearer(message, logins, from, loop));
+            case Logins.GSSAPI -> kerberos(logins, from, loop);
             default ->
                 scram(
                         name.equals(ScramHash.SHA_256.mechanism())
@@ -36,8 +47,8 @@ abstract class SaslMechanism {
     private static SaslMechanism single(Function<String, CompletableFuture<Login>> login) {
         return new SaslMechanism() {
             @Override
-            CompletableFuture<Step> next(String message) {
-                return login.apply(message).thenApply(done -> new Step("", done));
+            CompletableFuture<Step> next(byte[] message) {
+                return login.apply(new String(message, UTF_8)).thenApply(done -> new Step("", done));
             }
         };
     }
@@ -63,12 +74,26 @@ abstract class SaslMechanism {
         throw new IllegalArgumentException("the OAUTHBEARER message has no token");
     }
 
+    /** RFC 4752. */
+    private static SaslMechanism kerberos(Logins logins, Transport from, EventLoop loop) {
+        Kerberos.Exchange exchange = logins.startKerberos();
+        return new SaslMechanism() {
+            @Override
+            CompletableFuture<Step> next(byte[] message) {
+                AtomicReference<ByteString> reply = new AtomicReference<>(ByteString.EMPTY);
+                return logins.kerberos(from, exchange, message, bytes -> reply.set(ByteString.copyFrom(bytes)), loop)
+                        .thenApply(login -> new Step(Objects.requireNonNull(reply.get()), login.orElse(null)));
+            }
+        };
+    }
+
     private static SaslMechanism scram(ScramMechanism mechanism, Logins logins, Transport from, EventLoop loop) {
         return new SaslMechanism() {
             private Logins.@Nullable Scram started;
 
             @Override
-            CompletableFuture<Step> next(String message) {
+            CompletableFuture<Step> next(byte[] bytes) {
+                String message = new String(bytes, UTF_8);
                 Logins.Scram scram = started;
                 if (scram != null) {
                     return scram.finish(message, loop).thenApply(login -> new Step(scram.serverProof(), login));

@@ -14,7 +14,6 @@ import io.lograft.kafka.request.ConnectionState;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.Route;
 import io.lograft.kafka.wire.KafkaApi;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -167,11 +166,13 @@ public final class SaslSession implements ConnectionState {
         CompletableFuture<SaslMechanism.Step> step;
         try {
             if (message.authBytes().length
-                    > (mechanismName.equals(Logins.OAUTH) ? TOKEN_BYTES_MAX : MESSAGE_BYTES_MAX)) {
+                    > (mechanismName.equals(Logins.OAUTH) || mechanismName.equals(Logins.GSSAPI)
+                            ? TOKEN_BYTES_MAX
+                            : MESSAGE_BYTES_MAX)) {
                 throw new IllegalArgumentException(
                         "the SASL message is too long (" + message.authBytes().length + " bytes)");
             }
-            step = mechanism.next(new String(message.authBytes(), StandardCharsets.UTF_8));
+            step = mechanism.next(message.authBytes());
         } catch (IllegalArgumentException malformed) {
             step = logins.fail(transport, mechanismName, malformed.getMessage() + "; check the client", request.loop())
                     .thenApply(never -> new SaslMechanism.Step("", never));
@@ -181,7 +182,7 @@ public final class SaslSession implements ConnectionState {
 
     private SaslAuthenticateResponseData respond(SaslMechanism.Step step, KafkaRequest request) {
         SaslAuthenticateResponseData response =
-                new SaslAuthenticateResponseData().setAuthBytes(step.reply().getBytes(StandardCharsets.UTF_8));
+                new SaslAuthenticateResponseData().setAuthBytes(step.reply().toByteArray());
         Login login = step.login();
         if (login != null) {
             accept(login);

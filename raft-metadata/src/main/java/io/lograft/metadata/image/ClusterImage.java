@@ -37,7 +37,8 @@ public final class ClusterImage {
             TreePMap.empty(),
             ReplicaCounts.NONE,
             SecurityImage.EMPTY,
-            SchemaImage.EMPTY);
+            SchemaImage.EMPTY,
+            LinksImage.EMPTY);
 
     private final long version;
     private final long term;
@@ -54,6 +55,7 @@ public final class ClusterImage {
     private final ReplicaCounts counts;
     private final SecurityImage security;
     private final SchemaImage schemas;
+    private final LinksImage links;
 
     ClusterImage(
             long version,
@@ -70,7 +72,8 @@ public final class ClusterImage {
             PSortedMap<Integer, PSortedMap<String, String>> brokerConfigs,
             ReplicaCounts counts,
             SecurityImage security,
-            SchemaImage schemas) {
+            SchemaImage schemas,
+            LinksImage links) {
         this.version = version;
         this.term = term;
         this.clusterId = clusterId;
@@ -86,6 +89,7 @@ public final class ClusterImage {
         this.counts = counts;
         this.security = security;
         this.schemas = schemas;
+        this.links = links;
     }
 
     /**
@@ -200,6 +204,10 @@ public final class ClusterImage {
         return schemas;
     }
 
+    public LinksImage links() {
+        return links;
+    }
+
     /** Settings of the cluster, by key. */
     public PSortedMap<String, String> clusterConfigs() {
         return clusterConfigs;
@@ -242,7 +250,8 @@ public final class ClusterImage {
                 && clusterConfigs.equals(that.clusterConfigs)
                 && brokerConfigs.equals(that.brokerConfigs)
                 && security.equals(that.security)
-                && schemas.equals(that.schemas);
+                && schemas.equals(that.schemas)
+                && links.equals(that.links);
     }
 
     @Override

@@ -46,6 +46,7 @@ final class ImageBuilder {
     private FeatureLevel level;
     private SecurityImage security;
     private SchemaImage schemas;
+    private LinksImage links;
     private PSortedMap<Integer, BrokerImage> brokers;
     private PSortedMap<TopicId, TopicImage> topics;
     private PSortedMap<String, TopicId> topicIds;
@@ -63,6 +64,7 @@ final class ImageBuilder {
         level = from.level();
         security = from.security();
         schemas = from.schemas();
+        links = from.links();
         brokers = from.brokersById();
         topics = from.topicsById();
         topicIds = from.topicIds();
@@ -87,7 +89,8 @@ final class ImageBuilder {
                 brokerConfigs,
                 counts.appliedTo(from.counts()),
                 security,
-                schemas);
+                schemas,
+                links);
         return ImageDelta.of(from, to, touchedBrokers, touchedTopics);
     }
 
@@ -108,6 +111,7 @@ final class ImageBuilder {
             case PRODUCER_IDS -> producerIds(record.getProducerIds());
             case SECURITY -> security = security.apply(record.getSecurity());
             case SCHEMAS -> schemas = schemas.apply(record.getSchemas());
+            case LINKS -> links = links.apply(record.getLinks());
             case FEATURE_LEVEL -> raiseLevel(record.getFeatureLevel());
             case RECORD_NOT_SET ->
                 throw new MetadataFormatException("a metadata record of the entry at index " + index
@@ -259,6 +263,7 @@ final class ImageBuilder {
     private void removeTopic(RemoveTopicRecord record) {
         TopicImage topic = knownTopic(RecordIds.topicId(record.getTopicId()));
         topics = topics.minus(topic.id());
+        links = links.without(topic.id());
         topicIds = topicIds.minus(topic.name());
         topic.partitions().forEach(counts::remove);
         touchedTopics.add(topic.id());

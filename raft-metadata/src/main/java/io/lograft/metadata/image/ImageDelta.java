@@ -85,6 +85,7 @@ public final class ImageDelta {
                 && from.clusterConfigs() == to.clusterConfigs()
                 && from.security() == to.security()
                 && from.schemas() == to.schemas()
+                && from.links() == to.links()
                 && from.allBrokerConfigs() == to.allBrokerConfigs();
     }
 

@@ -26,6 +26,7 @@ final class SnapshotAssembly {
     private FeatureLevel level = FeatureLevel.OLDEST;
     private SecurityImage security = SecurityImage.EMPTY;
     private SchemaImage schemas = SchemaImage.EMPTY;
+    private LinksImage links = LinksImage.EMPTY;
     private TopicSnapshot topic;
     private List<PartitionImage> partitionsOfTopic = new ArrayList<>();
     private final ReplicaCounts.Change counts = new ReplicaCounts.Change();
@@ -52,6 +53,7 @@ final class SnapshotAssembly {
             case CONFIG -> config(item.getConfig());
             case SECURITY -> security = security.apply(item.getSecurity());
             case SCHEMAS -> schemas = schemas.apply(item.getSchemas());
+            case LINKS -> links = links.apply(item.getLinks());
             case END -> end(item.getEnd());
             case ITEM_NOT_SET ->
                 throw new MetadataFormatException(
@@ -81,7 +83,8 @@ final class SnapshotAssembly {
                 brokerConfigs,
                 counts.appliedTo(ReplicaCounts.NONE),
                 security,
-                schemas);
+                schemas,
+                links);
     }
 
     private void broker(BrokerSnapshot broker) {

@@ -5,6 +5,7 @@ import io.lograft.proto.metadata.v1.BrokerRegistrationRecord;
 import io.lograft.proto.metadata.v1.BrokerSnapshot;
 import io.lograft.proto.metadata.v1.ConfigSnapshot;
 import io.lograft.proto.metadata.v1.Endpoint;
+import io.lograft.proto.metadata.v1.LinkRecord;
 import io.lograft.proto.metadata.v1.PartitionSnapshot;
 import io.lograft.proto.metadata.v1.PartitionsSnapshot;
 import io.lograft.proto.metadata.v1.ReassignmentSnapshot;
@@ -79,6 +80,9 @@ public final class SnapshotWriter {
         }
         for (SchemaRecord run : image.schemas().records()) {
             item(SnapshotItem.newBuilder().setSchemas(run));
+        }
+        for (LinkRecord one : image.links().records()) {
+            item(SnapshotItem.newBuilder().setLinks(one));
         }
         item(SnapshotItem.newBuilder()
                 .setEnd(SnapshotEnd.newBuilder()

@@ -67,7 +67,7 @@ public final class CreateAcls {
     }
 
     /** Built field by field, so that fields of a later release are not stored as if they had an effect. */
-    private static Acl complete(Acl acl) {
+    static Acl complete(Acl acl) {
         boolean cluster = acl.getResourceType() == AclResourceType.ACL_RESOURCE_TYPE_CLUSTER;
         return AclFilters.normalized(Acl.newBuilder()
                 .setPrincipal(acl.getPrincipal())
@@ -87,7 +87,7 @@ public final class CreateAcls {
                 .build());
     }
 
-    private static @Nullable String problem(Acl acl) {
+    static @Nullable String problem(Acl acl) {
         String principal = acl.getPrincipal();
         if (!principal.startsWith(AclTable.USER_PREFIX)
                 || !SecurityRecords.isText(

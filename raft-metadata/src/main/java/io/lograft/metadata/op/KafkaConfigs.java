@@ -82,7 +82,11 @@ final class KafkaConfigs {
                     longFrom(0),
                     "replicas do not move between directories"),
             ignored("background.threads", "10", intFrom(1), "background threads are sized automatically"),
-            ignored("sasl.kerberos.min.time.before.relogin", "60000", longFrom(0), "there is no Kerberos"),
+            ignored(
+                    "sasl.kerberos.min.time.before.relogin",
+                    "60000",
+                    longFrom(0),
+                    "a node needs no ticket to accept Kerberos logins"),
             ignored(
                     "log.cleanup.policy",
                     "delete",

@@ -56,6 +56,7 @@ final class PartitionTransition {
     private boolean preferred;
     private boolean uncleanAllowed;
     private boolean touched;
+    private boolean fenced;
     private boolean recovering;
 
     private PartitionTransition(PartitionImage before, int configuredMinIsr, Brokers brokers) {
@@ -198,6 +199,12 @@ final class PartitionTransition {
         return this;
     }
 
+    /** The partition gets a new leader epoch in any case, so that its leader starts over. */
+    PartitionTransition fenced() {
+        fenced = true;
+        return this;
+    }
+
     /** The partition afterwards, its leader epoch index not yet set; empty if nothing changes. */
     Optional<PartitionImage> next() {
         completeReassignment();
@@ -241,7 +248,8 @@ final class PartitionTransition {
     }
 
     private Optional<PartitionImage> changed(int leader, List<Integer> elr, List<Integer> lastKnownElr) {
-        boolean newLeaderEpoch = leader != before.leader()
+        boolean newLeaderEpoch = fenced
+                || leader != before.leader()
                 || !replicas.containsAll(before.replicas())
                 || (before.reassignment().underWay() && !reassignment.underWay());
         PartitionImage after = new PartitionImage(

@@ -27,6 +27,8 @@ import io.lograft.metadata.op.DeleteAcls;
 import io.lograft.metadata.op.DeleteTopic;
 import io.lograft.metadata.op.ElectLeaders;
 import io.lograft.metadata.op.Features;
+import io.lograft.metadata.op.LinkChanges;
+import io.lograft.metadata.op.MirroredSettings;
 import io.lograft.metadata.op.Operation;
 import io.lograft.metadata.op.Outcome;
 import io.lograft.metadata.op.PublishListeners;
@@ -228,20 +230,29 @@ final class ControlCalls {
                             (answer, result) -> error(answer, result.hasError() ? result.getError() : null)
                                     .setDeleteAcls(result));
                 case REGISTER_SCHEMA ->
-                    changeSchemas(
+                    runThrowing(
                             RegisterSchema::decide,
                             request.getRegisterSchema(),
                             (answer, result) -> result.ifPresent(answer::setRegisterSchema));
                 case DELETE_SCHEMA_VERSIONS ->
-                    changeSchemas(
+                    runThrowing(
                             DeleteSchemaVersions::decide,
                             request.getDeleteSchemaVersions(),
                             ControlResponse.Builder::setDeleteSchemaVersions);
                 case ALTER_SCHEMA_SETTINGS ->
-                    changeSchemas(
+                    runThrowing(
                             AlterSchemaSettings::decide,
                             request.getAlterSchemaSettings(),
                             ControlResponse.Builder::setAlterSchemaSettings);
+                case LINK_CHANGE ->
+                    runThrowing(
+                            LinkChanges::decide,
+                            new LinkChanges.Request(
+                                    request.getLinkChange(),
+                                    new TopicId(rng.nextLong(), rng.nextLong()),
+                                    sessions.fullBrokers(),
+                                    clock.wallMs()),
+                            ControlResponse.Builder::setLinkChange);
                 case DESCRIBE_FEATURES -> sessions.levels().ask(active.voters(), this::describeFeatures);
                 case UPGRADE_FEATURES -> sessions.levels().ask(active.voters(), this::upgradeFeatures);
                 case ALTER_QUORUM -> alterQuorum(quorumChanges);
@@ -254,7 +265,7 @@ final class ControlCalls {
             }
         }
 
-        private <Q, R> void changeSchemas(
+        private <Q, R> void runThrowing(
                 BiFunction<ClusterImage, Q, Decision<MetadataRecord, R>> operation,
                 Q body,
                 BiConsumer<ControlResponse.Builder, R> fill) {
@@ -304,8 +315,9 @@ final class ControlCalls {
         private <Q, R> void run(Operation<Q, R> operation, Q body, Fill<R> fill) {
             Operation<Q, Consumer<ControlResponse.Builder>> checked = (image, asked, nowMs) -> {
                 Outcome same = RecreatedTopics.check(image, request);
-                if (!same.done()) {
-                    return Decision.noChange(answer -> outcome(answer, same));
+                Outcome allowed = same.done() ? MirroredSettings.checkChange(image, request) : same;
+                if (!allowed.done()) {
+                    return Decision.noChange(answer -> outcome(answer, allowed));
                 }
                 Decision<MetadataRecord, R> decision = operation.decide(image, asked, nowMs);
                 return new Decision<>(decision.records(), answer -> fill.into(answer, decision.reply()));

@@ -66,6 +66,7 @@ final class ControlClient {
             case ALTER_PARTITION_REASSIGNMENTS ->
                 request.getAlterPartitionReassignments().getChangesList().stream()
                         .noneMatch(PartitionReassignmentChange::getCancel);
+            case LINK_CHANGE -> !request.getLinkChange().hasDelete();
             case ALTER_QUORUM ->
                 !request.getAlterQuorum().hasTransfer()
                         || request.getAlterQuorum().getTransfer() >= 0;

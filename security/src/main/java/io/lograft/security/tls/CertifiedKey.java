@@ -10,6 +10,10 @@ import java.util.Base64;
 /** A private key with its certificate. */
 public record CertifiedKey(X509Certificate certificate, PrivateKey key) {
     public String certificatePem() {
+        return pem(certificate);
+    }
+
+    public static String pem(X509Certificate certificate) {
         try {
             return pem("CERTIFICATE", certificate.getEncoded());
         } catch (CertificateException impossible) {

@@ -126,6 +126,11 @@ public final class KeyMaterial {
         return chain;
     }
 
+    /** The first certificate of the chain with its key, if there is one. */
+    public Optional<CertifiedKey> own() {
+        return Optional.ofNullable(key).map(present -> new CertifiedKey(chain.get(0), present));
+    }
+
     public List<X509Certificate> trusted() {
         return List.of(trust.getAcceptedIssuers());
     }

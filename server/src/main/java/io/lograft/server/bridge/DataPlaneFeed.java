@@ -6,18 +6,22 @@ import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.metadata.MetadataWatcher;
 import io.lograft.dataplane.api.BrokerPeer;
 import io.lograft.dataplane.api.MetadataUpdate;
+import io.lograft.dataplane.api.Mirroring;
 import io.lograft.dataplane.api.PartitionState;
 import io.lograft.dataplane.log.LogConfig;
 import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FaultKind;
 import io.lograft.metadata.image.ImageDelta;
+import io.lograft.metadata.image.LinksImage;
 import io.lograft.metadata.image.LocalChanges;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.ReplicaFault;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.TopicConfigs;
 import io.lograft.metadata.op.TopicSettings;
+import io.lograft.proto.metadata.v1.PartitionMirror;
+import io.lograft.proto.metadata.v1.TopicMirror;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -86,13 +90,28 @@ public final class DataPlaneFeed implements MetadataWatcher {
         List<PartitionState> states = new ArrayList<>();
         Stream.concat(changes.toLead().stream(), changes.toFollow().stream()).forEach(id -> {
             TopicImage topic = image.topic(id.topicId());
-            LogConfig config = configs.computeIfAbsent(id.topicId(), same -> config(topic));
-            states.add(state(id, topic, config));
+            LogConfig config = configs.computeIfAbsent(
+                    id.topicId(),
+                    same -> config(topic, image.links().ownerOf(same).isEmpty()));
+            states.add(state(id, topic, config, mirroring(image.links().of(topic.id()), id.partition())));
         });
         return states;
     }
 
-    private PartitionState state(TopicIdPartition id, TopicImage topic, LogConfig config) {
+    private static Mirroring mirroring(TopicMirror topic, int index) {
+        PartitionMirror partition = LinksImage.partition(topic, index);
+        if (!topic.getLink().isEmpty()) {
+            return new Mirroring(Mirroring.Mode.MIRRORED, partition.getSinceEpoch(), partition.getCommonEnd());
+        }
+        if (!topic.getAdoptingLink().isEmpty()) {
+            return new Mirroring(Mirroring.Mode.HELD, 0, 0);
+        }
+        return topic.getPromotedAtMs() == 0
+                ? Mirroring.NONE
+                : new Mirroring(Mirroring.Mode.PROMOTED, partition.getSinceEpoch(), 0);
+    }
+
+    private PartitionState state(TopicIdPartition id, TopicImage topic, LogConfig config, Mirroring mirroring) {
         PartitionImage partition = topic.partition(id.partition());
         return new PartitionState(
                 id,
@@ -107,7 +126,8 @@ public final class DataPlaneFeed implements MetadataWatcher {
                 isOffline(partition),
                 partition.recovering(),
                 TopicConfigs.minInsyncReplicas(topic.configs(), partition),
-                config);
+                config,
+                mirroring);
     }
 
     private boolean isOffline(PartitionImage partition) {
@@ -115,7 +135,8 @@ public final class DataPlaneFeed implements MetadataWatcher {
         return fault != null && fault.kind() == FaultKind.OFFLINE;
     }
 
-    private static LogConfig config(TopicImage topic) {
+    /** A mirror follows its source's log start offset instead of applying retention. */
+    private static LogConfig config(TopicImage topic, boolean writable) {
         TopicSettings settings = TopicSettings.of(topic.configs());
         return new LogConfig(
                 Math.min(settings.segmentBytes(), SEGMENT_BYTES_MAX),
@@ -125,7 +146,7 @@ public final class DataPlaneFeed implements MetadataWatcher {
                 settings.maxMessageBytes(),
                 settings.flushAsync(),
                 settings.compact(),
-                settings.delete(),
+                settings.delete() && writable,
                 new LogConfig.Compaction(
                         settings.minCleanableDirtyRatio(),
                         settings.minCompactionLagMs(),

@@ -8,6 +8,7 @@ import static io.lograft.server.options.ListenerSettings.MECHANISMS;
 
 import io.lograft.base.text.Values;
 import io.lograft.broker.login.Logins;
+import io.lograft.security.ClientSecurity;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -69,6 +70,7 @@ final class KafkaSecurityNames {
                     "sasl.server.callback.handler.class",
                     "org\\.apache\\.kafka\\..*\\.(oauthbearervalidator|scramserver)callbackhandler"),
             Map.entry("sasl.login.callback.handler.class", ".*"),
+            Map.entry("sasl.kerberos.service.name", ".*"),
             Map.entry("sasl.oauthbearer.token.endpoint.url", ".*"),
             Map.entry("sasl.mechanism.inter.broker.protocol", ".*"),
             Map.entry("sasl.mechanism.controller.protocol", ".*"),
@@ -204,6 +206,9 @@ final class KafkaSecurityNames {
                 default -> translate(key, setting, set);
             };
         }
+        if (setting.equals("sasl.jaas.config") && mechanism.equals("gssapi")) {
+            return keytab(key, set);
+        }
         if (setting.equals("sasl.jaas.config")) {
             checkLoginModule(mechanism, text(key));
             return Result.WITHOUT_EFFECT;
@@ -224,7 +229,14 @@ final class KafkaSecurityNames {
             case MECHANISMS -> {
                 if (!Logins.MECHANISMS.containsAll(ListenerSettings.mechanisms(value))) {
                     throw new IllegalArgumentException(Values.shown(value)
-                            + " is not supported; use SCRAM-SHA-256, SCRAM-SHA-512, PLAIN or OAUTHBEARER");
+                            + " is not supported; use SCRAM-SHA-256, SCRAM-SHA-512, PLAIN, OAUTHBEARER or GSSAPI");
+                }
+                if (ListenerSettings.mechanisms(value).contains(Logins.GSSAPI)
+                        && written.keySet().stream()
+                                .noneMatch(
+                                        name -> name.matches("kerberos\\.keytab|.*\\.gssapi\\.sasl\\.jaas\\.config"))) {
+                    throw new IllegalArgumentException(
+                            "GSSAPI needs a keytab; set kerberos.keytab and kerberos.principal, or use SCRAM-SHA-256");
                 }
             }
             case MAPPING_RULES -> {
@@ -355,12 +367,26 @@ final class KafkaSecurityNames {
         }
     }
 
+    /** A node has one principal for all listeners. */
+    private Result keytab(String key, BiConsumer<String, String> set) {
+        Map<String, String> module = ClientSecurity.jaasOptions(password(key));
+        if (!module.containsKey("keyTab") || !module.containsKey("principal")) {
+            throw new IllegalArgumentException("Kerberos needs the options keyTab and principal; add them");
+        }
+        if (written.keySet().stream()
+                .anyMatch(other -> other.endsWith(".gssapi.sasl.jaas.config")
+                        && !ClientSecurity.jaasOptions(password(other)).equals(module))) {
+            throw new IllegalArgumentException(
+                    "another listener has another Kerberos login, and a node has one for all; make them equal");
+        }
+        set.accept("kerberos.keytab", module.getOrDefault("keyTab", ""));
+        set.accept("kerberos.principal", module.getOrDefault("principal", ""));
+        return Result.TRANSLATED;
+    }
+
     /** The module's options are the broker's own login, which nodes do not need, unless they define users or turn a check off. */
     private void checkLoginModule(String mechanism, String config) {
-        if (mechanism.equals("gssapi")) {
-            throw new IllegalArgumentException(
-                    "Kerberos is not supported; use SCRAM, OAUTHBEARER or client certificates");
-        }
+
         if (mechanism.equals("plain") && config.matches("(?s).*\\buser_\\S+\\s*=.*")) {
             throw new IllegalArgumentException(
                     "users are not read from this file; create them with `lograft user create`, and remove the key. Their clients can keep PLAIN");

@@ -2,6 +2,7 @@ package io.lograft.server.options;
 
 import io.lograft.base.Peer;
 import io.lograft.base.text.Values;
+import io.lograft.kafka.security.KerberosRules;
 import io.lograft.kafka.security.PrincipalRules;
 import io.lograft.metadata.image.AclTable;
 import io.lograft.security.tls.CertificateNames;
@@ -144,6 +145,28 @@ public final class SecurityOptions {
     public static final Option<String> USER_CLAIM =
             Option.fixed("oauth.user.claim", OptionTypes.text(255), "sub", "The claim that holds the user's name.");
 
+    public static final Option<Path> KEYTAB = Option.derived(
+            "kerberos.keytab",
+            OptionTypes.file(),
+            "none, so Kerberos is refused",
+            "The keytab with which the node accepts SASL/GSSAPI logins of Kafka clients.");
+
+    public static final Option<String> KERBEROS_PRINCIPAL = Option.derived(
+            "kerberos.principal",
+            OptionTypes.text(1_000),
+            "none; required with kerberos.keytab",
+            "This node's principal, as SERVICE/HOST@REALM. SERVICE is the clients' sasl.kerberos.service.name.");
+
+    public static final Option<KerberosRules> KERBEROS_RULES = Option.fixed(
+            "sasl.kerberos.principal.to.local.rules",
+            OptionTypes.of(
+                    "list",
+                    "RULE:... or DEFAULT, separated by commas",
+                    "",
+                    text -> new KerberosRules(KafkaSecurityNames.unescaped(text))),
+            "DEFAULT",
+            "Kafka's rules that give a Kerberos principal its user name. DEFAULT takes the first component of a principal in the node's realm.");
+
     static final OptionSection SECTION = new OptionSection(
             "Security",
             List.of(
@@ -166,7 +189,10 @@ public final class SecurityOptions {
                     JWKS_CA,
                     ISSUER,
                     AUDIENCE,
-                    USER_CLAIM));
+                    USER_CLAIM,
+                    KEYTAB,
+                    KERBEROS_PRINCIPAL,
+                    KERBEROS_RULES));
 
     private SecurityOptions() {}
 
@@ -280,13 +306,16 @@ public final class SecurityOptions {
                 MAPPING_RULES,
                 PROXIED_LISTENERS,
                 MODE,
-                JWKS_URL)) {
+                JWKS_URL,
+                KEYTAB)) {
             require(options, option, CERTIFICATE, problems);
         }
         require(options, CERTIFICATE, CA, problems);
         require(options, JWKS_URL, ISSUER, problems);
         require(options, JWKS_URL, AUDIENCE, problems);
         require(options, ISSUER, JWKS_URL, problems);
+        require(options, KEYTAB, KERBEROS_PRINCIPAL, problems);
+        require(options, KERBEROS_PRINCIPAL, KEYTAB, problems);
         if (!options.find(SUPER_USERS).orElse(Set.of()).isEmpty()) {
             require(options, SUPER_USERS, CERTIFICATE, problems);
         }

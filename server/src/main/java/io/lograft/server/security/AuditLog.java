@@ -59,6 +59,10 @@ public final class AuditLog implements Audit, LoginAudit {
             RequestKind.CREATE_ACLS,
             RequestKind.DELETE_ACLS,
             RequestKind.ALTER_QUOTA,
+            RequestKind.CREATE_LINK,
+            RequestKind.ALTER_LINK,
+            RequestKind.PROMOTE_LINK,
+            RequestKind.DELETE_LINK,
             RequestKind.REGISTER_SCHEMA,
             RequestKind.DELETE_SCHEMA_VERSIONS,
             RequestKind.ALTER_SCHEMA_SETTINGS);
@@ -150,7 +154,7 @@ public final class AuditLog implements Audit, LoginAudit {
                 ? user.toBuilder().clearPassword().clearSaltedPasswords().build()
                 : kind == RequestKind.REGISTER_SCHEMA
                         ? ChangeLog.audited(message, response, outcome).orElse(null)
-                        : message;
+                        : ChangeLog.withoutSourceConfig(message);
         if (shown == null) {
             return;
         }

@@ -84,6 +84,12 @@ public final class NodeSecurity {
                 options.find(SecurityOptions.JWKS_URL)
                         .map(url -> new JwtVerifier(options, url, tokens, clock))
                         .orElse(null),
+                options.find(SecurityOptions.KEYTAB)
+                        .map(keytab -> new KeytabKerberos(
+                                keytab,
+                                options.find(SecurityOptions.KERBEROS_PRINCIPAL).orElseThrow(),
+                                options.get(SecurityOptions.KERBEROS_RULES)))
+                        .orElse(null),
                 hashing,
                 audit);
     }

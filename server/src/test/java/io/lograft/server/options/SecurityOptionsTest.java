@@ -84,7 +84,7 @@ class SecurityOptionsTest {
                 TLS + "ssl.principal.mapping.rules=RULE:CN=(/$1/|malformed rule",
                 TLS + "tls.proxied.listeners=old|use default, http",
                 TLS + "authorizer.class.name=com.example.Authorizer|not supported",
-                TLS + "sasl.enabled.mechanisms=GSSAPI|not supported",
+                TLS + "sasl.enabled.mechanisms=GSSAPI|needs a keytab",
                 TLS + "ssl.key.password=a tls.key.password.file=b|keep one",
                 TLS + "oauth.jwks.url=https://id.example/keys|oauth.issuer is not",
                 TLS + "oauth.jwks.url=http://127.evil.example/keys|from which keys can be trusted",

@@ -1,7 +1,9 @@
 package io.lograft.dataplane.api.group;
 
+import io.lograft.base.ErrorCode;
 import io.lograft.base.Murmur2;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.dataplane.api.LeaderHint;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -68,6 +70,13 @@ public interface GroupCoordinator {
     /** As {@link #commitOffsets}, for an operator rather than a consumer. */
     default void resetOffsets(String group, List<GroupOffset> offsets, GroupReply<List<RefusedOffset>> reply) {
         commitOffsets(group, offsets, reply);
+    }
+
+    /** Stores what a cluster link has copied, and makes the group if need be. */
+    default void mirrorOffsets(
+            String group, List<GroupOffset> offsets, OffsetCopy copy, GroupReply<List<RefusedOffset>> reply) {
+        reply.onError(
+                ErrorCode.UNSUPPORTED_VERSION, "this coordinator does not support cluster links", LeaderHint.UNKNOWN);
     }
 
     /** This node's timeouts for Kafka members. */

@@ -2,9 +2,11 @@ package io.lograft.dataplane.group.image;
 
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.group.GroupOffset;
+import io.lograft.proto.group.v1.OffsetOrigin;
 
 /** How far a group has come in one partition; the fields are those of {@code OffsetRecord}. */
-public record CommittedOffset(long offset, int leaderEpoch, String metadata, long committedAtMs, int knownPartitions) {
+public record CommittedOffset(
+        long offset, int leaderEpoch, String metadata, long committedAtMs, int knownPartitions, OffsetOrigin origin) {
     private static final int OVERHEAD_BYTES = 104;
 
     long bytes() {

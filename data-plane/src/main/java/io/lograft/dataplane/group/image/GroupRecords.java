@@ -16,6 +16,7 @@ import io.lograft.proto.group.v1.GroupRecordKey;
 import io.lograft.proto.group.v1.GroupRecordKind;
 import io.lograft.proto.group.v1.GroupTransactionRecord;
 import io.lograft.proto.group.v1.MemberRecord;
+import io.lograft.proto.group.v1.OffsetOrigin;
 import io.lograft.proto.group.v1.OffsetRecord;
 import io.lograft.proto.group.v1.PendingOffset;
 import io.lograft.proto.group.v1.ReconciliationRecord;
@@ -107,6 +108,19 @@ public final class GroupRecords {
                 .setKnownPartitions(knownPartitions)
                 .build();
         return new StateRecord(offsetKey(group, offset.id()), value.toByteArray());
+    }
+
+    /** The same committed offset, as one that a cluster link has copied. */
+    public static StateRecord copied(StateRecord offset, OffsetOrigin origin) {
+        // Concatenated messages are merged.
+        return new StateRecord(
+                offset.key(),
+                bytes(offset.value())
+                        .concat(OffsetRecord.newBuilder()
+                                .setOrigin(origin)
+                                .build()
+                                .toByteString())
+                        .toByteArray());
     }
 
     /** A committed offset is gone. */

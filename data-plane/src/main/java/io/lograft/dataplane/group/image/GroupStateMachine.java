@@ -159,6 +159,7 @@ public final class GroupStateMachine implements StateMachine<GroupsImage> {
                                 record.getLeaderEpoch(),
                                 record.getMetadata(),
                                 timestampMs,
-                                record.getKnownPartitions()));
+                                record.getKnownPartitions(),
+                                record.getOrigin()));
     }
 }

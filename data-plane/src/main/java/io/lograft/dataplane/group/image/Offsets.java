@@ -3,6 +3,7 @@ package io.lograft.dataplane.group.image;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.group.GroupOffset;
+import io.lograft.proto.group.v1.OffsetOrigin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -29,6 +30,12 @@ public final class Offsets {
     public GroupOffset get(TopicIdPartition id) {
         CommittedOffset offset = committed(id);
         return offset == null ? null : offset.of(id);
+    }
+
+    /** Unspecified if there is no offset. */
+    public OffsetOrigin origin(TopicIdPartition id) {
+        CommittedOffset offset = committed(id);
+        return offset == null ? OffsetOrigin.OFFSET_ORIGIN_UNSPECIFIED : offset.origin();
     }
 
     /** By topic and index. */

@@ -43,12 +43,12 @@ public record SetOffsets(
         List<StateRecord> records = new ArrayList<>(checked.records());
         boolean unmarked = !reset && !before.record().getGrpcUsed();
         if (!records.isEmpty() && (unmarked || nowMs - before.record().getEmptySinceMs() > EMPTY_SINCE_PRECISION_MS)) {
-            records.add(GroupRecords.group(group, used(before, nowMs)));
+            records.add(GroupRecords.group(group, used(before, nowMs, reset)));
         }
         return new Decision<>(records, CommitReply.of(checked.refused()));
     }
 
-    private GroupRecord used(GroupImage group, long nowMs) {
+    static GroupRecord used(GroupImage group, long nowMs, boolean reset) {
         GroupRecord.Builder used = group.record().toBuilder()
                 .setEmptySinceMs(nowMs)
                 .setGrpcUsed(group.record().getGrpcUsed() || !reset);

@@ -1,5 +1,6 @@
 package io.lograft.dataplane.log.producer;
 
+import io.lograft.dataplane.api.Mirroring;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -41,8 +42,10 @@ final class EvictedProducers {
         }
         ranges.add(at, merged);
         if (ranges.size() > RANGES_MAX) {
-            Range lowest = ranges.remove(0);
-            ranges.set(0, lowest.union(ranges.get(0)));
+            // A range from a local to a mirrored id would include every future one.
+            int first = (ranges.get(0).first() ^ ranges.get(1).first()) < Mirroring.PRODUCER_BIT ? 0 : 1;
+            Range lowest = ranges.remove(first);
+            ranges.set(first, lowest.union(ranges.get(first)));
         }
     }
 

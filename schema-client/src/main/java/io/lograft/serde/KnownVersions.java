@@ -1,4 +1,4 @@
-package io.lograft.cli.schema;
+package io.lograft.serde;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;

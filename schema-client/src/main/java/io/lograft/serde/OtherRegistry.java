@@ -1,15 +1,15 @@
-package io.lograft.cli.schema;
+package io.lograft.serde;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.text.Values;
+import io.lograft.proto.v1.RegisterSchemaRequest;
 import io.lograft.proto.v1.SchemaReference;
 import io.lograft.proto.v1.SchemaSettings;
 import io.lograft.proto.v1.SchemaVersion;
 import io.lograft.schema.Compatibility;
 import io.lograft.schema.SchemaJson;
-import io.lograft.serde.RestRegistry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -27,10 +27,10 @@ import java.util.function.Supplier;
  * @param settings by subject; the registry's are under the empty name
  * @param skipped subjects in other contexts than the default
  */
-record OtherRegistry(KnownVersions versions, Map<String, SchemaSettings> settings, List<String> skipped) {
+public record OtherRegistry(KnownVersions versions, Map<String, SchemaSettings> settings, List<String> skipped) {
     private static final int PAGE = 1_000;
 
-    static OtherRegistry read(RestRegistry source, boolean dropContracts) {
+    public static OtherRegistry read(RestRegistry source, boolean dropContracts) {
         OtherRegistry content = new OtherRegistry(new KnownVersions(), new TreeMap<>(), new ArrayList<>());
         content.readSettings(source, "");
         for (String subject : all(source, "/subjects?deleted=true")) {
@@ -102,8 +102,20 @@ record OtherRegistry(KnownVersions versions, Map<String, SchemaSettings> setting
         }
     }
 
+    /** The request that imports a version with its ID and number. */
+    public static RegisterSchemaRequest.Builder request(SchemaVersion version) {
+        return RegisterSchemaRequest.newBuilder()
+                .setImported(true)
+                .setSubject(version.getSubject())
+                .setVersion(version.getVersion())
+                .setDeleted(version.getDeleted())
+                .setId(version.getRegistered().getId())
+                .setGuid(version.getRegistered().getGuid())
+                .setSchema(version.getRegistered().getSchema());
+    }
+
     /** Each after its references. The highest ID goes first, so that the cluster assigns none of the others meanwhile. */
-    List<SchemaVersion> inOrder() {
+    public List<SchemaVersion> inOrder() {
         Set<SchemaVersion> seen = new HashSet<>();
         List<SchemaVersion> ordered = new ArrayList<>();
         versions.all()

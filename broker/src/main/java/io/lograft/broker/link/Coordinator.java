@@ -1,0 +1,146 @@
+package io.lograft.broker.link;
+
+import io.lograft.base.text.Values;
+import io.lograft.metadata.image.TopicImage;
+import io.lograft.metadata.op.LinkChanges;
+import io.lograft.metadata.op.MirroredAcls;
+import io.lograft.proto.internal.v1.LinkChange;
+import io.lograft.proto.internal.v1.SourceAcls;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/** Follows everything of a link but its records, in rounds, while this broker is the link's coordinator. */
+final class Coordinator {
+    private static final Logger LOG = LogManager.getLogger(Coordinator.class);
+    private static final long INTERVAL_MS = 2_000;
+    private static final long SCHEMA_INTERVAL_MS = 30_000;
+    private static final int PROBLEMS_MAX = 100;
+
+    private final LocalCluster cluster;
+    private final LinkFetcher link;
+    private List<String> problems = List.of();
+    private List<String> schemaProblems = List.of();
+    private boolean closed;
+
+    Coordinator(LocalCluster cluster, LinkFetcher link) {
+        this.cluster = cluster;
+        this.link = link;
+        cluster.loop().execute(this::round);
+        cluster.loop().execute(this::schemaRound);
+    }
+
+    List<String> problems() {
+        return Stream.concat(problems.stream(), schemaProblems.stream()).toList();
+    }
+
+    void close() {
+        closed = true;
+    }
+
+    /** For a moment two brokers can take themselves for it, which is harmless. */
+    private boolean isActive() {
+        List<Integer> brokers = cluster.brokers();
+        return link.isRunning()
+                && !brokers.isEmpty()
+                && brokers.get(Math.floorMod(link.name().hashCode(), brokers.size()))
+                        == cluster.node().brokerId();
+    }
+
+    private void round() {
+        Set<String> found = new LinkedHashSet<>();
+        Consumer<String> report = problem -> {
+            if (found.size() < PROBLEMS_MAX) {
+                found.add(problem);
+            }
+        };
+        var unused = Steps.reporting(report, () -> isActive() ? follow(report) : Steps.done())
+                .thenRun(() -> {
+                    found.stream()
+                            .filter(problem -> !problems.contains(problem))
+                            .forEach(problem -> LOG.warn("Link '{}': {}", link.name(), problem));
+                    problems = List.copyOf(found);
+                    if (!closed) {
+                        cluster.loop().schedule(INTERVAL_MS, this::round);
+                    }
+                });
+    }
+
+    private CompletableFuture<Void> follow(Consumer<String> report) {
+        Source source = link.source();
+        Predicate<String> wanted = Definition.topics(link.stored().getLink().getTopics());
+        return source.describe(null)
+                .thenCompose(found -> {
+                    Set<String> owned = mirrored();
+                    List<Source.Topic> topics = found.topics().values().stream()
+                            .filter(topic -> wanted.test(topic.name()) || owned.contains(topic.name()))
+                            .toList();
+                    return new TopicFollower(cluster, source, link.name()).follow(topics, report);
+                })
+                .thenCompose(nothing ->
+                        Steps.reporting(problem -> report.accept("ACLs: " + problem), () -> followAcls(cluster, link)))
+                .thenCompose(nothing -> Steps.reporting(
+                        problem -> report.accept("group offsets: " + problem), () -> followOffsets(source, report)));
+    }
+
+    private Set<String> mirrored() {
+        return cluster.topicsOf(link.name()).stream().map(TopicImage::name).collect(Collectors.toSet());
+    }
+
+    private CompletableFuture<Void> followOffsets(Source source, Consumer<String> report) {
+        GroupOffsets offsets = new GroupOffsets(cluster, source);
+        Set<String> topics = mirrored();
+        return topics.isEmpty()
+                ? Steps.done()
+                : Progress.gather(cluster, link.name())
+                        .thenCompose(progress -> offsets.read(
+                                topics,
+                                problem -> report.accept("group offsets: " + problem),
+                                (group, committed) -> offsets.write(group.name(), committed, progress, false)));
+    }
+
+    static CompletableFuture<Void> followAcls(LocalCluster cluster, LinkFetcher link) {
+        return !link.stored().getLink().getAcls()
+                ? Steps.done()
+                : link.source().acls().thenCompose(acls -> {
+                    MirroredAcls.retained(link.stored(), acls)
+                            .forEach(acl -> LOG.warn(
+                                    "The source of link '{}' has revoked an ACL of {} on {}. It stays here, because promoted topics may need it.",
+                                    link.name(),
+                                    Values.shown(acl.getPrincipal()),
+                                    Values.shown(acl.getResourceName())));
+                    return cluster.apply(LinkChange.newBuilder()
+                            .setName(link.name())
+                            .setAcls(SourceAcls.newBuilder().addAllAcls(acls)));
+                });
+    }
+
+    /** Ends with the link's last promotion, after which this cluster's registry is on its own. */
+    private void schemaRound() {
+        List<String> found = new ArrayList<>();
+        boolean due = isActive() && !mirrored().isEmpty();
+        var unused = Steps.reporting(
+                        problem -> found.add("schemas: " + problem),
+                        () -> due ? followSchemas(cluster, link) : Steps.done())
+                .thenRun(() -> {
+                    schemaProblems = found;
+                    if (!closed && link.stored().getLink().getSchemas()) {
+                        cluster.loop().schedule(due ? SCHEMA_INTERVAL_MS : INTERVAL_MS, this::schemaRound);
+                    }
+                });
+    }
+
+    static CompletableFuture<?> followSchemas(LocalCluster cluster, LinkFetcher link) {
+        return link.stored().getLink().getSchemas()
+                ? cluster.onLoop(cluster.node().schemas().copy(LinkChanges.properties(link.stored())))
+                : Steps.done();
+    }
+}

@@ -1,0 +1,139 @@
+package io.lograft.broker.link;
+
+import io.lograft.base.LograftException;
+import io.lograft.base.TopicPartition;
+import io.lograft.broker.request.Messages;
+import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.dataplane.api.group.GroupLimits;
+import io.lograft.metadata.image.PartitionImage;
+import io.lograft.metadata.image.TopicImage;
+import io.lograft.proto.Rpc;
+import io.lograft.proto.internal.v1.LeaderProgress;
+import io.lograft.proto.internal.v1.MirrorOffsetsRequest;
+import io.lograft.proto.v1.GroupOffset;
+import io.lograft.proto.v1.MirrorPartition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Copies the committed offsets of a source's groups to their coordinators here. */
+record GroupOffsets(LocalCluster cluster, Source source) {
+    private static final int GROUPS_AT_ONCE = 32;
+
+    /** Kafka's simple groups have no protocol type. */
+    static boolean hasOffsets(Source.Group group) {
+        return !group.type().equals("share")
+                && !group.type().equals("connect")
+                && !group.type().equals("sr");
+    }
+
+    /** Passes on each group's offsets in these topics, if it has any. A group's failure goes to {@code problems}, and holds up no other. */
+    CompletableFuture<Void> read(
+            Set<String> topics,
+            Consumer<String> problems,
+            BiFunction<Source.Group, Map<TopicPartition, Source.Committed>, CompletableFuture<?>> then) {
+        return source.groups()
+                .thenCompose(groups -> Steps.each(
+                        groups.stream().filter(GroupOffsets::hasOffsets).toList(),
+                        GROUPS_AT_ONCE,
+                        group -> Steps.reporting(
+                                problems,
+                                () -> source.committed(group).thenCompose(all -> {
+                                    Map<TopicPartition, Source.Committed> wanted = new TreeMap<>(all);
+                                    wanted.keySet().removeIf(partition -> !topics.contains(partition.topic()));
+                                    return wanted.isEmpty()
+                                            ? Steps.done()
+                                            : then.apply(group, wanted).thenRun(() -> {});
+                                }))));
+    }
+
+    /** An offset beyond the copy's high watermark is lowered to it. Leader epochs differ between the clusters, so none is stored. */
+    CompletableFuture<Void> write(
+            String group, Map<TopicPartition, Source.Committed> offsets, Progress progress, boolean last) {
+        List<GroupOffset> copies = new ArrayList<>();
+        offsets.forEach((partition, committed) -> {
+            TopicImage topic = progress.image().topic(partition.topic());
+            if (topic != null
+                    && !progress.image().links().of(topic.id()).getLink().isEmpty()) {
+                progress.of(topic, partition.partition())
+                        .map(LeaderProgress::getState)
+                        .filter(MirrorPartition::getCopying)
+                        .ifPresent(copy -> copies.add(
+                                offset(topic, partition.partition(), Math.min(committed.offset(), copy.getEndOffset()))
+                                        .setMetadata(committed.metadata())
+                                        .build()));
+            }
+        });
+        return Steps.each(
+                Steps.parts(copies, GroupLimits.scaled(GroupLimits.OFFSETS, group)),
+                1,
+                part -> coordinatorOf(group)
+                        .thenCompose(broker -> send(
+                                broker,
+                                MirrorOffsetsRequest.newBuilder()
+                                        .setGroup(group)
+                                        .addAllOffsets(part)
+                                        .setLast(last))));
+    }
+
+    /** Lowers every local group's offsets in the topic to these ends. */
+    CompletableFuture<Void> lower(TopicImage topic, List<Long> ends) {
+        TopicImage groups = cluster.image().topic(GroupCoordinator.TOPIC);
+        MirrorOffsetsRequest.Builder request = MirrorOffsetsRequest.newBuilder();
+        IntStream.range(0, ends.size()).forEach(index -> request.addOffsets(offset(topic, index, ends.get(index))));
+        return groups == null
+                ? Steps.done()
+                : Steps.each(
+                        groups.partitions().stream()
+                                .map(PartitionImage::leader)
+                                .distinct()
+                                .toList(),
+                        GROUPS_AT_ONCE,
+                        broker -> send(broker, request));
+    }
+
+    private static GroupOffset.Builder offset(TopicImage topic, int index, long offset) {
+        return GroupOffset.newBuilder()
+                .setTopicId(Messages.bytes(topic.id()))
+                .setPartition(index)
+                .setOffset(offset)
+                .setLeaderEpoch(-1);
+    }
+
+    private CompletableFuture<Integer> coordinatorOf(String group) {
+        CompletableFuture<Void> created = new CompletableFuture<>();
+        if (cluster.image().topic(GroupCoordinator.TOPIC) == null) {
+            cluster.internalTopics()
+                    .create(
+                            GroupCoordinator.TOPIC,
+                            cluster.loop(),
+                            () -> created.complete(null),
+                            (code, why) -> created.completeExceptionally(new LograftException(code, why)));
+        } else {
+            created.complete(null);
+        }
+        return created.thenApply(nothing -> {
+            TopicImage topic = cluster.image().topic(GroupCoordinator.TOPIC);
+            return topic == null
+                    ? -1
+                    : topic.partition(GroupCoordinator.partitionOf(
+                                    group, topic.partitions().size()))
+                            .leader();
+        });
+    }
+
+    private CompletableFuture<Void> send(int broker, MirrorOffsetsRequest.Builder request) {
+        return cluster.ask(broker, Rpc.MIRROR_OFFSETS, request.build()).thenAccept(response -> {
+            if (response.hasError()) {
+                throw new LograftException(
+                        Messages.code(response.getError()), response.getError().getMessage());
+            }
+        });
+    }
+}

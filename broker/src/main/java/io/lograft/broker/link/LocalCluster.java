@@ -1,0 +1,142 @@
+package io.lograft.broker.link;
+
+import io.lograft.base.CallHandler;
+import io.lograft.base.CallType;
+import io.lograft.base.Closed;
+import io.lograft.base.ErrorCode;
+import io.lograft.base.EventLoop;
+import io.lograft.base.LograftException;
+import io.lograft.base.Net;
+import io.lograft.broker.memory.MemoryPool;
+import io.lograft.broker.metadata.Barrier;
+import io.lograft.broker.metadata.ControllerAccess;
+import io.lograft.broker.metadata.InternalTopicCreation;
+import io.lograft.broker.metadata.MetadataView;
+import io.lograft.broker.request.Messages;
+import io.lograft.metadata.image.BrokerImage;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.TopicImage;
+import io.lograft.metadata.op.LinkChanges;
+import io.lograft.metadata.session.ControlHandler;
+import io.lograft.proto.internal.v1.ControlRequest;
+import io.lograft.proto.internal.v1.ControlResponse;
+import io.lograft.proto.internal.v1.LinkChange;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** This cluster, as its links use it. Futures complete on the links' loop. */
+record LocalCluster(
+        LinkResources node,
+        MetadataView view,
+        ControllerAccess controller,
+        Net net,
+        Barrier barrier,
+        InternalTopicCreation internalTopics,
+        MemoryPool memory,
+        int batchBytesMax) {
+    private static final long CONTROL_TIMEOUT_MS = 10_000;
+    private static final long PEER_TIMEOUT_MS = 5_000;
+
+    EventLoop loop() {
+        return node.loop();
+    }
+
+    ClusterImage image() {
+        return view.image();
+    }
+
+    long nowMs() {
+        return loop().clock().monotonicMs();
+    }
+
+    /** The topics that the link keeps read-only. */
+    List<TopicImage> topicsOf(String link) {
+        ClusterImage image = image();
+        return image.links().topics().keySet().stream()
+                .filter(id -> image.links().ownerOf(id).equals(link))
+                .map(image::topic)
+                .toList();
+    }
+
+    CompletableFuture<Void> pause(long ms) {
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        loop().schedule(Math.max(0, ms), () -> over.complete(null));
+        return over;
+    }
+
+    <T> CompletableFuture<T> onLoop(CompletableFuture<T> elsewhere) {
+        return elsewhere.whenCompleteAsync((result, failure) -> {}, loop());
+    }
+
+    /** Completes once this node's metadata is current, or cannot be made so. */
+    CompletableFuture<Void> current() {
+        CompletableFuture<Void> passed = new CompletableFuture<>();
+        barrier.pass(loop(), () -> passed.complete(null));
+        return passed;
+    }
+
+    /** Completes once this node's metadata has the change. */
+    CompletableFuture<ControlResponse> change(LinkChange.Builder change) {
+        CompletableFuture<ControlResponse> result = new CompletableFuture<>();
+        controller.ask(
+                ControlRequest.newBuilder().setLinkChange(change).build(),
+                CONTROL_TIMEOUT_MS,
+                loop(),
+                new ControlHandler() {
+                    @Override
+                    public void onReply(ControlResponse response) {
+                        if (response.hasError()) {
+                            onFailure(
+                                    Messages.code(response.getError()),
+                                    response.getError().getMessage());
+                        } else {
+                            barrier.await(response.getMetadataVersion(), loop(), () -> result.complete(response));
+                        }
+                    }
+
+                    @Override
+                    public void onFailure(ErrorCode code, String message) {
+                        result.completeExceptionally(new LograftException(code, message));
+                    }
+                });
+        return result;
+    }
+
+    /** Repeats the change until it has no effect on this node's metadata, but at most twice. */
+    CompletableFuture<Void> apply(LinkChange.Builder change) {
+        return Steps.each(
+                List.of(change, change),
+                1,
+                same -> LinkChanges.hasEffect(image(), same.build()) ? change(same) : Steps.done());
+    }
+
+    <Q, P> CompletableFuture<P> ask(int broker, CallType<Q, P> type, Q request) {
+        BrokerImage known = image().broker(broker);
+        if (known == null) {
+            return CompletableFuture.failedFuture(
+                    new LograftException(ErrorCode.NO_LEADER, "a group has no coordinator at the moment"));
+        }
+        CompletableFuture<P> result = new CompletableFuture<>();
+        net.call(known.nodeAddress(), type, request, PEER_TIMEOUT_MS, loop(), new CallHandler<>() {
+            @Override
+            public void onReply(P reply) {
+                result.complete(reply);
+            }
+
+            @Override
+            public void onFailure(Closed cause) {
+                result.completeExceptionally(new LograftException(
+                        ErrorCode.NOT_READY, "broker " + broker + " did not respond: " + cause.message()));
+            }
+        });
+        return result;
+    }
+
+    /** The brokers in service, by ID. */
+    List<Integer> brokers() {
+        return image().brokers().stream()
+                .filter(broker -> !broker.fenced())
+                .map(BrokerImage::id)
+                .toList();
+    }
+}

@@ -1,0 +1,82 @@
+package io.lograft.broker.link;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
+import io.lograft.base.TopicId;
+import io.lograft.base.TopicIdPartition;
+import io.lograft.base.text.Values;
+import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.dataplane.api.group.GroupLimits;
+import io.lograft.dataplane.api.group.GroupOffset;
+import io.lograft.dataplane.api.group.GroupReply;
+import io.lograft.dataplane.api.group.GroupSummary;
+import io.lograft.dataplane.api.group.OffsetCopy;
+import io.lograft.dataplane.api.group.RefusedOffset;
+import io.lograft.metadata.image.LinksImage;
+import io.lograft.metadata.image.RecordIds;
+import io.lograft.proto.internal.v1.MirrorOffsetsRequest;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** Stores copied offsets in the groups that this broker coordinates. */
+record OffsetReceiver(LocalCluster cluster, GroupCoordinator coordinator) {
+    CompletableFuture<Void> store(MirrorOffsetsRequest request) {
+        List<GroupOffset> offsets = request.getOffsetsList().stream()
+                .map(offset -> new GroupOffset(
+                        new TopicIdPartition(RecordIds.topicId(offset.getTopicId()), offset.getPartition()),
+                        offset.getOffset(),
+                        -1,
+                        offset.getMetadata(),
+                        0))
+                .toList();
+        if (!request.getGroup().isEmpty()) {
+            return store(request.getGroup(), offsets, request.getLast() ? OffsetCopy.LAST : OffsetCopy.FOLLOW);
+        }
+        return this.<List<GroupSummary>>ask(coordinator::list)
+                .thenCompose(groups -> Steps.each(
+                        groups,
+                        100,
+                        group -> Steps.each(
+                                Steps.parts(offsets, GroupLimits.scaled(GroupLimits.OFFSETS, group.group())),
+                                1,
+                                part -> store(group.group(), part, OffsetCopy.LOWER))));
+    }
+
+    /** A request that arrives after the promotion of its topic is dropped. */
+    private CompletableFuture<Void> store(String group, List<GroupOffset> offsets, OffsetCopy copy) {
+        LinksImage links = cluster.image().links();
+        List<GroupOffset> wanted = offsets.stream()
+                .filter(offset -> {
+                    TopicId topic = offset.id().topicId();
+                    return !links.ownerOf(topic).isEmpty() || links.of(topic).getPromotedAtMs() == 0;
+                })
+                .toList();
+        return this.<List<RefusedOffset>>ask(reply -> coordinator.mirrorOffsets(group, wanted, copy, reply))
+                .thenAccept(refused -> {
+                    if (!refused.isEmpty()) {
+                        throw new LograftException(
+                                refused.get(0).error(),
+                                "group " + Values.shown(group) + ": "
+                                        + refused.get(0).message());
+                    }
+                });
+    }
+
+    private <T> CompletableFuture<T> ask(Consumer<GroupReply<T>> question) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        question.accept(new GroupReply<>() {
+            @Override
+            public void onReply(T answered) {
+                answer.complete(answered);
+            }
+
+            @Override
+            public void onError(ErrorCode error, String message, LeaderHint hint) {
+                answer.completeExceptionally(new LograftException(error, message));
+            }
+        });
+        return cluster.onLoop(answer);
+    }
+}

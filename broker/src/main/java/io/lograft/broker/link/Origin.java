@@ -1,0 +1,67 @@
+package io.lograft.broker.link;
+
+import com.google.protobuf.ByteString;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.TopicImage;
+import io.lograft.proto.internal.v1.CommonLog;
+import io.lograft.proto.metadata.v1.PartitionMirror;
+import io.lograft.proto.metadata.v1.TopicMirror;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * How a promoted topic shows a link in the other direction what the two clusters have in common: as read-only settings, which are
+ * returned only by name. Each is {@code TOPIC_ID:GENERATION:TIME:END,END,...}, for up to 1,000 partitions. Pure.
+ */
+public final class Origin {
+    private static final String PREFIX = "link.origin.";
+    private static final int PARTITIONS_PER_KEY = 1_000;
+
+    private Origin() {}
+
+    static List<String> keys(int partitions) {
+        return IntStream.rangeClosed(0, (partitions - 1) / PARTITIONS_PER_KEY)
+                .mapToObj(part -> PREFIX + part)
+                .toList();
+    }
+
+    /** Those of the keys that the topic has. */
+    public static Map<String, String> settings(ClusterImage image, String name, List<String> keys) {
+        TopicImage topic = image.topic(name);
+        TopicMirror mirror =
+                topic == null ? TopicMirror.getDefaultInstance() : image.links().of(topic.id());
+        Map<String, String> settings = new TreeMap<>();
+        if (mirror.getPromotedAtMs() != 0) {
+            String head = HexFormat.of().formatHex(mirror.getSourceTopicId().toByteArray()) + ":"
+                    + mirror.getGeneration() + ":" + mirror.getPromotedAtMs() + ":";
+            for (List<PartitionMirror> part : Steps.parts(mirror.getPartitionsList(), PARTITIONS_PER_KEY)) {
+                settings.put(
+                        PREFIX + settings.size(),
+                        part.stream()
+                                .map(one -> Long.toString(one.getCommonEnd()))
+                                .collect(Collectors.joining(",", head, "")));
+            }
+        }
+        settings.keySet().retainAll(keys);
+        return settings;
+    }
+
+    /** Empty for a topic that was never promoted. */
+    static Optional<CommonLog> parse(Map<String, String> settings) {
+        CommonLog.Builder origin = CommonLog.newBuilder();
+        for (int part = 0; settings.containsKey(PREFIX + part); part++) {
+            String[] fields = settings.getOrDefault(PREFIX + part, "").split(":", -1);
+            origin.setTopicId(ByteString.fromHex(fields[0]))
+                    .setGeneration(Integer.parseInt(fields[1]))
+                    .setPromotedAtMs(Long.parseLong(fields[2]));
+            Stream.of(fields[3].split(",")).map(Long::valueOf).forEach(origin::addEnds);
+        }
+        return Optional.of(origin.build()).filter(found -> found.getEndsCount() > 0);
+    }
+}

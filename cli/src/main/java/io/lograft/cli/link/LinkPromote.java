@@ -1,0 +1,87 @@
+package io.lograft.cli.link;
+
+import io.lograft.cli.common.ConnectionOptions;
+import io.lograft.cli.common.OutputOption;
+import io.lograft.cli.output.Json;
+import io.lograft.proto.v1.MirrorTopic;
+import io.lograft.proto.v1.PromoteLinkRequest;
+import io.lograft.proto.v1.PromoteLinkResponse;
+import io.lograft.service.command.ExitCode;
+import io.lograft.service.command.Terminal;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code lograft link promote}. */
+@Command(
+        name = "promote",
+        description = {
+            "Make mirrored topics writable, once their clients at the source have stopped.",
+            "Checks that the source is quiet and the copy complete, and copies the last group offsets."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  lograft link promote old --topics orders", "  lograft link promote old --force"})
+public final class LinkPromote implements Callable<Integer> {
+    @Mixin
+    private ConnectionOptions target;
+
+    @Parameters(paramLabel = "NAME", description = "The link.")
+    private String name = "";
+
+    @Option(
+            names = "--topics",
+            paramLabel = "REGEX",
+            description = "A pattern for whole topic names. Default: all of the link's.")
+    private String topics = "";
+
+    @Option(
+            names = "--force",
+            description =
+                    "For a lost source: check nothing, abort its open transactions, and report what may be missing.")
+    private boolean force;
+
+    @Mixin
+    private OutputOption output;
+
+    @Override
+    public Integer call() throws IOException {
+
+        PromoteLinkRequest request = PromoteLinkRequest.newBuilder()
+                .setName(name)
+                .setTopics(topics)
+                .setForce(force)
+                .build();
+        PromoteLinkResponse promoted = LinkCommand.call(target, links -> links.promote(request));
+        if (output.json()) {
+            Json.print(System.out, json -> {
+                json.writeStartObject();
+                LinkReport.writeTopics(json, promoted.getTopicsList());
+                json.writeNumberField("groups", promoted.getGroups());
+                json.writeEndObject();
+            });
+        } else if (force) {
+            LinkReport.printTopics(promoted.getTopicsList(), true);
+        }
+        Terminal.standard()
+                .say("promoted " + promoted.getTopicsCount() + " topics"
+                        + (force
+                                ? "; " + losses(promoted.getTopicsList())
+                                : ", with the offsets of " + promoted.getGroups() + " groups"));
+        return ExitCode.DONE;
+    }
+
+    private static String losses(List<MirrorTopic> topics) {
+        long unknown = topics.stream()
+                .flatMap(topic -> topic.getPartitionsList().stream())
+                .filter(partition -> partition.getSourceEndOffset() < 0)
+                .count();
+        return "at least "
+                + topics.stream().mapToLong(MirrorTopic::getLagRecords).sum()
+                + " offsets are missing, and so is whatever the source took during a partition's lag"
+                + (unknown == 0 ? "" : "; for " + unknown + " partitions the source's end and the lag are unknown");
+    }
+}

@@ -1,0 +1,105 @@
+package io.lograft.metadata.op;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.TopicImage;
+import io.lograft.proto.internal.v1.ControlRequest;
+import io.lograft.proto.internal.v1.SourceTopic;
+import io.lograft.proto.v1.AlterConfigRequest;
+import io.lograft.proto.v1.CreateTopicRequest;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Which settings of a mirrored topic are the source's. Pure. */
+@NullMarked
+public final class MirroredSettings {
+    /** These decide which records stay, so they are copied even if they are the source's defaults. */
+    private static final Set<String> ALWAYS = Set.of(
+            TopicConfigs.CLEANUP_POLICY,
+            TopicConfigs.RETENTION_MS,
+            TopicConfigs.RETENTION_BYTES,
+            TopicConfigs.DELETE_RETENTION_MS,
+            TopicConfigs.MIN_COMPACTION_LAG_MS,
+            TopicConfigs.MAX_MESSAGE_BYTES,
+            TopicConfigs.TIMESTAMP_TYPE);
+
+    /** Durability and placement are each cluster's own. */
+    private static final Pattern LOCAL =
+            Pattern.compile("min\\.insync\\.replicas|unclean\\..*|flush.*|.*\\.throttled\\.replicas");
+
+    private MirroredSettings() {}
+
+    static boolean isFollowed(String name) {
+        ConfigKey key = TopicConfigs.TABLE.key(name);
+        return key != null
+                && !KafkaConfigs.isWithoutEffect(key)
+                && !LOCAL.matcher(name).matches();
+    }
+
+    /**
+     * The settings to copy. A vital one is kept even if it is invalid here, so that the topic is refused.
+     *
+     * @param explicit the names of those that are not the source's defaults
+     */
+    public static Map<String, String> select(Map<String, String> values, Set<String> explicit) {
+        Map<String, String> selected = new TreeMap<>(values);
+        selected.entrySet()
+                .removeIf(setting -> !ALWAYS.contains(setting.getKey())
+                        && !(explicit.contains(setting.getKey())
+                                && isFollowed(setting.getKey())
+                                && problem(setting.getKey(), setting.getValue()).isEmpty()));
+        return selected;
+    }
+
+    /** Why this cluster would refuse the setting, if it would. */
+    public static Optional<String> problem(String name, String value) {
+        ConfigKey key = TopicConfigs.TABLE.key(name);
+        return key == null
+                ? Optional.of("is not supported")
+                : Optional.ofNullable(key.type().problem(key.canonical(value)));
+    }
+
+    /** The request for a copy, which gets this cluster's default replication factor. */
+    public static CreateTopicRequest creation(SourceTopic source) {
+        return CreateTopicRequest.newBuilder()
+                .setName(source.getName())
+                .setPartitions(source.getPartitions())
+                .putAllConfigs(source.getConfigsMap())
+                .build();
+    }
+
+    public static long replicationFactor(ClusterImage image) {
+        return ClusterConfigs.defaultReplicationFactor(
+                image, Placement.candidates(image).size());
+    }
+
+    /** Refuses a client's change that the link would undo, or that would make the copy differ from its source. */
+    public static Outcome checkChange(ClusterImage image, ControlRequest request) {
+        AlterConfigRequest config = request.getAlterConfig();
+        boolean followed = config.getReplace()
+                || Stream.of(
+                                config.getSetMap().keySet(),
+                                config.getRemoveList(),
+                                config.getAppendMap().keySet(),
+                                config.getSubtractMap().keySet())
+                        .flatMap(Collection::stream)
+                        .anyMatch(MirroredSettings::isFollowed);
+        TopicImage topic = image.topic(
+                followed
+                        ? config.getResource().getTopic()
+                        : request.getAddPartitions().getName());
+        String link = topic == null ? "" : image.links().ownerOf(topic.id());
+        return topic == null || link.isEmpty()
+                ? Outcome.DONE
+                : Outcome.of(
+                        ErrorCode.INVALID_REQUEST,
+                        "topic '" + topic.name() + "' is mirrored by link '" + link
+                                + "'; make this change at the source, or promote the topic first");
+    }
+}

@@ -1,0 +1,141 @@
+package io.lograft.metadata.op;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
+import io.lograft.base.TopicId;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.FeatureLevel;
+import io.lograft.metadata.image.RecordIds;
+import io.lograft.metadata.image.SnapshotReader;
+import io.lograft.metadata.image.SnapshotWriter;
+import io.lograft.metadata.sim.TestCluster;
+import io.lograft.proto.internal.v1.CommonLog;
+import io.lograft.proto.internal.v1.LinkChange;
+import io.lograft.proto.internal.v1.Promotions;
+import io.lograft.proto.internal.v1.SourceAcls;
+import io.lograft.proto.internal.v1.SourceTopic;
+import io.lograft.proto.v1.Acl;
+import io.lograft.proto.v1.AclOperation;
+import io.lograft.proto.v1.AclResourceType;
+import io.lograft.proto.v1.AlterLinkRequest;
+import io.lograft.proto.v1.ClusterLink;
+import io.lograft.proto.v1.CreateLinkRequest;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class LinkChangesTest {
+    private static final TopicId ORDERS = new TopicId(5, 1L << 60);
+
+    private final TestCluster cluster = TestCluster.ofBrokers(3);
+
+    @BeforeEach
+    void mirrorATopic() {
+        run(creation("secret"));
+        run(LinkChange.newBuilder()
+                .setFollow(SourceTopic.newBuilder().setName("orders").setPartitions(1)));
+    }
+
+    @Test
+    void aLinkSurvivesASnapshotAndDoesNotShowItsCredentials() {
+        SnapshotReader reader = new SnapshotReader();
+        SnapshotWriter.chunks(cluster.image(), 1 << 16).forEach(reader::accept);
+        assertEquals(cluster.image(), reader.finish());
+        assertFalse((cluster.image() + " " + cluster.image().links()).contains("secret"));
+        assertTrue(cluster.image().nextProducerId() > 1L << 40);
+    }
+
+    @Test
+    void aLinkNeedsItsFeatureLevel() {
+        ClusterImage old = new TestCluster(FeatureLevel.OLDEST).withBrokers(1).image();
+        assertTrue(assertThrows(
+                        LograftException.class,
+                        () -> LinkChanges.hasEffect(old, creation("secret").build()))
+                .getMessage()
+                .contains("level 9"));
+    }
+
+    @Test
+    void creationCanBeRepeatedButNotChanged() {
+        assertFalse(LinkChanges.hasEffect(cluster.image(), creation("secret").build()));
+        assertEquals(
+                ErrorCode.LINK_EXISTS,
+                assertThrows(LograftException.class, () -> run(creation("other")))
+                        .code());
+    }
+
+    @Test
+    void aLinkThatWouldNotFitASnapshotIsRefused() {
+        LinkChange.Builder huge = LinkChange.newBuilder()
+                .setAlter(AlterLinkRequest.newBuilder().putSourceConfig("key", "x".repeat(4 << 20)));
+        assertEquals(
+                ErrorCode.LINK_REFUSED,
+                assertThrows(LograftException.class, () -> run(huge)).code());
+    }
+
+    @Test
+    void aPromotionFencesTheCopyAndEndsTheConsentToTruncate() {
+        int epoch = cluster.partition("orders", 0).leaderEpoch();
+        promote();
+        assertEquals(epoch + 1, cluster.partition("orders", 0).leaderEpoch());
+        assertEquals("", cluster.image().links().ownerOf(ORDERS));
+        assertFalse(cluster.image().links().require("old").getLink().getTruncate());
+    }
+
+    @Test
+    void aclsFollowTheSourceUntilAPromotedTopicMayNeedThem() {
+        Acl orders = read("orders");
+        follow(orders, read("unrelated"));
+        assertEquals(List.of(orders), cluster.image().links().require("old").getAclsList());
+        follow();
+        assertFalse(cluster.image().security().acls().contains(orders));
+
+        follow(orders);
+        promote();
+        assertEquals(
+                List.of(orders), MirroredAcls.retained(cluster.image().links().require("old"), List.of()));
+        follow();
+        assertTrue(cluster.image().security().acls().contains(orders));
+        assertEquals(List.of(), cluster.image().links().require("old").getAclsList());
+    }
+
+    private static Acl read(String topic) {
+        return CreateAcls.complete(Acl.newBuilder()
+                .setPrincipal("User:alice")
+                .setOperation(AclOperation.ACL_OPERATION_READ)
+                .setResourceType(AclResourceType.ACL_RESOURCE_TYPE_TOPIC)
+                .setResourceName(topic)
+                .build());
+    }
+
+    private void follow(Acl... acls) {
+        run(LinkChange.newBuilder().setAcls(SourceAcls.newBuilder().addAllAcls(List.of(acls))));
+    }
+
+    private void promote() {
+        run(LinkChange.newBuilder()
+                .setPromote(Promotions.newBuilder()
+                        .addTopics(CommonLog.newBuilder()
+                                .setTopicId(RecordIds.bytes(ORDERS))
+                                .addEnds(7))));
+    }
+
+    private static LinkChange.Builder creation(String password) {
+        return LinkChange.newBuilder()
+                .setCreate(CreateLinkRequest.newBuilder()
+                        .setLink(ClusterLink.newBuilder().setName("old").setTruncate(true))
+                        .putSourceConfig("sasl.jaas.config", password));
+    }
+
+    private void run(LinkChange.Builder change) {
+        cluster.run(
+                (image, request, nowMs) -> LinkChanges.decide(image, request),
+                new LinkChanges.Request(change.setName("old").build(), ORDERS, Set.of(), 1));
+    }
+}

@@ -68,6 +68,10 @@ final class RetryingCalls {
     void produce(String transactionalId, TopicIdPartition id, ByteString batch, Consumer<ErrorCode> then) {
         PartitionImage partition = cluster.newestImage().partition(id);
         Runnable again = () -> produce(transactionalId, id, batch, then);
+        if (partition == null) {
+            then.accept(ErrorCode.UNKNOWN_TOPIC);
+            return;
+        }
         if (!partition.hasLeader()) {
             retry(again);
             return;

@@ -66,6 +66,9 @@ public final class SimMain implements Callable<Integer> {
             description = "Use clients of Kafka's protocol; with --transactions, of transaction version 1.")
     private boolean kafka;
 
+    @Option(names = "--links", description = "Run two linked clusters and check the rules of cluster links.")
+    private boolean links;
+
     @Option(names = "--no-faults", description = "Inject no faults.")
     private boolean noFaults;
 
@@ -124,6 +127,11 @@ public final class SimMain implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(),
                     "--seeds must be A..B with 0 <= A <= B, was '" + seeds + "'; for example 1..100");
+        }
+        links |= canary != null && canary.startsWith("link-");
+        if (links && (kafka || transactions)) {
+            throw new ParameterException(
+                    spec.commandLine(), "--links has its own workload; leave out --kafka and --transactions");
         }
         if (places != null && (range.first() != range.last() || !areIn(plan(range.first())))) {
             throw new ParameterException(
@@ -240,10 +248,16 @@ public final class SimMain implements Callable<Integer> {
     }
 
     private List<Fault> plan(long seed) {
+        if (links) {
+            return LinkSimulation.plan(seed);
+        }
         return transactions ? TransactionSimulation.plan(seed) : Simulation.plan(seed);
     }
 
     private Simulation.Outcome simulate(long seed, List<Fault> faults, Consumer<String> events) {
+        if (links) {
+            return LinkSimulation.run(seed, faults, events);
+        }
         return transactions
                 ? TransactionSimulation.run(seed, faults, events, kafka)
                 : Simulation.run(seed, faults, events, kafka);
@@ -268,8 +282,9 @@ public final class SimMain implements Callable<Integer> {
     }
 
     private String again(long seed, List<Fault> plan, List<Fault> faults) {
-        return (kafka ? "--kafka " : "") + (transactions ? "--transactions " : "") + "--seeds " + seed
-                + choosing(faults, plan) + (canary == null ? " --trace" : " --canary " + canary + " --trace");
+        return (links ? "--links " : "") + (kafka ? "--kafka " : "") + (transactions ? "--transactions " : "")
+                + "--seeds " + seed + choosing(faults, plan)
+                + (canary == null ? " --trace" : " --canary " + canary + " --trace");
     }
 
     static final class Version implements CommandLine.IVersionProvider {

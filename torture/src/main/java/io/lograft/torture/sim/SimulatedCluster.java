@@ -31,18 +31,25 @@ final class SimulatedCluster {
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final List<SimNode> clients = new ArrayList<>();
     private ClusterImage newest = ClusterImage.EMPTY;
+    private boolean runsLinks;
 
     /** @param kafka whether Kafka clients will connect */
     SimulatedCluster(SimScheduler scheduler, boolean kafka) {
+        this(scheduler, kafka, "n", null);
+    }
+
+    /** A cluster that runs links. Its nodes' names begin with the prefix, and it is on the neighbour's network unless that is null. */
+    static SimulatedCluster linked(SimScheduler scheduler, String prefix, SimulatedCluster neighbour) {
+        SimulatedCluster cluster = new SimulatedCluster(scheduler, false, prefix, neighbour);
+        cluster.runsLinks = true;
+        return cluster;
+    }
+
+    private SimulatedCluster(SimScheduler scheduler, boolean kafka, String prefix, SimulatedCluster neighbour) {
         this.kafka = kafka;
         this.scheduler = scheduler;
         SimRng rng = scheduler.rng("cluster");
-        this.network = new SimNetwork(scheduler, SimulatedCluster::sizeOf)
-                .copying(SimulatedCluster::copy)
-                .silenceTimeoutMs(1_500)
-                .connectTimeoutMs(500)
-                .delayMicros(50, new int[] {400, 400, 2_000, 10_000}[rng.nextInt(4)]);
-        network.lossPerMille(new int[] {0, 0, 2, 10}[rng.nextInt(4)]);
+        this.network = neighbour == null ? newNetwork(scheduler, rng) : neighbour.network;
         this.quorum = new SimMetadataQuorum(
                 scheduler,
                 NODES,
@@ -50,13 +57,27 @@ final class SimulatedCluster {
                 (one, other) -> !network.isCut(one, other) && !network.isCut(other, one));
         int loops = 1 + rng.nextInt(2);
         for (int id = 1; id <= NODES; id++) {
-            nodes.add(new SimulatedNode(this, id, loops));
+            nodes.add(new SimulatedNode(this, prefix, id, loops));
         }
         this.voters = new QuorumVoters(IntStream.range(0, NODES)
                 .mapToObj(i -> new Voter(
-                        i + 1, new Address("n" + (i + 1), 9094), nodes.get(i).nodeAddress()))
+                        i + 1, new Address(prefix + (i + 1), 9094), nodes.get(i).nodeAddress()))
                 .toList());
         scheduler.note(loops + " loops for each node");
+    }
+
+    private static SimNetwork newNetwork(SimScheduler scheduler, SimRng rng) {
+        SimNetwork network = new SimNetwork(scheduler, SimulatedCluster::sizeOf)
+                .copying(SimulatedCluster::copy)
+                .silenceTimeoutMs(1_500)
+                .connectTimeoutMs(500)
+                .delayMicros(50, new int[] {400, 400, 2_000, 10_000}[rng.nextInt(4)]);
+        network.lossPerMille(new int[] {0, 0, 2, 10}[rng.nextInt(4)]);
+        return network;
+    }
+
+    boolean runsLinks() {
+        return runsLinks;
     }
 
     /** A message is Kafka's frame, or one of gRPC. */

@@ -12,6 +12,9 @@ import io.lograft.base.sim.UnsyncedFate;
 import io.lograft.broker.BrokerApi;
 import io.lograft.broker.ClusterAccess;
 import io.lograft.broker.audit.ChangeLog;
+import io.lograft.broker.link.LinkResources;
+import io.lograft.broker.link.Source;
+import io.lograft.broker.link.Steps;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Authorizer;
@@ -25,6 +28,7 @@ import io.lograft.dataplane.ReplicaPeek;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.replica.Partition;
 import io.lograft.kafka.KafkaFrontEnd;
+import io.lograft.kafka.source.KafkaSource;
 import io.lograft.metadata.balance.Balancer;
 import io.lograft.metadata.controller.Controller;
 import io.lograft.metadata.controller.ControllerSettings;
@@ -46,6 +50,7 @@ import io.lograft.server.bridge.RecoveredReplicas;
 import io.lograft.server.bridge.TopicCatalogFeed;
 import io.lograft.server.service.GrpcFrontEnd;
 import io.lograft.torture.sim.kafka.AcceptedConnection;
+import io.lograft.torture.sim.kafka.SimulatedWire;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -80,11 +85,11 @@ final class SimulatedNode {
     // Over all lives.
     private long truncations;
 
-    SimulatedNode(SimulatedCluster cluster, int id, int loopCount) {
+    SimulatedNode(SimulatedCluster cluster, String prefix, int id, int loopCount) {
         this.cluster = cluster;
         this.id = id;
         this.loopCount = loopCount;
-        this.node = new SimNode(cluster.scheduler(), "n" + id);
+        this.node = new SimNode(cluster.scheduler(), prefix + id);
         this.disk = new SimulatedDisk(node, cluster.profile());
     }
 
@@ -208,6 +213,8 @@ final class SimulatedNode {
         DeferredServices deferred = new DeferredServices();
         deferred.defer(nodePort, Rpc.REPLICATE);
         deferred.defer(nodePort, Rpc.RUN_TRANSACTION_STEPS);
+        deferred.defer(nodePort, Rpc.LINK_PROGRESS);
+        deferred.defer(nodePort, Rpc.MIRROR_OFFSETS);
         nodePort.start();
         view = newView;
         session.startFollowing();
@@ -279,6 +286,13 @@ final class SimulatedNode {
         SimNetServer clientPort = cluster.network().server(node, clientAddress(), data);
         BrokerApi broker = requests(made, session, intake, net);
         broker.servePeers(deferred);
+        if (cluster.runsLinks()) {
+            SimLoop loop = node.newLoop("links");
+            boolean oldSource = LinkSimulation.hasOldSource(node.seed());
+            Source.Factory sources =
+                    (bootstrap, properties) -> new KafkaSource(new SimulatedWire(net, loop, oldSource), bootstrap);
+            broker.links().start(new LinkResources(id, loop, made, sources, properties -> Steps.done()), deferred);
+        }
         new GrpcFrontEnd(broker, Listener.DEFAULT).serveClients(clientPort);
         AcceptedConnection.serve(
                 clientPort, new KafkaFrontEnd(broker, id, Listener.DEFAULT, (api, latencyNs, error) -> {}));

@@ -46,6 +46,11 @@ final class SecureCluster implements AutoCloseable {
     private final KeyPair issuer;
 
     SecureCluster(int brokers, Path directory) throws IOException, GeneralSecurityException {
+        this(brokers, directory, Map.of());
+    }
+
+    SecureCluster(int brokers, Path directory, Map<String, String> moreOptions)
+            throws IOException, GeneralSecurityException {
         this.directory = directory;
         caFile = Files.writeString(directory.resolve("ca.pem"), ca.own().certificatePem());
         issuer = KeyPairGenerator.getInstance("RSA").generateKeyPair();
@@ -55,31 +60,30 @@ final class SecureCluster implements AutoCloseable {
                         .formatted(base64(
                                 BigIntegers.asUnsignedByteArray(((RSAPublicKey) issuer.getPublic()).getModulus()))));
         Path node = ca.issueNode("node", List.of("127.0.0.1"), VALIDITY).write(directory.resolve("node.pem"));
-        nodes = LograftCluster.start(
-                brokers,
-                Map.of(
-                        "tls.certificate",
-                        node.toString(),
-                        "tls.ca",
-                        caFile.toString(),
-                        "super.users",
-                        "admin",
-                        // AccessMatrixIT has members that send no heartbeats.
-                        "group.consumer.session.timeout.ms",
-                        "1800000",
-                        "group.consumer.heartbeat.interval.ms",
-                        "500",
-                        "advertised.host",
-                        "127.0.0.1",
-                        "oauth.jwks.url",
-                        keys.toUri().toString(),
-                        "oauth.issuer",
-                        "https://issuer.test",
-                        "oauth.audience",
-                        "lograft",
-                        "group.initial.rebalance.delay.ms",
-                        "0"),
-                withCertificate("admin"));
+        Map<String, String> options = new HashMap<>(Map.of(
+                "tls.certificate",
+                node.toString(),
+                "tls.ca",
+                caFile.toString(),
+                "super.users",
+                "admin",
+                // AccessMatrixIT has members that send no heartbeats.
+                "group.consumer.session.timeout.ms",
+                "1800000",
+                "group.consumer.heartbeat.interval.ms",
+                "500",
+                "advertised.host",
+                "127.0.0.1",
+                "oauth.jwks.url",
+                keys.toUri().toString(),
+                "oauth.issuer",
+                "https://issuer.test",
+                "oauth.audience",
+                "lograft",
+                "group.initial.rebalance.delay.ms",
+                "0"));
+        options.putAll(moreOptions);
+        nodes = LograftCluster.start(brokers, options, withCertificate("admin"));
     }
 
     /** A PEM file with a key and a certificate. */

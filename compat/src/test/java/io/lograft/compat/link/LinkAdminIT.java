@@ -1,0 +1,137 @@
+package io.lograft.compat.link;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lograft.compat.service.Workspace;
+import io.lograft.junit.LograftCluster;
+import io.lograft.proto.v1.CheckLinkRequest;
+import io.lograft.proto.v1.CheckLinkResponse;
+import io.lograft.proto.v1.ClusterLink;
+import io.lograft.proto.v1.CreateLinkRequest;
+import io.lograft.proto.v1.Schema;
+import io.lograft.proto.v1.SchemaVersion;
+import io.lograft.serde.RestRegistry;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a link checks, refuses and follows, between two embedded brokers. */
+final class LinkAdminIT {
+    private static LograftCluster source;
+    private static LograftCluster copy;
+
+    @BeforeAll
+    static void start() {
+        source = LograftCluster.start();
+        copy = LograftCluster.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        copy.close();
+        source.close();
+    }
+
+    @Test
+    void aCheckNamesAConflictAndChangesNothing() {
+        source.createTopic("twice", 1);
+        source.createTopic("twice-not", 2);
+        copy.createTopic("twice", 1);
+        CheckLinkResponse report = copy.admin()
+                .links()
+                .check(CheckLinkRequest.newBuilder().setLink(link("twice.*")).build())
+                .join();
+        assertEquals(3, report.getPartitions());
+        assertEquals(List.of("topic 'twice': a topic of this name exists here"), report.getObstaclesList());
+        assertThrows(
+                CompletionException.class,
+                () -> copy.admin().describeTopic("twice-not").join());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+ssl.truststore.location | /etc/secret                            | is not supported for a source
+sasl.jaas.config        | com.example.Module required secret="a"; | missing or malformed
+sasl.mechanism          | OAUTHBEARER                            | use PLAIN
+""")
+    void aPropertyThatCannotBeHonouredIsRefusedWithoutItsSecret(String key, String value, String expected) {
+        String message = refusal(CreateLinkRequest.newBuilder()
+                .setLink(link("none"))
+                .putSourceConfig("security.protocol", "SASL_SSL")
+                .putSourceConfig("sasl.mechanism", "PLAIN")
+                .putSourceConfig(key, value));
+        assertTrue(message.contains(expected) && !message.contains("secret"), message);
+    }
+
+    @Test
+    void aClusterCannotMirrorItself() {
+        assertTrue(refusal(CreateLinkRequest.newBuilder()
+                        .setLink(link("none").setBootstrapServers(copy.bootstrapServers())))
+                .contains("this cluster itself"));
+    }
+
+    @Test
+    void schemasArriveWithTheirIdsAndTheCopysShapeIsTheSources() throws Exception {
+        source.createTopic("typed", 1);
+        source.admin()
+                .schemas()
+                .register("other-value", Schema.newBuilder().setText("\"long\"").build())
+                .join();
+        source.admin()
+                .schemas()
+                .register(
+                        "typed-value", Schema.newBuilder().setText("\"string\"").build())
+                .join();
+        copy.admin()
+                .links()
+                .create(CreateLinkRequest.newBuilder()
+                        .setLink(link("typed").setSchemas(true))
+                        .putSourceConfig("schema.registry.url", "http://" + source.httpAddress(1))
+                        .build())
+                .join();
+        SchemaVersion original =
+                new RestRegistry("http://" + source.httpAddress(1), null, null).version("typed-value", 1);
+        Workspace.eventually()
+                .ignoreExceptions()
+                .untilAsserted(() -> assertEquals(
+                        original,
+                        new RestRegistry("http://" + copy.httpAddress(1), null, null).version("typed-value", 1)));
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", copy.bootstrapServers()))) {
+            Throwable refused = assertThrows(
+                    ExecutionException.class,
+                    () -> admin.createPartitions(Map.of("typed", NewPartitions.increaseTo(2)))
+                            .all()
+                            .get());
+            assertTrue(refused.getMessage().contains("make this change at the source"), refused::getMessage);
+        }
+    }
+
+    private static ClusterLink.Builder link(String topics) {
+        return ClusterLink.newBuilder()
+                .setName("old")
+                .setBootstrapServers(source.bootstrapServers())
+                .setTopics(topics);
+    }
+
+    private static String refusal(CreateLinkRequest.Builder request) {
+        return assertThrows(
+                        CompletionException.class,
+                        () -> copy.admin()
+                                .links()
+                                .create(request.setValidateOnly(true)
+                                        .setLink(request.getLink().toBuilder().setName("refused"))
+                                        .build())
+                                .join())
+                .getMessage();
+    }
+}

@@ -1,0 +1,194 @@
+package io.lograft.bench.link;
+
+import com.google.errorprone.annotations.FormatMethod;
+import io.lograft.base.real.SystemClock;
+import io.lograft.bench.WorkingDirectory;
+import io.lograft.bench.compare.LograftCluster;
+import io.lograft.bench.kafka.KafkaCluster;
+import io.lograft.bench.kafka.KafkaJava;
+import io.lograft.proto.v1.PromoteLinkRequest;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code bench/links}: a link and MirrorMaker 2 copy one topic from Kafka to Lograft in alternating rounds. Also lag and promotion. */
+@Command(
+        name = "bench/links",
+        mixinStandardHelpOptions = true,
+        showDefaultValues = true,
+        description = "Compare a cluster link with MirrorMaker 2, and measure its lag and promotion.")
+public final class LinksMain implements Callable<Integer> {
+    private static final List<String> SIDES = List.of("link", "MirrorMaker 2");
+    private static final int PARTITIONS = 6;
+    private static final int MANY_PARTITIONS = 1_000;
+    private static final int RATE = 10_000;
+    private static final int LAG_WARM_UP_SECONDS = 90;
+    private static final int LAG_SECONDS = 30;
+
+    @Option(names = "--mib", description = "The size of the topic to copy.")
+    private int mib = 1_024;
+
+    @Option(names = "--rounds", description = "Measured rounds per side.")
+    private int rounds = 3;
+
+    @Option(names = "--warm-up", description = "Rounds per side before measuring.")
+    private int warmUp = 3;
+
+    @Option(names = "--dir", description = "A directory to create and delete.")
+    private Path directory = Path.of("bench/target/links");
+
+    private record Round(double mibPerSecond, double cpuSecondsPerGib) {}
+
+    public static void main(String[] args) {
+        System.exit(new CommandLine(new LinksMain()).execute(args));
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        Path distribution = Path.of(System.getProperty("lograft.distribution"));
+        KafkaJava java = new KafkaJava(Path.of(System.getProperty("lograft.kafka")), KafkaJava.AS_SHIPPED);
+        try (WorkingDirectory work = WorkingDirectory.make(directory);
+                LograftCluster lograft =
+                        new LograftCluster(work.path().resolve("lograft"), distribution, new SystemClock());
+                KafkaCluster kafka = new KafkaCluster(work.path().resolve("kafka"), 3, java, Map.of())) {
+            kafka.start();
+            try (LinkedClusters clusters = new LinkedClusters(kafka, lograft)) {
+                lag(clusters);
+                try (MirrorMaker mirrorMaker =
+                        new MirrorMaker(work.path().resolve("worker.log"), distribution, lograft.bootstrapServers())) {
+                    compare(clusters, mirrorMaker);
+                }
+                promotion(clusters);
+            }
+        }
+        return 0;
+    }
+
+    private void compare(LinkedClusters clusters, MirrorMaker mirrorMaker) throws Exception {
+        clusters.fill("bulk", PARTITIONS, mib * 1_024);
+        for (int round = 1; round <= warmUp + rounds; round++) {
+            for (int side : List.of(round % 2, 1 - round % 2)) {
+                // One side must not pay for the other's dirty pages.
+                new ProcessBuilder("sync").start().waitFor();
+                Round result = side == 0
+                        ? byLink(clusters, mirrorMaker)
+                        : byMirrorMaker(clusters, mirrorMaker, "round" + round);
+                print(
+                        "%-7s %-13s %6.1f MiB/s, %5.1f CPU s per GiB",
+                        round <= warmUp ? "warm-up" : "round " + (round - warmUp),
+                        SIDES.get(side),
+                        result.mibPerSecond(),
+                        result.cpuSecondsPerGib());
+            }
+        }
+    }
+
+    private Round byLink(LinkedClusters clusters, MirrorMaker idle) throws Exception {
+        clusters.link("bulk");
+        Round round = measure(clusters, "bulk", idle);
+        clusters.unlink("bulk");
+        return round;
+    }
+
+    private Round byMirrorMaker(LinkedClusters clusters, MirrorMaker mirrorMaker, String alias) throws Exception {
+        LinkedClusters.await(() -> mirrorMaker.start(
+                alias, "bulk", clusters.kafka.bootstrapServers(), clusters.lograft.bootstrapServers()));
+        Round round = measure(clusters, alias + ".bulk", mirrorMaker);
+        LinkedClusters.await(() -> mirrorMaker.stop(alias));
+        clusters.target.deleteTopics(List.of(alias + ".bulk")).all().get();
+        return round;
+    }
+
+    /** From the first records at the target to the last. */
+    private Round measure(LinkedClusters clusters, String copy, MirrorMaker mirrorMaker) throws Exception {
+        LinkedClusters.await(() -> clusters.copied(copy, PARTITIONS) > 0);
+        double leftMib = mib - clusters.copied(copy, PARTITIONS) / 1_024.0;
+        long startedNs = System.nanoTime();
+        double cpuBefore = clusters.cpuSeconds(mirrorMaker.process());
+        LinkedClusters.await(() -> clusters.copied(copy, PARTITIONS) >= mib * 1_024L);
+        return new Round(
+                leftMib * 1e9 / (System.nanoTime() - startedNs),
+                (clusters.cpuSeconds(mirrorMaker.process()) - cpuBefore) * 1_024 / leftMib);
+    }
+
+    /** From the source's acknowledgement to a consumer of the copy.  */
+    private static void lag(LinkedClusters clusters) throws Exception {
+        int records = (LAG_WARM_UP_SECONDS + LAG_SECONDS) * RATE;
+        clusters.fill("paced", PARTITIONS, 0);
+        clusters.link("paced");
+        LinkedClusters.await(() -> clusters.target.listTopics().names().get().contains("paced"));
+        AtomicLongArray acknowledgedNs = new AtomicLongArray(records);
+        CompletableFuture<long[]> arrivals = CompletableFuture.supplyAsync(() -> arrivals(clusters, records));
+        try (var producer = clusters.producer(16_384)) {
+            long startedNs = System.nanoTime();
+            for (int number = 0; number < records; number++) {
+                LockSupport.parkNanos(
+                        number % 10 == 0 ? startedNs + number * 1_000_000_000L / RATE - System.nanoTime() : 0);
+                int own = number;
+                var unused = producer.send(
+                        clusters.record("paced", PARTITIONS, number),
+                        (stored, failure) -> acknowledgedNs.set(own, System.nanoTime()));
+            }
+        }
+        long[] arrivedNs = arrivals.get(5, TimeUnit.MINUTES);
+        double[] millis = IntStream.range(LAG_WARM_UP_SECONDS * RATE, records)
+                .mapToDouble(number -> (arrivedNs[number] - acknowledgedNs.get(number)) / 1e6)
+                .sorted()
+                .toArray();
+        print(
+                "lag at %,d records/s: p50 %.1f ms, p99 %.1f ms, worst %.1f ms",
+                RATE, millis[millis.length / 2], millis[millis.length / 100 * 99], millis[millis.length - 1]);
+        clusters.unlink("paced");
+    }
+
+    private static long[] arrivals(LinkedClusters clusters, int records) {
+        long[] arrivedNs = new long[records];
+        try (var consumer = new KafkaConsumer<>(
+                Map.of("bootstrap.servers", clusters.lograft.bootstrapServers(), "auto.offset.reset", "earliest"),
+                new ByteArrayDeserializer(),
+                new ByteArrayDeserializer())) {
+            consumer.assign(IntStream.range(0, PARTITIONS)
+                    .mapToObj(index -> new TopicPartition("paced", index))
+                    .toList());
+            for (int seen = 0; seen < records; ) {
+                for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofSeconds(1))) {
+                    arrivedNs[ByteBuffer.wrap(record.key()).getInt()] = System.nanoTime();
+                    seen++;
+                }
+            }
+        }
+        return arrivedNs;
+    }
+
+    private static void promotion(LinkedClusters clusters) throws Exception {
+        clusters.fill("wide", MANY_PARTITIONS, MANY_PARTITIONS);
+        clusters.link("wide");
+        LinkedClusters.await(() -> clusters.copied("wide", MANY_PARTITIONS) == MANY_PARTITIONS);
+        long startedNs = System.nanoTime();
+        clusters.links()
+                .promote(PromoteLinkRequest.newBuilder().setName("wide").build())
+                .join();
+        print("promotion of %,d partitions: %.1f s", MANY_PARTITIONS, (System.nanoTime() - startedNs) / 1e9);
+    }
+
+    @FormatMethod
+    private static void print(String format, Object... values) {
+        System.out.println(String.format(Locale.ROOT, format, values));
+    }
+}

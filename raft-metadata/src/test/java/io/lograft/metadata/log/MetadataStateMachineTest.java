@@ -25,10 +25,13 @@ import io.lograft.proto.metadata.v1.Endpoint;
 import io.lograft.proto.metadata.v1.Entry;
 import io.lograft.proto.metadata.v1.FaultKind;
 import io.lograft.proto.metadata.v1.FeatureLevelRecord;
+import io.lograft.proto.metadata.v1.LinkRecord;
 import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.metadata.v1.NewPartition;
 import io.lograft.proto.metadata.v1.PartitionChange;
 import io.lograft.proto.metadata.v1.PartitionChangesRecord;
+import io.lograft.proto.metadata.v1.PartitionMirror;
+import io.lograft.proto.metadata.v1.PartitionNote;
 import io.lograft.proto.metadata.v1.PartitionsRecord;
 import io.lograft.proto.metadata.v1.ProducerIdsRecord;
 import io.lograft.proto.metadata.v1.QuotaLimit;
@@ -42,12 +45,16 @@ import io.lograft.proto.metadata.v1.SchemaRecord;
 import io.lograft.proto.metadata.v1.ScramVerifier;
 import io.lograft.proto.metadata.v1.SecurityRecord;
 import io.lograft.proto.metadata.v1.Setting;
+import io.lograft.proto.metadata.v1.SourceProperty;
+import io.lograft.proto.metadata.v1.StoredLink;
 import io.lograft.proto.metadata.v1.StoredSchema;
 import io.lograft.proto.metadata.v1.StoredSchemaSettings;
 import io.lograft.proto.metadata.v1.StoredVersion;
+import io.lograft.proto.metadata.v1.TopicMirror;
 import io.lograft.proto.metadata.v1.TopicRecord;
 import io.lograft.proto.metadata.v1.UserRecord;
 import io.lograft.proto.v1.Acl;
+import io.lograft.proto.v1.ClusterLink;
 import io.lograft.proto.v1.QuotaEntity;
 import io.lograft.proto.v1.Schema;
 import io.lograft.proto.v1.SchemaReference;
@@ -138,7 +145,7 @@ class MetadataStateMachineTest {
     void everyKindOfRecordStaysWhatItIs() {
         List<MetadataRecord> records = everyKind();
         assertEquals(
-                MetadataRecord.RecordCase.values().length - 7,
+                MetadataRecord.RecordCase.values().length - 8,
                 records.stream().map(MetadataRecord::getRecordCase).distinct().count());
         byte[] bytes = EntryCodec.encode(5, 0, records);
         byte[] expected = Golden.expected("entry-v1", bytes);
@@ -151,6 +158,51 @@ class MetadataStateMachineTest {
         listenersKeepTheirEncoding();
         securityKeepsItsEncoding();
         schemasKeepTheirEncoding();
+        linksKeepTheirEncoding();
+    }
+
+    private static void linksKeepTheirEncoding() {
+        ByteString id = ByteString.copyFromUtf8("id");
+        PartitionMirror partition = PartitionMirror.newBuilder()
+                .setSinceEpoch(1)
+                .setCommonEnd(2)
+                .setSourceEpoch(3)
+                .setSourceEpochOffset(4)
+                .setCompleteAtMs(5)
+                .setStopped("s")
+                .build();
+        MetadataRecord links = record().setLinks(LinkRecord.newBuilder()
+                        .addLinks(StoredLink.newBuilder()
+                                .setLink(ClusterLink.newBuilder()
+                                        .setName("n")
+                                        .setBootstrapServers("b")
+                                        .setTopics("t")
+                                        .setPaused(true)
+                                        .setAcls(true)
+                                        .setSchemas(true)
+                                        .setTruncate(true)
+                                        .setRateBytes(6))
+                                .addProperties(
+                                        SourceProperty.newBuilder().setKey("k").setValue("v"))
+                                .addPromoted("p")
+                                .addAcls(Acl.newBuilder().setHost("*")))
+                        .addRemovedLinks("r")
+                        .addTopics(TopicMirror.newBuilder()
+                                .setTopicId(id)
+                                .setLink("n")
+                                .setAdoptingLink("a")
+                                .setSourceTopicId(id)
+                                .setGeneration(7)
+                                .setPromotedAtMs(8)
+                                .addPartitions(partition))
+                        .addNotes(PartitionNote.newBuilder()
+                                .setTopicId(id)
+                                .setPartition(9)
+                                .setLeaderEpoch(10)
+                                .setState(partition)))
+                .build();
+        byte[] bytes = EntryCodec.encode(5, 17, List.of(links));
+        assertArrayEquals(Golden.expected("entry-v1-links", bytes), bytes);
     }
 
     private static void schemasKeepTheirEncoding() {

@@ -193,7 +193,12 @@ public final class NetworkWire implements Wire {
                     broker + " lacks a needed version of " + pending.request().apiKey().name
                             + "; links need Kafka 2.4 or newer");
         } else if (!response.hasResponse()) {
-            fail(pending, broker + (response.wasTimedOut() ? " did not respond in time" : " closed the connection"));
+            fail(
+                    pending,
+                    broker
+                            + (response.wasTimedOut()
+                                    ? " did not respond in time"
+                                    : " closed the connection; if that lasts, check security.protocol"));
         } else if (unanswered.remove(pending)) {
             loop.execute(
                     () -> pending.response().complete(response.responseBody().data()));

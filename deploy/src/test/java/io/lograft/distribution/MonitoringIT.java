@@ -119,6 +119,8 @@ final class MonitoringIT {
         }
         // This cluster has no TLS; SecureNodesTest finds it on a node's page.
         wanted.remove("lograft_tls_certificate_expiry_timestamp_seconds");
+        // Nor has it a link; LinkAdminIT finds those.
+        wanted.removeIf(name -> name.startsWith("lograft_link_"));
         awaitAll(wanted, prometheus::names);
     }
 

@@ -1,5 +1,6 @@
 package io.lograft.compat.link;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +14,8 @@ import io.lograft.proto.v1.CreateLinkRequest;
 import io.lograft.proto.v1.Schema;
 import io.lograft.proto.v1.SchemaVersion;
 import io.lograft.serde.RestRegistry;
+import java.io.InputStream;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
@@ -106,6 +109,16 @@ sasl.mechanism          | OAUTHBEARER                            | use PLAIN
                 .untilAsserted(() -> assertEquals(
                         original,
                         new RestRegistry("http://" + copy.httpAddress(1), null, null).version("typed-value", 1)));
+        Workspace.eventually().untilAsserted(() -> {
+            try (InputStream page = URI.create("http://" + copy.httpAddress(1) + "/metrics")
+                    .toURL()
+                    .openStream()) {
+                String metrics = new String(page.readAllBytes(), UTF_8);
+                for (String name : List.of("lag_seconds", "lag_records", "stopped_partitions", "problems", "paused")) {
+                    assertTrue(metrics.contains("lograft_link_" + name + "{"), name);
+                }
+            }
+        });
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", copy.bootstrapServers()))) {
             Throwable refused = assertThrows(
                     ExecutionException.class,

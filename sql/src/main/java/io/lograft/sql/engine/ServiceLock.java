@@ -10,7 +10,7 @@ import java.util.Optional;
  * writing until it noticed.
  */
 public sealed interface ServiceLock extends Closeable permits MountedLock, MarkerLock {
-    /** @param service differs between the services that may share the checkpoint directory */
+    /** {@code service} differs between the services that may share the checkpoint directory. */
     static ServiceLock of(Settings settings, String service) throws IOException {
         org.apache.flink.core.fs.Path file =
                 new org.apache.flink.core.fs.Path(settings.checkpointDirectory(), service + "lock");

@@ -137,8 +137,8 @@ class GroupsTest {
     private void nodesShowWhatTheTableOfMetricsSays() {
         Map<String, String> known = new TreeMap<>();
         for (Metric metric : Metric.values()) {
-            // SecureNodesTest covers those of nodes with TLS.
-            if (metric.section() != MetricSection.SECURITY) {
+            // SecureNodesTest covers those of nodes with TLS, and LinkAdminIT those that exist per link.
+            if (metric.section() != MetricSection.SECURITY && metric.section() != MetricSection.LINKS) {
                 known.put(metric.fullName(), metric.kind().name().toLowerCase(Locale.ROOT));
             }
         }

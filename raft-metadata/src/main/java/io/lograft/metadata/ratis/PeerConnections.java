@@ -33,6 +33,7 @@ final class PeerConnections {
         final PeerSilence silence;
         long attemptSinceMs;
         long attemptMs = SILENCE_MS;
+long respondingSinceMs;
         boolean reconnecting;
         boolean seenRunning;
 
@@ -58,7 +59,7 @@ final class PeerConnections {
     /** A silent member has called this one. It may have a new address, so a long attempt is cut short, once for each silence. */
     void running(RaftPeerId id) {
         Peer peer = peers.get(id);
-        if (peer != null && peer.attemptMs > SILENCE_MS && !peer.seenRunning) {
+        if (peer != null && peer.reconnecting && peer.attemptMs > SILENCE_MS && !peer.seenRunning) {
             peer.seenRunning = true;
             peer.attemptSinceMs = clock.monotonicMs();
             reconnect.accept(id);
@@ -70,8 +71,12 @@ final class PeerConnections {
             LOG.info("Raft member {} is responding again.", id);
             peer.reconnecting = false;
             peer.seenRunning = false;
-            peer.attemptMs = SILENCE_MS;
-        }
+peer.respondingSinceMs = nowMs;
+}
+// Votes and heartbeats use separate connections, so after an election another handshake may follow.
+if (!peer.reconnecting && heardMs - peer.respondingSinceMs > peer.attemptMs) {
+peer.attemptMs = SILENCE_MS;
+}
         if (peer.silence.check(Math.max(heardMs, peer.attemptSinceMs), nowMs) <= peer.attemptMs) {
             return;
         }

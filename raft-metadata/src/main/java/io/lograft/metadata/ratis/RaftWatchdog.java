@@ -12,6 +12,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -157,9 +158,12 @@ final class RaftWatchdog {
         Map<RaftPeerId, Long> silentMs = new HashMap<>();
         if (division.getInfo().getLeaderId() != null) {
             leaderSeenAtMs = clock.monotonicMs();
-            for (ServerRpcProto follower :
-                    division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
-                silentMs.put(RaftPeerId.valueOf(follower.getId().getId()), follower.getLastRpcElapsedTimeMs());
+            RoleInfoProto role = division.getInfo().getRoleInfoProto();
+            for (ServerRpcProto follower : role.getLeaderInfo().getFollowerInfoList()) {
+                // Ratis backdates the last responses of a new leader's followers.
+                silentMs.put(
+                        RaftPeerId.valueOf(follower.getId().getId()),
+                        Math.min(follower.getLastRpcElapsedTimeMs(), role.getRoleElapsedTimeMs()));
             }
             return silentMs;
         }

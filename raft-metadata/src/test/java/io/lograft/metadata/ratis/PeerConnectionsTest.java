@@ -40,12 +40,27 @@ class PeerConnectionsTest {
     void eachTlsHandshakeGetsMoreTimeUntilTheMemberResponds() {
         PeerConnections connections = connections(true);
         silentFor(35_000, connections);
-        heardMs = clock.monotonicMs();
-        silentFor(3_000, connections);
+        for (int i = 0; i < 110; i++) {
+heardMs = clock.monotonicMs();
+silentFor(100, connections);
+}
+silentFor(3_000, connections);
         assertEquals(List.of(2L, 6L, 14L, 24L, 34L, 2L), reconnectedAfterS);
     }
 
     @Test
+void aSingleResponseDoesNotShortenTheNextHandshake() {
+PeerConnections connections = connections(true);
+silentFor(5_000, connections);
+heardMs = clock.monotonicMs();
+silentFor(100, connections);
+connections.running(PEER);
+silentFor(5_000, connections);
+
+assertEquals(List.of(2L, 4L), reconnectedAfterS);
+}
+
+@Test
     void aMemberThatReturnsIsDialledAtOnceButOnlyOnce() {
         PeerConnections connections = connections(true);
         silentFor(16_000, connections);

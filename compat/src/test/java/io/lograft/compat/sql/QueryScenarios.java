@@ -33,6 +33,8 @@ record QueryScenarios(SqlCluster cluster) {
     Stream<DynamicTest> all() {
         return Stream.of(
                 dynamicTest("a record in a backlog is late for its own partition", this::lateInBacklog),
+                dynamicTest("a bounded query ends at its limit, before its input does", this::limit),
+                dynamicTest("a declared stream skips blanks after commas", this::blanks),
                 dynamicTest("deleted records and a recreated topic are reported", this::gaps),
                 dynamicTest("a jar's functions run, and a replaced query keeps its state", this::functionsAndReplace));
     }
@@ -83,6 +85,23 @@ record QueryScenarios(SqlCluster cluster) {
                 SELECT a.t FROM backlog a JOIN single_file b WITHIN 5 SECONDS GRACE PERIOD 10 SECONDS ON a.t % 10 = b.t % 10
                 EMIT CHANGES LIMIT 3
                 """));
+    }
+
+    /** The input would take years. */
+    private void limit() throws Exception {
+        assertEquals(List.of("{'n':1}", "{'n':1}"), cluster.texts("""
+CREATE TEMPORARY TABLE slow (n INT) WITH ('connector' = 'datagen', 'number-of-rows' = '100000000000', 'rows-per-second' = '100',
+  'fields.n.min' = '0', 'fields.n.max' = '1');
+SELECT n FROM slow WHERE n > 0 LIMIT 2
+"""));
+    }
+
+    private void blanks() throws Exception {
+        cluster.rows("CREATE STREAM spaced (n INT, city STRING) WITH (partitions=1, value_format='DELIMITED')");
+        try (var producer = producer(Map.of())) {
+            producer.send(new ProducerRecord<>("spaced", "1, Bonn")).get();
+        }
+        assertEquals(List.of("{'n':1,'city':'Bonn'}"), cluster.texts("SELECT * FROM spaced"));
     }
 
     private void gaps() throws Exception {

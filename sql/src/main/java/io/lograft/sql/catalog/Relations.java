@@ -1,5 +1,7 @@
 package io.lograft.sql.catalog;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.lograft.service.access.Right;
 import io.lograft.sql.access.Access;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,12 +29,16 @@ import org.jspecify.annotations.Nullable;
 
 /** What names mean during one statement. Each topic is sampled, and its end fixed, at most once. Not thread-safe. */
 public final class Relations {
+    private static final String JSON_START = "(?s)[\\s\\[]*\\{.*";
+    private static final int JSON_START_BYTES = 32;
+
     private final Metastore metastore;
     private final Topics topics;
     private final Access access;
     private final Predicate<String> hidden;
     private final Map<String, Relation> used = new LinkedHashMap<>();
     private final Map<String, Map<TopicPartition, Long>> ends = new HashMap<>();
+    private final Set<String> notices = new LinkedHashSet<>();
     private @Nullable Set<String> topicNames;
     private @Nullable String missing;
     private boolean restoring;
@@ -70,6 +77,11 @@ public final class Relations {
     /** The name that was last looked for in vain. */
     public Optional<String> missing() {
         return Optional.ofNullable(missing);
+    }
+
+    /** Warnings about the topics that were sampled so far. */
+    public List<String> notices() {
+        return List.copyOf(notices);
     }
 
     /** The relations that were found so far. */
@@ -120,14 +132,21 @@ public final class Relations {
     public List<Column> sampledColumns(String topic) {
         access.use(Right.Operation.READ.on(topic));
         SampledType sample = new SampledType();
+        boolean nearlyJson = false;
         for (byte[] value : topics.sample(topic)) {
             try {
                 sample.add(Json.EXACT.readTree(value));
             } catch (IOException | NumberFormatException notJson) {
                 sample.add(TextNode.valueOf(""));
+                nearlyJson |= new String(value, 0, Math.min(value.length, JSON_START_BYTES), UTF_8).matches(JSON_START);
             }
         }
-        return sample.columns();
+        List<Column> columns = sample.columns();
+        if (columns.isEmpty() && nearlyJson) {
+            notices.add("no columns were inferred for topic " + topic
+                    + ", whose records have parts of JSON objects, or several; write each object as one record");
+        }
+        return columns;
     }
 
     public TopicSubject subject(String topic, boolean key) {

@@ -30,9 +30,7 @@ interface Codec {
             case JSON -> new JsonCodec(type, key, encoding.layout());
             case DEBEZIUM_JSON -> new DebeziumCodec(type);
             case AVRO -> new AvroCodec(type, encoding.avroSchema());
-            case DELIMITED ->
-                new DelimitedCodec(
-                        type, encoding.layout().ksqlDb(), columns -> delimited(columns, encoding.delimiter()));
+            case DELIMITED -> new DelimitedCodec(type, encoding, columns -> delimited(columns, encoding.delimiter()));
             case KAFKA -> raw(type);
             case PROTOBUF_NOSR -> new ProtobufCodec(type, encoding.layout().optionalFields());
             case NONE ->

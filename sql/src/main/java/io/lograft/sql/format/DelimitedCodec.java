@@ -1,9 +1,14 @@
 package io.lograft.sql.format;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.lograft.sql.schema.Encoding;
 import io.lograft.sql.schema.Types;
 import java.io.IOException;
+import java.time.temporal.ValueRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +29,11 @@ final class DelimitedCodec implements Codec {
     private static final Pattern WHOLE = Pattern.compile("-?[0-9]{1,18}");
     private static final Pattern SINGLE_DIGIT = Pattern.compile("(?<=-)(?=[0-9](-|$))");
 
+    /** A spreadsheet's numbers for the days of 2000 to 2049. Counted from 1970, they would be days of 2070 to 2120. */
+    private static final ValueRange SPREADSHEET_DAYS = ValueRange.of(36_526, 54_788);
+
     private final RowType type;
+    private final Encoding encoding;
     private final Codec texts;
     private final Codec typed;
     private final boolean epochTimes;
@@ -32,9 +41,10 @@ final class DelimitedCodec implements Codec {
     private final List<JsonReader> readers;
 
     /** {@code flink} makes Flink's codec for a type. */
-    DelimitedCodec(RowType type, boolean epochTimes, Function<RowType, Codec> flink) {
+    DelimitedCodec(RowType type, Encoding encoding, Function<RowType, Codec> flink) {
         this.type = type;
-        this.epochTimes = epochTimes;
+        this.encoding = encoding;
+        this.epochTimes = encoding.layout().ksqlDb();
         typed = flink.apply(new RowType(type.getFields().stream()
                 .map(field -> epochTimes && field.getType().is(LogicalTypeFamily.DATETIME)
                         ? new RowType.RowField(field.getName(), new BigIntType())
@@ -54,7 +64,8 @@ final class DelimitedCodec implements Codec {
     @Override
     public @Nullable RowData read(byte[] bytes) throws IOException {
         requireOneRow(bytes);
-        if (!(texts.read(bytes) instanceof GenericRowData row)) {
+        if (!(texts.read(encoding.layout().skipsBlanks() ? withoutBlanks(bytes) : bytes)
+                instanceof GenericRowData row)) {
             return null;
         }
         requireNoHeader(row);
@@ -64,6 +75,28 @@ final class DelimitedCodec implements Codec {
             }
         }
         return row;
+    }
+
+    /** A blank in quotes is data. */
+    private byte[] withoutBlanks(byte[] bytes) {
+        // One character per byte, so that malformed UTF-8 stays as it is.
+        String row = new String(bytes, ISO_8859_1);
+        String delimiter = new String(String.valueOf(encoding.delimiter()).getBytes(UTF_8), ISO_8859_1);
+        if (!row.contains(delimiter + " ")) {
+            return bytes;
+        }
+        StringBuilder kept = new StringBuilder();
+        boolean quoted = false;
+        boolean delimited = false;
+        for (int i = 0; i < row.length(); i++) {
+            char next = row.charAt(i);
+            if (!delimited || next != ' ') {
+                kept.append(next);
+                quoted ^= next == '"';
+                delimited = !quoted && row.startsWith(delimiter, i + 1 - delimiter.length());
+            }
+        }
+        return kept.toString().getBytes(ISO_8859_1);
     }
 
     /** A single text that equals its column's name is more likely data. */
@@ -89,7 +122,15 @@ final class DelimitedCodec implements Codec {
             return null;
         }
         if (column.is(LogicalTypeFamily.DATETIME) && WHOLE.matcher(text).matches()) {
-            return readers.get(index).read(LongNode.valueOf(Long.parseLong(text)));
+            long number = Long.parseLong(text);
+            if (!epochTimes
+                    && !column.is(LogicalTypeRoot.TIME_WITHOUT_TIME_ZONE)
+                    && SPREADSHEET_DAYS.isValidValue(number)) {
+                throw new BadRecord(
+                        type.getFieldNames().get(index) + " is " + number
+                                + ", which may be a spreadsheet's date; use ISO 8601, or declare it with sql.semantics=ksqldb to count from 1970");
+            }
+            return readers.get(index).read(LongNode.valueOf(number));
         }
         return readers.get(index)
                 .read(TextNode.valueOf(

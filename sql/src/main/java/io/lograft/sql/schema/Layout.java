@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param inferred whether the columns were inferred from a sample of the records
  * @param windowMs for a key that ends with its window, as in Kafka Streams: the window's size, or 0 for a session
  * @param optionalFields whether a Protobuf message that is made from the columns keeps NULL, although its format would not
+ * @param skipsBlanks whether blanks after a delimiter belong to it, also before a string
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record Layout(
@@ -19,19 +20,24 @@ public record Layout(
         boolean ksqlDb,
         boolean inferred,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long windowMs,
-        boolean optionalFields)
+        boolean optionalFields,
+        boolean skipsBlanks)
         implements Serializable {
     public static final Layout PLAIN = new Layout(false, false, false, null);
 
     public Layout(boolean unwrapped, boolean ksqlDb, boolean inferred, @Nullable Long windowMs) {
-        this(unwrapped, ksqlDb, inferred, windowMs, false);
+        this(unwrapped, ksqlDb, inferred, windowMs, false, false);
     }
 
     public Layout asInferred() {
-        return new Layout(unwrapped, ksqlDb, true, windowMs, optionalFields);
+        return new Layout(unwrapped, ksqlDb, true, windowMs, optionalFields, skipsBlanks);
     }
 
     public Layout windowed(@Nullable Long sizeMs) {
-        return new Layout(unwrapped, ksqlDb, inferred, sizeMs, optionalFields);
+        return new Layout(unwrapped, ksqlDb, inferred, sizeMs, optionalFields, skipsBlanks);
+    }
+
+    public Layout skippingBlanks() {
+        return new Layout(unwrapped, ksqlDb, inferred, windowMs, optionalFields, true);
     }
 }

@@ -58,6 +58,9 @@ record Call(Services services, Statement statement, Session session, Relations r
         for (String notice : translation.notices()) {
             out.warning(notice);
         }
+        for (String notice : relations.notices()) {
+            out.warning(notice);
+        }
     }
 
     static List<@Nullable Object> row(@Nullable Object... cells) {

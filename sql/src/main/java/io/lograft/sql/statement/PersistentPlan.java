@@ -192,6 +192,7 @@ final class PersistentPlan {
     /** Returns the warnings for the client. */
     List<String> start(String id, String sink, @Nullable Relation created, String plan) {
         List<String> warnings = new ArrayList<>(translation.notices());
+        warnings.addAll(call.relations().notices());
         if (call.session().pushRange() == TopicCatalog.Range.NEW
                 && sources.stream()
                         .anyMatch(source -> !source.table() && !call.relations().isEmpty(source.topic()))) {

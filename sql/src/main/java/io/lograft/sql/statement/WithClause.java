@@ -219,7 +219,8 @@ final class WithClause {
                         false,
                         null,
                         get(part + "_protobuf_nullable_representation", text -> isOptional(text, format))
-                                .orElse(declared.isEmpty() && absent.layout().optionalFields())));
+                                .orElse(declared.isEmpty() && absent.layout().optionalFields()),
+                        false));
     }
 
     private static boolean isOptional(String representation, Format format) {

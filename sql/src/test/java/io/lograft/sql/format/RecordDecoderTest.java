@@ -14,6 +14,7 @@ import io.lograft.sql.schema.Encoding.Format;
 import io.lograft.sql.schema.Layout;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.schema.Relation.Kind;
+import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -73,6 +74,8 @@ final class RecordDecoderTest {
     DATE          | ~ 2024-3-4~            | "2024-03-04"
     DATE          | 1                      | "1970-01-02"
     DATE          | 2024-02-30             | x is '2024-02-30', which is not DATE; use ISO 8601, or days
+    DATE          | 46056                  | x is 46056, which may be a spreadsheet's date; use ISO 8601, or declare it with sql.semantics=ksqldb to count from 1970
+    STRING        | ~ b~                   | " b"
     TIME(3)       | 10:00:00.25            | "10:00:00.25"
     BOOLEAN       | TRUE                   | true
     BOOLEAN       | n/a                    | x is 'n/a', which is not BOOLEAN; use true or false
@@ -94,6 +97,18 @@ final class RecordDecoderTest {
             outcome = bad.getMessage().replace("topic s, partition 2, offset 7: cannot read the value: ", "");
         }
         assertEquals(expected, outcome);
+    }
+
+    @Test
+    void blanksAfterADelimiterAreSkippedUnlessTheyAreQuoted() throws IOException {
+        Encoding csv = Encoding.of(Format.DELIMITED).with(Layout.PLAIN.skippingBlanks());
+        Relation relation = Fixtures.relation("s", Kind.STREAM, csv, "n INT", "a STRING", "b STRING", "c STRING");
+        assertEquals(
+                "+I(1,Köln am Rhein, a, b,null)",
+                String.valueOf(decode(relation, null, "1,  Köln am Rhein, \" a, b\", ".getBytes(UTF_8))));
+        GenericRowData padded = GenericRowData.of(1, StringData.fromString(" a"), StringData.fromString(" "), null);
+        Codec codec = Codec.of(csv, relation.rowType(), false);
+        assertEquals(padded, codec.read(codec.write(padded)));
     }
 
     @Test

@@ -167,7 +167,8 @@ public final class RestRegistry implements SchemaRegistry {
         http.setRequestProperty("Accept", SchemaJson.MEDIA_TYPE + ", application/json");
         Credentials login = server.login == null ? credentials : server.login;
         if (login != null) {
-            http.setRequestProperty("Authorization", login.authorization());
+            http.setRequestProperty(
+                    "Authorization", login.authorization(http.getURL().getHost()));
         }
         if (body != null) {
             http.setRequestProperty("Content-Type", SchemaJson.MEDIA_TYPE);

@@ -10,6 +10,11 @@ public interface Credentials {
     /** The value of the {@code authorization} header. Called on the client's thread for each call, so it must not wait. */
     String authorization();
 
+    /** The header for a node at this host. Only {@link KerberosCredentials} depends on the host, and may wait. */
+    default String authorization(String host) {
+        return authorization();
+    }
+
     static Credentials password(String user, String password) {
         String header =
                 "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Translates the security settings of a Kafka client. Error messages never quote a secret. */
 final class KafkaSecurityProperties {
+    private static final String KERBEROS_SERVICE = "sasl.kerberos.service.name";
     private static final Pattern JAAS_OPTION =
             Pattern.compile("([\\w.]+)\\s*=\\s*(?:\"((?:\\\\.|[^\"\\\\])*+)\"|'((?:\\\\.|[^'\\\\])*+)'|([^\\s;]+))");
 
@@ -78,14 +79,22 @@ final class KafkaSecurityProperties {
     }
 
     private Credentials credentials() {
-        String mechanism = text("sasl.mechanism", text("sasl.mechanisms", ""));
+        String mechanism = text(
+                "sasl.mechanism",
+                text(
+                        "sasl.mechanisms",
+                        properties.containsKey(KERBEROS_SERVICE)
+                                        || text("sasl.jaas.config", "").contains("Krb5LoginModule")
+                                ? "GSSAPI"
+                                : ""));
         return switch (mechanism.toUpperCase(Locale.ROOT)) {
             case "PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512" ->
                 Credentials.password(login("username"), login("password"));
             case "OAUTHBEARER" -> tokenFile();
+            case "GSSAPI" -> kerberos();
             default ->
                 throw invalid("sasl.mechanism is " + Values.shown(mechanism)
-                        + "; use SCRAM-SHA-256, SCRAM-SHA-512, PLAIN or OAUTHBEARER");
+                        + "; use SCRAM-SHA-256, SCRAM-SHA-512, PLAIN, OAUTHBEARER or GSSAPI");
         };
     }
 
@@ -110,6 +119,15 @@ final class KafkaSecurityProperties {
                             + "; write it as: org.apache.kafka.common.security.scram.ScramLoginModule required username=\"NAME\" password=\"PASSWORD\";");
         }
         return value;
+    }
+
+    private Credentials kerberos() {
+        Map<String, String> options = jaasOptions(text("sasl.jaas.config", ""));
+        if (options.isEmpty() && System.getProperty("java.security.auth.login.config") == null) {
+            throw invalid(
+                    "GSSAPI needs sasl.jaas.config; write it as: com.sun.security.auth.module.Krb5LoginModule required useTicketCache=true;");
+        }
+        return new KerberosCredentials(text(KERBEROS_SERVICE, options.getOrDefault("serviceName", "kafka")), options);
     }
 
     private Credentials tokenFile() {

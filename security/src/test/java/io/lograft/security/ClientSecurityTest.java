@@ -58,7 +58,8 @@ class ClientSecurityTest {
     @ParameterizedTest
     @CsvSource({
         "TLS, PLAIN, '', 'use PLAINTEXT, SSL or SASL_SSL'",
-        "SASL_SSL, GSSAPI, '', use SCRAM-SHA-256",
+        "SASL_SSL, DIGEST-MD5, '', use SCRAM-SHA-256",
+        "SASL_SSL, GSSAPI, '', needs sasl.jaas.config",
         "SASL_SSL, OAUTHBEARER, https://idp.example.org/token, is not a file: URL",
         "SASL_SSL, OAUTHBEARER, file:///absent/token, holds no bearer token"
     })

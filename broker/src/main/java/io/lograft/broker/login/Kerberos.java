@@ -3,9 +3,12 @@ package io.lograft.broker.login;
 import io.lograft.base.LograftException;
 import java.util.Optional;
 
-/** Accepts SASL/GSSAPI logins. Thread-safe. */
+/** Accepts Kerberos logins. Thread-safe. */
 public interface Kerberos {
     Exchange start();
+
+    /** The name of the client that sent this {@code Negotiate} token. May block briefly, and throws a {@link LograftException}. */
+    String accept(byte[] token);
 
     /** One login. Its methods are called by one thread at a time, and may block briefly. */
     interface Exchange {

@@ -159,6 +159,9 @@ public final class Logins {
         if (from.mechanisms().isEmpty()) {
             return fail(from, "none", "ssl.client.auth requires a client certificate; present one", loop);
         }
+        if (parts.length == 2 && parts[0].equalsIgnoreCase("Negotiate")) {
+            return negotiate(from, parts[1], loop);
+        }
         boolean bearer = parts.length == 2 && parts[0].equalsIgnoreCase("Bearer");
         // Clients send a password as Basic, whatever their mechanism.
         if (from.mechanisms().stream()
@@ -166,8 +169,10 @@ public final class Logins {
             return fail(
                     from,
                     "none",
-                    "sasl.enabled.mechanisms allows no "
-                            + (bearer ? "token here; send a password" : "password here; send a token"),
+                    "sasl.enabled.mechanisms allows no " + (bearer ? "token here; send " : "password here; send ")
+                            + (from.mechanisms().equals(Set.of(GSSAPI))
+                                    ? "a Kerberos ticket"
+                                    : bearer ? "a password" : "a token"),
                     loop);
         }
         if (bearer) {
@@ -185,6 +190,25 @@ public final class Logins {
                         loop);
     }
 
+    private CompletableFuture<Login> negotiate(Transport from, String token, EventLoop loop) {
+        if (kerberos == null || !from.mechanisms().contains(GSSAPI)) {
+            return fail(
+                    from,
+                    GSSAPI,
+                    "this port accepts no Kerberos tickets; set kerberos.keytab and check sasl.enabled.mechanisms, or use another login",
+                    loop);
+        }
+        Attempt attempt = new Attempt(from, GSSAPI, "", loop);
+        attempt.offLoop(() -> {
+            try {
+                attempt.succeedAsPrincipal(kerberos.accept(Base64.getDecoder().decode(token)));
+            } catch (IllegalArgumentException malformed) {
+                attempt.fail(refused("the Negotiate token is not Base64; encode it"));
+            }
+        });
+        return attempt.result;
+    }
+
     private static String decode(String base64) {
         try {
             return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
@@ -196,14 +220,10 @@ public final class Logins {
     public CompletableFuture<Login> password(
             Transport from, String mechanism, String user, String password, EventLoop loop) {
         Attempt attempt = new Attempt(from, mechanism, user, loop);
-        try {
-            hashing.execute(() -> {
-                ScramVerifier verifier = Verifiers.find(images.get(), user, null);
-                attempt.prove(verifier, () -> Verifiers.matches(verifier, password));
-            });
-        } catch (RejectedExecutionException full) {
-            attempt.fail(new LograftException(ErrorCode.NOT_READY, "too many logins are waiting on this node; retry"));
-        }
+        attempt.offLoop(() -> {
+            ScramVerifier verifier = Verifiers.find(images.get(), user, null);
+            attempt.prove(verifier, () -> Verifiers.matches(verifier, password));
+        });
         return attempt.result;
     }
 
@@ -255,26 +275,13 @@ public final class Logins {
             Transport from, Kerberos.Exchange exchange, byte[] message, Consumer<byte[]> reply, EventLoop loop) {
         Attempt attempt = new Attempt(from, GSSAPI, "", loop);
         CompletableFuture<Optional<Login>> unfinished = new CompletableFuture<>();
-        try {
-            hashing.execute(() -> {
-                try {
-                    reply.accept(exchange.next(message));
-                    Optional<String> user = exchange.user();
-                    if (user.isEmpty()) {
-                        loop.execute(() -> unfinished.complete(Optional.empty()));
-                    } else if (isName(user.get())) {
-                        attempt.succeed(Login.of(user.get()));
-                    } else {
-                        attempt.fail(refused(Values.shown(user.get())
-                                + " is not a valid name; check sasl.kerberos.principal.to.local.rules"));
-                    }
-                } catch (LograftException failed) {
-                    attempt.fail(failed);
-                }
-            });
-        } catch (RejectedExecutionException full) {
-            attempt.fail(new LograftException(ErrorCode.NOT_READY, "too many logins are waiting on this node; retry"));
-        }
+        attempt.offLoop(() -> {
+            reply.accept(exchange.next(message));
+            exchange.user()
+                    .ifPresentOrElse(
+                            attempt::succeedAsPrincipal,
+                            () -> loop.execute(() -> unfinished.complete(Optional.empty())));
+        });
         return attempt.result.thenApply(Optional::of).applyToEither(unfinished, Function.identity());
     }
 
@@ -369,6 +376,30 @@ public final class Logins {
             this.mechanism = mechanism;
             this.loop = loop;
             this.startedMs = loop.clock().monotonicMs();
+        }
+
+        /** A {@link LograftException} from the check fails the attempt. */
+        void offLoop(Runnable check) {
+            try {
+                hashing.execute(() -> {
+                    try {
+                        check.run();
+                    } catch (LograftException failed) {
+                        fail(failed);
+                    }
+                });
+            } catch (RejectedExecutionException full) {
+                fail(new LograftException(ErrorCode.NOT_READY, "too many logins are waiting on this node; retry"));
+            }
+        }
+
+        void succeedAsPrincipal(String user) {
+            if (isName(user)) {
+                succeed(Login.of(user));
+            } else {
+                fail(refused(
+                        Values.shown(user) + " is not a valid name; check sasl.kerberos.principal.to.local.rules"));
+            }
         }
 
         void prove(ScramVerifier verifier, BooleanSupplier knowsPassword) {

@@ -38,7 +38,7 @@ public record NodePage(int status, String text) {
         }
         if (security.credentials() != null) {
             connection.setRequestProperty(
-                    "Authorization", security.credentials().authorization());
+                    "Authorization", security.credentials().authorization(node.host()));
         }
         connection.setInstanceFollowRedirects(false);
         connection.setConnectTimeout(CONNECT_MS);

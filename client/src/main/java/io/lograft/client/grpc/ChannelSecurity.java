@@ -8,6 +8,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.lograft.base.LograftException;
 import io.lograft.security.ClientSecurity;
 import io.lograft.security.Credentials;
+import io.lograft.security.KerberosCredentials;
 import io.lograft.security.tls.Tls;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ClientAuth;
@@ -29,6 +30,7 @@ final class ChannelSecurity {
     private final ClientSecurity security;
     private final @Nullable SslContext context;
     private final boolean reloads;
+    private final @Nullable KerberosCalls kerberos;
     private volatile String lastProblem = "";
 
     /** {@code reloads} is false on a node, which reloads its files itself. {@code protocols} are offered by ALPN. */
@@ -36,6 +38,8 @@ final class ChannelSecurity {
         Tls tls = security.tls();
         this.security = security;
         this.reloads = reloads;
+        this.kerberos =
+                security.credentials() instanceof KerberosCredentials tickets ? new KerberosCalls(tickets) : null;
         this.context = tls == null
                 ? null
                 : new JdkSslContext(
@@ -77,6 +81,9 @@ final class ChannelSecurity {
     }
 
     CallOptions login(CallOptions options) {
+        if (kerberos != null) {
+            return options.withCallCredentials(kerberos);
+        }
         Credentials credentials = security.credentials();
         return credentials == null
                 ? options

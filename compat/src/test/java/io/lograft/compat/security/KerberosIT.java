@@ -4,15 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
+import io.lograft.client.LograftClient;
 import io.lograft.compat.service.Workspace;
 import io.lograft.junit.LograftCluster;
+import io.lograft.security.ClientSecurity;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -22,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kerberos with MIT's KDC: a Kafka client logs in, and so does a link from another cluster. */
+/** Kerberos with MIT's KDC: Kafka and gRPC clients log in, and so does a link from another cluster. */
 final class KerberosIT {
     private static final String KRB5_CONF = "java.security.krb5.conf";
 
@@ -56,6 +63,7 @@ final class KerberosIT {
                 try (var out = Files.newBufferedWriter(workspace.file("source.properties"))) {
                     login.store(out, null);
                 }
+                logInOverGrpc(source, workspace);
                 workspace.export(Map.of("LOGRAFT_BOOTSTRAP_SERVER", copy.bootstrapServers()));
                 workspace.run("./lograft link create old --source-config source.properties --from "
                         + source.nodes.bootstrapServers());
@@ -72,6 +80,55 @@ final class KerberosIT {
                 assertFalse(workspace.json("link status old").toString().contains(secret.substring(0, 40)));
             }
         }
+    }
+
+    private void logInOverGrpc(SecureCluster cluster, Workspace workspace) throws Exception {
+        workspace.export(Map.of("LOGRAFT_JVM_OPTS", "-D" + KRB5_CONF + "=" + System.getProperty(KRB5_CONF)));
+        assertEquals(
+                "order\n",
+                Files.readString(workspace
+                        .run(
+                                "./lograft consume orders --from-beginning --max-messages 1 --command-config source.properties --bootstrap-server "
+                                        + cluster.nodes.bootstrapServers())
+                        .out()));
+
+        ClientSecurity alice = security(cluster, "alice");
+        try (LograftClient client = connect(cluster, alice)) {
+            assertEquals("orders", client.admin().describeTopic("orders").join().name());
+            cluster.nodes.stopBroker(1);
+            cluster.nodes.startBroker(1);
+            assertEquals("orders", client.admin().describeTopic("orders").join().name(), "on a new connection");
+        }
+        try (LograftClient client = connect(cluster, security(cluster, "bob"))) {
+            String message = assertThrows(
+                            CompletionException.class,
+                            () -> client.admin().describeTopic("orders").join())
+                    .getMessage();
+            assertTrue(message.contains("bob"), message);
+        }
+        String used = alice.credentials().authorization("localhost");
+        ClientSecurity replaying = alice.withCredentials(() -> used);
+        connect(cluster, replaying).close();
+        assertRefused(cluster, replaying, "replay");
+        assertRefused(cluster, alice.withCredentials(() -> "Negotiate AAAA"), "ticket was refused");
+        assertRefused(cluster, security(cluster, "absent"), "there is no Kerberos ticket");
+    }
+
+    private static void assertRefused(SecureCluster cluster, ClientSecurity security, String reason) {
+        LograftException refusal = assertThrows(LograftException.class, () -> connect(cluster, security));
+        assertEquals(ErrorCode.UNAUTHENTICATED, refusal.code(), refusal::getMessage);
+        assertTrue(refusal.getMessage().contains(reason), refusal::getMessage);
+    }
+
+    private ClientSecurity security(SecureCluster cluster, String user) {
+        return ClientSecurity.fromProperties(login(cluster, user));
+    }
+
+    private static LograftClient connect(SecureCluster cluster, ClientSecurity security) {
+        return LograftClient.builder()
+                .bootstrapServers(cluster.nodes.bootstrapServers())
+                .security(security)
+                .connect(Duration.ofMinutes(1));
     }
 
     private void startKdc(Workspace workspace) throws Exception {
@@ -112,7 +169,7 @@ add kafka/localhost node; add alice alice; add bob bob""");
         return directory.resolve(name + ".keytab").toString();
     }
 
-    private Map<String, Object> login(SecureCluster cluster, String user) {
+    private Map<String, String> login(SecureCluster cluster, String user) {
         return Map.of(
                 "bootstrap.servers",
                 cluster.nodes.bootstrapServers(),

@@ -149,7 +149,7 @@ public final class SecurityOptions {
             "kerberos.keytab",
             OptionTypes.file(),
             "none, so Kerberos is refused",
-            "The keytab with which the node accepts SASL/GSSAPI logins of Kafka clients.");
+            "The keytab with which the node accepts Kerberos logins.");
 
     public static final Option<String> KERBEROS_PRINCIPAL = Option.derived(
             "kerberos.principal",

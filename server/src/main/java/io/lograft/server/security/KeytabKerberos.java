@@ -19,6 +19,10 @@ import javax.security.auth.kerberos.KeyTab;
 import javax.security.sasl.AuthorizeCallback;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslServer;
+import org.ietf.jgss.GSSContext;
+import org.ietf.jgss.GSSCredential;
+import org.ietf.jgss.GSSException;
+import org.ietf.jgss.GSSManager;
 import org.jspecify.annotations.Nullable;
 
 /** Accepts Kerberos tickets for the node's principal, with the JDK. It reads the keytab again when that changes, and never contacts the KDC. */
@@ -69,9 +73,7 @@ final class KeytabKerberos implements Kerberos {
                         return Objects.requireNonNullElse(started.evaluateResponse(message), new byte[0]);
                     });
                 } catch (PrivilegedActionException | RuntimeException failed) {
-                    throw refused("the Kerberos ticket was refused ("
-                            + innermost(failed).getMessage() + "); check the clocks, and that the client asks for "
-                            + principal);
+                    throw refusedTicket(failed);
                 }
             }
 
@@ -80,12 +82,44 @@ final class KeytabKerberos implements Kerberos {
                 return Optional.ofNullable(server)
                         .filter(SaslServer::isComplete)
                         .map(SaslServer::getAuthorizationID)
-                        .map(name -> rules.user(name, principal.getRealm())
-                                .orElseThrow(
-                                        () -> refused("no rule of sasl.kerberos.principal.to.local.rules applies to "
-                                                + Values.shown(name) + "; add one")));
+                        .map(KeytabKerberos.this::userOf);
             }
         };
+    }
+
+    @Override
+    public String accept(byte[] token) {
+        String name;
+        try {
+            name = Subject.doAs(subject, (PrivilegedExceptionAction<String>) () -> sender(token));
+        } catch (PrivilegedActionException | RuntimeException failed) {
+            throw refusedTicket(failed);
+        }
+        return userOf(name);
+    }
+
+    private static String sender(byte[] token) throws GSSException {
+        GSSContext context = GSSManager.getInstance().createContext((GSSCredential) null);
+        try {
+            context.acceptSecContext(token, 0, token.length);
+            if (!context.isEstablished()) {
+                throw new GSSException(GSSException.BAD_MECH);
+            }
+            return context.getSrcName().toString();
+        } finally {
+            context.dispose();
+        }
+    }
+
+    private String userOf(String name) {
+        return rules.user(name, principal.getRealm())
+                .orElseThrow(() -> refused("no rule of sasl.kerberos.principal.to.local.rules applies to "
+                        + Values.shown(name) + "; add one"));
+    }
+
+    private LograftException refusedTicket(Exception failure) {
+        return refused("the Kerberos ticket was refused (" + innermost(failure).getMessage()
+                + "); check the clocks, and that the client asks for " + principal);
     }
 
     /** As in Kafka, the name that the client asks to act under is ignored. */

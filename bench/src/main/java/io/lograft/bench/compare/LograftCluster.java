@@ -52,7 +52,7 @@ public final class LograftCluster implements Closeable {
     }
 
     /** Nodes with the JVM options of {@code lograft server} and this heap option, instead of those of {@code lograft up}. */
-    static LograftCluster withHeap(
+    public static LograftCluster withHeap(
             String heapOption, Path directory, Path distribution, Clock clock, @Nullable ClusterKeys keys)
             throws IOException {
         Path launcher = Files.writeString(

@@ -64,8 +64,8 @@ public final class LinksMain implements Callable<Integer> {
         Path distribution = Path.of(System.getProperty("lograft.distribution"));
         KafkaJava java = new KafkaJava(Path.of(System.getProperty("lograft.kafka")), KafkaJava.AS_SHIPPED);
         try (WorkingDirectory work = WorkingDirectory.make(directory);
-                LograftCluster lograft =
-                        new LograftCluster(work.path().resolve("lograft"), distribution, new SystemClock());
+                LograftCluster lograft = LograftCluster.withHeap(
+                        KafkaJava.HEAP_LIMIT, work.path().resolve("lograft"), distribution, new SystemClock(), null);
                 KafkaCluster kafka = new KafkaCluster(work.path().resolve("kafka"), 3, java, Map.of())) {
             kafka.start();
             try (LinkedClusters clusters = new LinkedClusters(kafka, lograft)) {

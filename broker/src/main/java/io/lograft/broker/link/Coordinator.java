@@ -77,7 +77,7 @@ final class Coordinator {
     private CompletableFuture<Void> follow(Consumer<String> report) {
         Source source = link.source();
         Predicate<String> wanted = Definition.topics(link.stored().getLink().getTopics());
-        return source.describe(null)
+        return link.describe(null)
                 .thenCompose(found -> {
                     Set<String> owned = mirrored();
                     List<Source.Topic> topics = found.topics().values().stream()

@@ -6,6 +6,7 @@ import io.lograft.base.LograftException;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
+import io.lograft.base.text.Values;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.LinksImage;
 import io.lograft.metadata.image.PartitionImage;
@@ -96,6 +97,20 @@ final class LinkFetcher {
         return source;
     }
 
+    /** As {@link Source#describe}, unless another cluster has taken over the source's address. */
+    CompletableFuture<Source.Cluster> describe(@Nullable Collection<String> topics) {
+        return source().describe(topics).thenApply(found -> requireOwn(stored, found));
+    }
+
+    static Source.Cluster requireOwn(StoredLink link, Source.Cluster found) {
+        if (!link.getSourceClusterId().isEmpty() && !link.getSourceClusterId().equals(found.id())) {
+            throw LinkChanges.refused("the address belongs to cluster " + Values.shown(found.id())
+                    + ", and the link's source is " + Values.shown(link.getSourceClusterId())
+                    + "; correct the address, or create a new link for that cluster");
+        }
+        return found;
+    }
+
     void apply(ClusterImage image) {
         StoredLink before = stored;
         stored = image.links().require(name());
@@ -177,7 +192,7 @@ final class LinkFetcher {
             Set<String> topics = partitions.values().stream()
                     .map(copy -> copy.name().topic())
                     .collect(Collectors.toCollection(TreeSet::new));
-            leaders = source().describe(topics).whenComplete((found, failure) -> leadersAtMs = cluster.nowMs());
+            leaders = describe(topics).whenComplete((found, failure) -> leadersAtMs = cluster.nowMs());
         }
         return leaders.thenApply(found -> {
             Source.Topic topic = found.topics().get(name.topic());

@@ -35,7 +35,7 @@ record LinkRequests(RunningLinks links, LocalCluster cluster) {
         var unused = LinkChanges.hasEffect(cluster.image(), change.build());
         return withSource(
                         request.getLink(), request.getSourceConfigMap(), source -> SourceCheck.connect(cluster, source))
-                .thenCompose(found -> cluster.change(change))
+                .thenCompose(found -> cluster.change(change.setSourceClusterId(found.id())))
                 .thenApply(done -> CreateLinkResponse.getDefaultInstance());
     }
 
@@ -61,7 +61,8 @@ record LinkRequests(RunningLinks links, LocalCluster cluster) {
                         next.getLink(),
                         LinkChanges.properties(next),
                         source -> reconnects
-                                ? SourceCheck.connect(cluster, source).thenRun(() -> {})
+                                ? SourceCheck.connect(cluster, source)
+                                        .thenAccept(found -> LinkFetcher.requireOwn(before, found))
                                 : Steps.done())
                 .thenCompose(checked -> cluster.change(
                         LinkChange.newBuilder().setName(request.getName()).setAlter(request)))

@@ -309,7 +309,7 @@ final class PartitionCopy {
                     && SourceBatches.lackRecords(batches, tail.end())) {
                 throw new Stop(
                         "the copy has been behind for longer than delete.retention.ms=" + retentionMs
-                                + ", so it may have missed tombstones; delete it to mirror the topic anew, or resume with --keep-deleted-keys");
+                                + ", so it may have missed tombstones; delete it to mirror the topic again, or resume with --keep-deleted-keys");
             }
         }
 

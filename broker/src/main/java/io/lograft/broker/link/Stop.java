@@ -13,6 +13,6 @@ final class Stop extends LograftException {
 
     static Stop diverged(String observed) {
         return new Stop(observed
-                + "; delete the copy to mirror the topic anew, or keep it with `lograft link promote --force`");
+                + "; delete the copy to mirror the topic again, or keep it with `lograft link promote --force`");
     }
 }

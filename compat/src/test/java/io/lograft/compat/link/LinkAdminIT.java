@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.compat.service.Workspace;
 import io.lograft.junit.LograftCluster;
+import io.lograft.proto.v1.AlterLinkRequest;
 import io.lograft.proto.v1.CheckLinkRequest;
 import io.lograft.proto.v1.CheckLinkResponse;
 import io.lograft.proto.v1.ClusterLink;
@@ -81,6 +82,27 @@ sasl.mechanism          | OAUTHBEARER                            | use PLAIN
         assertTrue(refusal(CreateLinkRequest.newBuilder()
                         .setLink(link("none").setBootstrapServers(copy.bootstrapServers())))
                 .contains("this cluster itself"));
+    }
+
+    @Test
+    void aLinkReadsOnlyTheClusterForWhichItWasCreated() {
+        copy.admin()
+                .links()
+                .create(CreateLinkRequest.newBuilder()
+                        .setLink(link("none").setName("fixed"))
+                        .build())
+                .join();
+        try (LograftCluster other = LograftCluster.start()) {
+            AlterLinkRequest move = AlterLinkRequest.newBuilder()
+                    .setName("fixed")
+                    .setBootstrapServers(other.bootstrapServers())
+                    .build();
+            String message = assertThrows(
+                            CompletionException.class,
+                            () -> copy.admin().links().alter(move).join())
+                    .getMessage();
+            assertTrue(message.contains("create a new link for that cluster"), message);
+        }
     }
 
     @Test

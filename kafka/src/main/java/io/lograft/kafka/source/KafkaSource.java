@@ -13,6 +13,7 @@ import io.lograft.proto.v1.AclOperation;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -68,7 +69,8 @@ public final class KafkaSource implements Source {
                     .filter(topic -> topic.errorCode() == Errors.NONE.code()
                             && !topic.partitions().isEmpty())
                     .forEach(topic -> found.put(topic.name(), topic(topic, addresses)));
-            return new Cluster(String.valueOf(response.clusterId()), List.copyOf(addresses.values()), found);
+            return new Cluster(
+                    Objects.requireNonNullElse(response.clusterId(), ""), List.copyOf(addresses.values()), found);
         });
     }
 

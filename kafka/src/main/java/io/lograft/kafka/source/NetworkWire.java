@@ -5,6 +5,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -22,6 +23,7 @@ import org.apache.kafka.clients.NetworkClient;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.network.NetworkReceive;
 import org.apache.kafka.common.network.Selectable;
 import org.apache.kafka.common.network.Selector;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -30,6 +32,7 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** Kafka's own network client, with its TLS and SASL, on a thread that it keeps until it is closed. Thread-safe. */
@@ -50,7 +53,7 @@ public final class NetworkWire implements Wire {
     private final SourceProperties properties;
     private final Executor threads;
     private final EventLoop loop;
-    private final int responseBytesMax;
+    private final ResponseMemory memory;
     private final Queue<Pending> submitted = new ConcurrentLinkedQueue<>();
     private final Set<Pending> unanswered = ConcurrentHashMap.newKeySet();
     private final Map<Lane, Node> nodes = new HashMap<>();
@@ -59,11 +62,11 @@ public final class NetworkWire implements Wire {
     private volatile boolean closed;
 
     /** {@code threads} runs a task that blocks. */
-    public NetworkWire(SourceProperties properties, Executor threads, EventLoop loop, int responseBytesMax) {
+    public NetworkWire(SourceProperties properties, Executor threads, EventLoop loop, ResponseMemory memory) {
         this.properties = properties;
         this.threads = threads;
         this.loop = loop;
-        this.responseBytesMax = responseBytesMax;
+        this.memory = memory;
     }
 
     @Override
@@ -118,14 +121,16 @@ public final class NetworkWire implements Wire {
     private void poll(Metrics metrics) {
         LogContext log = new LogContext("[link] ");
         Selector selector = new Selector(
-                responseBytesMax,
+                memory.responseBytesMax(),
                 IDLE_MAX_MS,
                 metrics,
                 Time.SYSTEM,
                 "link",
                 Map.of(),
                 false,
+                false,
                 ClientUtils.createChannelBuilder(properties.acquire(), Time.SYSTEM, log),
+                memory,
                 log);
         try (NetworkClient client = new NetworkClient(
                 selector,
@@ -147,10 +152,21 @@ public final class NetworkWire implements Wire {
             polling = client;
             while (!closed) {
                 submitted.removeIf(pending -> !unanswered.contains(pending) || send(client, pending));
-                client.poll(POLL_MS, Time.SYSTEM.milliseconds());
+                try {
+                    client.poll(POLL_MS, Time.SYSTEM.milliseconds());
+                } finally {
+                    releaseOnceHandled(List.copyOf(selector.completedReceives()));
+                }
             }
         } finally {
             polling = null;
+        }
+    }
+
+    /** The loop runs this after the responses' handlers. */
+    private void releaseOnceHandled(List<NetworkReceive> responses) {
+        if (!responses.isEmpty()) {
+            loop.execute(() -> responses.forEach(response -> Utils.closeQuietly(response, "a response")));
         }
     }
 

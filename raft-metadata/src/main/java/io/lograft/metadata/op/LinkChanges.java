@@ -49,7 +49,7 @@ public final class LinkChanges {
         LinkChange change = request.change();
         LinkChangeResponse.Builder response = LinkChangeResponse.newBuilder();
         if (change.hasCreate()) {
-            return new Decision<>(create(image, change.getCreate(), request.random()), response.build());
+            return new Decision<>(create(image, change, request.random()), response.build());
         }
         StoredLink link = image.links().require(change.getName());
         MirrorChanges mirrors = new MirrorChanges(image, link);
@@ -83,7 +83,8 @@ public final class LinkChanges {
         }
     }
 
-    private static List<MetadataRecord> create(ClusterImage image, CreateLinkRequest request, TopicId random) {
+    private static List<MetadataRecord> create(ClusterImage image, LinkChange change, TopicId random) {
+        CreateLinkRequest request = change.getCreate();
         String name = request.getLink().getName();
         if (!name.matches("[a-zA-Z0-9._-]{1,100}")) {
             throw new LograftException(
@@ -97,7 +98,12 @@ public final class LinkChanges {
                 .build();
         StoredLink existing = image.links().byName().get(name);
         if (existing != null
-                && !existing.toBuilder().clearAcls().clearPromoted().build().equals(link)) {
+                && !existing.toBuilder()
+                        .clearAcls()
+                        .clearPromoted()
+                        .clearSourceClusterId()
+                        .build()
+                        .equals(link)) {
             throw new LograftException(
                     ErrorCode.LINK_EXISTS,
                     "link '" + name + "' exists with another definition; " + ErrorCode.LINK_EXISTS.remedy());
@@ -108,7 +114,8 @@ public final class LinkChanges {
         if (existing != null || request.getValidateOnly()) {
             return List.of();
         }
-        MetadataRecord stored = record(LinkRecord.newBuilder().addLinks(link));
+        MetadataRecord stored = record(
+                LinkRecord.newBuilder().addLinks(link.toBuilder().setSourceClusterId(change.getSourceClusterId())));
         if (image.nextProducerId() >= DISTINCT_PRODUCER_IDS) {
             return List.of(stored);
         }

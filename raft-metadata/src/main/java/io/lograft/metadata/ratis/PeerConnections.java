@@ -33,7 +33,7 @@ final class PeerConnections {
         final PeerSilence silence;
         long attemptSinceMs;
         long attemptMs = SILENCE_MS;
-long respondingSinceMs;
+        long respondingSinceMs;
         boolean reconnecting;
         boolean seenRunning;
 
@@ -71,12 +71,12 @@ long respondingSinceMs;
             LOG.info("Raft member {} is responding again.", id);
             peer.reconnecting = false;
             peer.seenRunning = false;
-peer.respondingSinceMs = nowMs;
-}
-// Votes and heartbeats use separate connections, so after an election another handshake may follow.
-if (!peer.reconnecting && heardMs - peer.respondingSinceMs > peer.attemptMs) {
-peer.attemptMs = SILENCE_MS;
-}
+            peer.respondingSinceMs = nowMs;
+        }
+        // Votes and heartbeats use separate connections, so after an election another handshake may follow.
+        if (!peer.reconnecting && heardMs - peer.respondingSinceMs > peer.attemptMs) {
+            peer.attemptMs = SILENCE_MS;
+        }
         if (peer.silence.check(Math.max(heardMs, peer.attemptSinceMs), nowMs) <= peer.attemptMs) {
             return;
         }

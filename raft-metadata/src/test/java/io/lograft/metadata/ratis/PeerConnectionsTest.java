@@ -41,26 +41,26 @@ class PeerConnectionsTest {
         PeerConnections connections = connections(true);
         silentFor(35_000, connections);
         for (int i = 0; i < 110; i++) {
-heardMs = clock.monotonicMs();
-silentFor(100, connections);
-}
-silentFor(3_000, connections);
+            heardMs = clock.monotonicMs();
+            silentFor(100, connections);
+        }
+        silentFor(3_000, connections);
         assertEquals(List.of(2L, 6L, 14L, 24L, 34L, 2L), reconnectedAfterS);
     }
 
     @Test
-void aSingleResponseDoesNotShortenTheNextHandshake() {
-PeerConnections connections = connections(true);
-silentFor(5_000, connections);
-heardMs = clock.monotonicMs();
-silentFor(100, connections);
-connections.running(PEER);
-silentFor(5_000, connections);
+    void aSingleResponseDoesNotShortenTheNextHandshake() {
+        PeerConnections connections = connections(true);
+        silentFor(5_000, connections);
+        heardMs = clock.monotonicMs();
+        silentFor(100, connections);
+        connections.running(PEER);
+        silentFor(5_000, connections);
 
-assertEquals(List.of(2L, 4L), reconnectedAfterS);
-}
+        assertEquals(List.of(2L, 4L), reconnectedAfterS);
+    }
 
-@Test
+    @Test
     void aMemberThatReturnsIsDialledAtOnceButOnlyOnce() {
         PeerConnections connections = connections(true);
         silentFor(16_000, connections);

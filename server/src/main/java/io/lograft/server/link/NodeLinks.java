@@ -10,6 +10,7 @@ import io.lograft.broker.link.Source;
 import io.lograft.dataplane.api.MirrorLogs;
 import io.lograft.kafka.source.KafkaSource;
 import io.lograft.kafka.source.NetworkWire;
+import io.lograft.kafka.source.ResponseMemory;
 import io.lograft.kafka.source.SourceProperties;
 import io.lograft.server.metrics.Metric;
 import io.lograft.server.metrics.NodeMetrics;
@@ -30,12 +31,12 @@ public final class NodeLinks {
             BrokerApi broker, MirrorLogs logs, int brokerId, EventLoop loop, NetServer nodePort, NodeMetrics metrics) {
         ThreadFactory threads = new DefaultThreadFactory("link", true);
         Executor blocking = task -> threads.newThread(task).start();
-        int responseBytesMax = broker.memory().batchBytesMax() + RESPONSE_BYTES_BESIDE_BATCH;
+        ResponseMemory responses = new ResponseMemory(
+                broker.memory().produce(), broker.memory().batchBytesMax() + RESPONSE_BYTES_BESIDE_BATCH);
         Source.Factory sources = (bootstrap, properties) -> {
             Keytab keytab = new Keytab();
             return new KafkaSource(
-                    new NetworkWire(new SourceProperties(properties, keytab), blocking, loop, responseBytesMax),
-                    bootstrap);
+                    new NetworkWire(new SourceProperties(properties, keytab), blocking, loop, responses), bootstrap);
         };
         broker.links()
                 .start(

@@ -1,0 +1,55 @@
+package io.lograft.kafka.source;
+
+import io.lograft.broker.memory.MemoryPool;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Charges the responses of all sources to one of the node's pools, from their first byte. While they hold a quarter of it, no further
+ * response is read. Thread-safe.
+ */
+public final class ResponseMemory implements org.apache.kafka.common.memory.MemoryPool {
+    private final MemoryPool pool;
+    private final MemoryPool.Reservation held;
+    private final int responseBytesMax;
+
+    public ResponseMemory(MemoryPool pool, int responseBytesMax) {
+        this.pool = pool;
+        this.held = pool.newReservation();
+        this.responseBytesMax = responseBytesMax;
+    }
+
+    int responseBytesMax() {
+        return responseBytesMax;
+    }
+
+    @Override
+    public synchronized @Nullable ByteBuffer tryAllocate(int bytes) {
+        if (isOutOfMemory()) {
+            return null;
+        }
+        ByteBuffer buffer = ByteBuffer.allocate(bytes);
+        held.charge(bytes);
+        return buffer;
+    }
+
+    @Override
+    public void release(ByteBuffer buffer) {
+        held.release(buffer.capacity());
+    }
+
+    @Override
+    public long size() {
+        return pool.limitBytes() / 4;
+    }
+
+    @Override
+    public long availableMemory() {
+        return size() - held.bytes();
+    }
+
+    @Override
+    public boolean isOutOfMemory() {
+        return availableMemory() <= 0;
+    }
+}

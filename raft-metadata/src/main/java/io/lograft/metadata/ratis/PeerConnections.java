@@ -34,6 +34,7 @@ final class PeerConnections {
         long attemptSinceMs;
         long attemptMs = SILENCE_MS;
         long respondingSinceMs;
+        boolean silent;
         boolean reconnecting;
         boolean seenRunning;
 
@@ -59,7 +60,7 @@ final class PeerConnections {
     /** A silent member has called this one. It may have a new address, so a long attempt is cut short, once for each silence. */
     void running(RaftPeerId id) {
         Peer peer = peers.get(id);
-        if (peer != null && peer.reconnecting && peer.attemptMs > SILENCE_MS && !peer.seenRunning) {
+        if (peer != null && peer.silent && peer.attemptMs > SILENCE_MS && !peer.seenRunning) {
             peer.seenRunning = true;
             peer.attemptSinceMs = clock.monotonicMs();
             reconnect.accept(id);
@@ -67,6 +68,7 @@ final class PeerConnections {
     }
 
     private void look(RaftPeerId id, Peer peer, long heardMs, long nowMs) {
+        peer.silent = nowMs - heardMs > SILENCE_MS;
         if (peer.reconnecting && heardMs > peer.attemptSinceMs) {
             LOG.info("Raft member {} is responding again.", id);
             peer.reconnecting = false;
@@ -84,7 +86,7 @@ final class PeerConnections {
             LOG.warn(
                     "No response from Raft member {} for {} s; reconnecting until it responds.",
                     id,
-                    SILENCE_MS / 1_000);
+                    peer.attemptMs / 1_000);
         }
         peer.reconnecting = true;
         peer.attemptSinceMs = nowMs;

@@ -70,7 +70,8 @@ class ThreeNodesTest {
             }
             assertEquals(sent, consume(client, sent.size()));
             for (NodeProcess node : nodes.all()) {
-                assertTrue(node.get("/metrics").contains("lograft_replicas 1.0"), node.get("/metrics"));
+                await().atMost(PATIENCE)
+                        .until(() -> node.get("/metrics"), page -> page.contains("lograft_replicas 1.0"));
                 node.kill();
             }
             nodes.all().forEach(nodes::start);

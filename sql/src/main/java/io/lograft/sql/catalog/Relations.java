@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What names mean during one statement. Each topic is sampled, and its end fixed, at most once. Not thread-safe. */
 public final class Relations {
-    private static final String JSON_START = "(?s)[\\s\\[]*\\{.*";
+    private static final String JSON_START = "(?s)[\\s\\[]*\\{\\s*(\".*)?";
     private static final int JSON_START_BYTES = 32;
 
     private final Metastore metastore;

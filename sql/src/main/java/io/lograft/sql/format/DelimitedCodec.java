@@ -29,11 +29,12 @@ final class DelimitedCodec implements Codec {
     private static final Pattern WHOLE = Pattern.compile("-?[0-9]{1,18}");
     private static final Pattern SINGLE_DIGIT = Pattern.compile("(?<=-)(?=[0-9](-|$))");
 
-    /** A spreadsheet's numbers for the days of 2000 to 2049. Counted from 1970, they would be days of 2070 to 2120. */
-    private static final ValueRange SPREADSHEET_DAYS = ValueRange.of(36_526, 54_788);
+    /** A spreadsheet's numbers for the days of 1970 to 2099. Counted from 1970, they would be days of 2040 to 2170. */
+    private static final ValueRange SPREADSHEET_DAYS = ValueRange.of(25_569, 73_050);
 
     private final RowType type;
-    private final Encoding encoding;
+    private final String delimiter;
+    private final boolean skipsBlanks;
     private final Codec texts;
     private final Codec typed;
     private final boolean epochTimes;
@@ -43,7 +44,8 @@ final class DelimitedCodec implements Codec {
     /** {@code flink} makes Flink's codec for a type. */
     DelimitedCodec(RowType type, Encoding encoding, Function<RowType, Codec> flink) {
         this.type = type;
-        this.encoding = encoding;
+        this.delimiter = new String(String.valueOf(encoding.delimiter()).getBytes(UTF_8), ISO_8859_1);
+        this.skipsBlanks = encoding.layout().skipsBlanks();
         this.epochTimes = encoding.layout().ksqlDb();
         typed = flink.apply(new RowType(type.getFields().stream()
                 .map(field -> epochTimes && field.getType().is(LogicalTypeFamily.DATETIME)
@@ -63,9 +65,7 @@ final class DelimitedCodec implements Codec {
 
     @Override
     public @Nullable RowData read(byte[] bytes) throws IOException {
-        requireOneRow(bytes);
-        if (!(texts.read(encoding.layout().skipsBlanks() ? withoutBlanks(bytes) : bytes)
-                instanceof GenericRowData row)) {
+        if (!(texts.read(singleRow(bytes)) instanceof GenericRowData row)) {
             return null;
         }
         requireNoHeader(row);
@@ -77,24 +77,30 @@ final class DelimitedCodec implements Codec {
         return row;
     }
 
-    /** A blank in quotes is data. */
-    private byte[] withoutBlanks(byte[] bytes) {
+    /** Refuses further rows, which Flink's reader would drop, and removes the blanks that belong to a delimiter. */
+    private byte[] singleRow(byte[] bytes) {
         // One character per byte, so that malformed UTF-8 stays as it is.
         String row = new String(bytes, ISO_8859_1);
-        String delimiter = new String(String.valueOf(encoding.delimiter()).getBytes(UTF_8), ISO_8859_1);
-        if (!row.contains(delimiter + " ")) {
-            return bytes;
-        }
-        StringBuilder kept = new StringBuilder();
+        StringBuilder kept = new StringBuilder(row.length());
+        boolean fieldStarts = true;
+        boolean quotedField = false;
         boolean quoted = false;
-        boolean delimited = false;
         for (int i = 0; i < row.length(); i++) {
             char next = row.charAt(i);
-            if (!delimited || next != ' ') {
-                kept.append(next);
-                quoted ^= next == '"';
-                delimited = !quoted && row.startsWith(delimiter, i + 1 - delimiter.length());
+            if (!quoted && (next == '\r' || next == '\n')) {
+                if (!row.substring(i).isBlank()) {
+                    throw new BadRecord("it has several lines; send each row as a record");
+                }
+                return kept.append(row, i, row.length()).toString().getBytes(ISO_8859_1);
             }
+            if (fieldStarts && i > 0 && next == ' ' && skipsBlanks) {
+                continue;
+            }
+            kept.append(next);
+            // A quote within an unquoted field is data.
+            quotedField = fieldStarts ? next == '"' : quotedField;
+            quoted ^= quotedField && next == '"';
+            fieldStarts = !quoted && row.startsWith(delimiter, i + 1 - delimiter.length());
         }
         return kept.toString().getBytes(ISO_8859_1);
     }
@@ -137,20 +143,6 @@ final class DelimitedCodec implements Codec {
                         column.is(LogicalTypeRoot.DATE)
                                 ? SINGLE_DIGIT.matcher(text).replaceAll("0")
                                 : text));
-    }
-
-    /** Flink's reader would drop the others. */
-    private static void requireOneRow(byte[] bytes) {
-        boolean quoted = false;
-        boolean ended = false;
-        for (byte next : bytes) {
-            boolean lineEnd = !quoted && (next == '\r' || next == '\n');
-            if (ended && !lineEnd && next != ' ') {
-                throw new BadRecord("it has several lines; send each row as a record");
-            }
-            ended |= lineEnd;
-            quoted ^= next == '"';
-        }
     }
 
     @Override

@@ -121,10 +121,14 @@ final class Create {
         with.checkDeclared(declared);
         SourceColumns source = new SourceColumns(call.relations(), with, topic, exists, declared, table);
         List<Column> columns = source.columns();
+        warnings.addAll(call.relations().notices());
         if (columns.stream().noneMatch(column -> column.role() == Role.VALUE)
                 && (columns.isEmpty() || !with.followsKsqlDb() || source.value().format() != Format.JSON)) {
             throw new SqlError(
-                    create.identifier(), "no value column is declared, and none can be inferred; list the columns");
+                    create.identifier(),
+                    call.relations().notices().stream()
+                            .findFirst()
+                            .orElse("no value column is declared, and none can be inferred; list the columns"));
         }
         if (table && columns.stream().noneMatch(column -> column.role() == Role.KEY)) {
             throw new SqlError(

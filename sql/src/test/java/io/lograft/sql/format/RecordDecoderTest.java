@@ -106,6 +106,9 @@ final class RecordDecoderTest {
         assertEquals(
                 "+I(1,Köln am Rhein, a, b,null)",
                 String.valueOf(decode(relation, null, "1,  Köln am Rhein, \" a, b\", ".getBytes(UTF_8))));
+        assertEquals(
+                "+I(1,5\" pipe,\"Bonn\", DE,x)",
+                String.valueOf(decode(relation, null, "1,5\" pipe, \"\"\"Bonn\"\", DE\", x".getBytes(UTF_8))));
         GenericRowData padded = GenericRowData.of(1, StringData.fromString(" a"), StringData.fromString(" "), null);
         Codec codec = Codec.of(csv, relation.rowType(), false);
         assertEquals(padded, codec.read(codec.write(padded)));

@@ -2,6 +2,7 @@ package io.lograft.cli.doctor;
 
 import io.lograft.base.Address;
 import io.lograft.base.Clock;
+import io.lograft.base.LograftException;
 import io.lograft.base.Version;
 import io.lograft.base.real.AddressProbe;
 import io.lograft.cli.local.NodePage;
@@ -87,7 +88,7 @@ public final class ClusterChecks {
                     node,
                     NodePage.get(http, security, "/metrics", METRICS_BYTES_MAX, PAGE_MS)
                             .textIfOk()));
-        } catch (IOException | NumberFormatException unknown) {
+        } catch (IOException | NumberFormatException | LograftException unknown) {
             findings.add(Finding.warn(
                     node + " http",
                     http + " returned no information ("

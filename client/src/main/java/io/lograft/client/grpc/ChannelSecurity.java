@@ -80,9 +80,9 @@ final class ChannelSecurity {
         }
     }
 
-    CallOptions login(CallOptions options) {
+    CallOptions login(CallOptions options, Executor loop) {
         if (kerberos != null) {
-            return options.withCallCredentials(kerberos);
+            return kerberos.login(options, loop);
         }
         Credentials credentials = security.credentials();
         return credentials == null

@@ -159,8 +159,8 @@ public final class GrpcNet implements Net, AutoCloseable {
     /** A call made while another one is being served must not end with it, as gRPC's contexts would have it. */
     private <Q, P> ClientCall<Q, P> newCall(
             Address peer, EventLoop loop, MethodDescriptor<Q, P> method, CallOptions given) {
-        CallOptions options = channels.security().login(given);
         NettyLoop carrier = loop instanceof NettyLoop netty ? netty : loops.carrier(peer);
+        CallOptions options = channels.security().login(given, carrier);
         Context previous = Context.ROOT.attach();
         try {
             Channel channel = channels.get(peer, carrier);

@@ -45,8 +45,13 @@ final class KerberosIT {
     void clientsAndLinksLogInWithTheirKeytabs() throws Exception {
         try (Workspace workspace = new Workspace(directory)) {
             startKdc(workspace);
-            Map<String, String> options =
-                    Map.of("kerberos.keytab", keytab("node"), "kerberos.principal", "kafka/localhost@TEST");
+            Map<String, String> options = Map.of(
+                    "kerberos.keytab",
+                    keytab("node"),
+                    "kerberos.principal",
+                    "kafka/localhost@TEST",
+                    "sasl.kerberos.principal.to.local.rules",
+                    "RULE:[1:$1]");
             try (SecureCluster source =
                             new SecureCluster(1, Files.createDirectory(directory.resolve("source")), options);
                     LograftCluster copy = LograftCluster.start()) {
@@ -111,6 +116,7 @@ final class KerberosIT {
         connect(cluster, replaying).close();
         assertRefused(cluster, replaying, "replay");
         assertRefused(cluster, alice.withCredentials(() -> "Negotiate AAAA"), "ticket was refused");
+        assertRefused(cluster, security(cluster, "unmapped"), "no rule of");
         assertRefused(cluster, security(cluster, "absent"), "there is no Kerberos ticket");
     }
 
@@ -160,7 +166,7 @@ kdc = STDERR
         workspace.run("""
 kdb5_util create -s -P master
 add() { kadmin.local addprinc -randkey "$1"; kadmin.local ktadd -k "$2.keytab" "$1"; }
-add kafka/localhost node; add alice alice; add bob bob""");
+add kafka/localhost node; add alice alice; add bob bob; add app/host unmapped""");
         Workspace.Running kdc = workspace.start("exec krb5kdc -n");
         Workspace.eventually().until(() -> kdc.output().contains("commencing operation"));
     }
@@ -183,7 +189,7 @@ add kafka/localhost node; add alice alice; add bob bob""");
                 "kafka",
                 "sasl.jaas.config",
                 "com.sun.security.auth.module.Krb5LoginModule required refreshKrb5Config=true useKeyTab=true keyTab=\"%s\" principal=\"%s@TEST\";"
-                        .formatted(keytab(user), user));
+                        .formatted(keytab(user), user.equals("unmapped") ? "app/host" : user));
     }
 
     private void produce(SecureCluster cluster, String user) throws Exception {

@@ -2,6 +2,7 @@ package io.lograft.service.access;
 
 import io.lograft.security.ClientSecurity;
 import io.lograft.security.Credentials;
+import io.lograft.security.KerberosCredentials;
 import io.lograft.security.tls.Tls;
 import io.lograft.security.tls.TlsErrors;
 import java.io.IOException;
@@ -22,7 +23,10 @@ public final class ServiceConnections {
         Tls tls = security.tls();
         // The JDK reuses a connection only for the same factory.
         sockets = tls == null ? null : tls.context().getSocketFactory();
-        credentials = security.credentials();
+        // Services accept no Kerberos, but the client certificate beside it.
+        boolean certified = tls != null && tls.material().own().isPresent();
+        credentials =
+                certified && security.credentials() instanceof KerberosCredentials ? null : security.credentials();
     }
 
     public static boolean isLoopback(String host) {

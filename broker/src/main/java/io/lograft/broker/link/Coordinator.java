@@ -77,7 +77,7 @@ final class Coordinator {
     private CompletableFuture<Void> follow(Consumer<String> report) {
         Source source = link.source();
         Predicate<String> wanted = Definition.topics(link.stored().getLink().getTopics());
-        return link.describe(null)
+        return source.describe(null)
                 .thenCompose(found -> {
                     Set<String> owned = mirrored();
                     List<Source.Topic> topics = found.topics().values().stream()
@@ -140,7 +140,7 @@ final class Coordinator {
 
     static CompletableFuture<?> followSchemas(LocalCluster cluster, LinkFetcher link) {
         return link.stored().getLink().getSchemas()
-                ? cluster.onLoop(cluster.node().schemas().copy(LinkChanges.properties(link.stored())))
+                ? cluster.onLoop(cluster.node().schemas().copy(LinkChanges.properties(link.stored()), false))
                 : Steps.done();
     }
 }

@@ -6,7 +6,6 @@ import io.lograft.base.LograftException;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
-import io.lograft.base.text.Values;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.LinksImage;
 import io.lograft.metadata.image.PartitionImage;
@@ -93,22 +92,9 @@ final class LinkFetcher {
         }
         if (source == null) {
             source = Definition.open(cluster, stored.getLink(), LinkChanges.properties(stored));
+            source.expect(stored.getSourceClusterId());
         }
         return source;
-    }
-
-    /** As {@link Source#describe}, unless another cluster has taken over the source's address. */
-    CompletableFuture<Source.Cluster> describe(@Nullable Collection<String> topics) {
-        return source().describe(topics).thenApply(found -> requireOwn(stored, found));
-    }
-
-    static Source.Cluster requireOwn(StoredLink link, Source.Cluster found) {
-        if (!link.getSourceClusterId().isEmpty() && !link.getSourceClusterId().equals(found.id())) {
-            throw LinkChanges.refused("the address belongs to cluster " + Values.shown(found.id())
-                    + ", and the link's source is " + Values.shown(link.getSourceClusterId())
-                    + "; correct the address, or create a new link for that cluster");
-        }
-        return found;
     }
 
     void apply(ClusterImage image) {
@@ -192,7 +178,7 @@ final class LinkFetcher {
             Set<String> topics = partitions.values().stream()
                     .map(copy -> copy.name().topic())
                     .collect(Collectors.toCollection(TreeSet::new));
-            leaders = describe(topics).whenComplete((found, failure) -> leadersAtMs = cluster.nowMs());
+            leaders = source().describe(topics).whenComplete((found, failure) -> leadersAtMs = cluster.nowMs());
         }
         return leaders.thenApply(found -> {
             Source.Topic topic = found.topics().get(name.topic());

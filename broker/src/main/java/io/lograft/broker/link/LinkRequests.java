@@ -43,7 +43,7 @@ record LinkRequests(RunningLinks links, LocalCluster cluster) {
         return withSource(
                 request.getLink(),
                 request.getSourceConfigMap(),
-                source -> new SourceCheck(cluster, source, request.getLink()).run());
+                source -> new SourceCheck(cluster, source, request.getLink()).run(request.getSourceConfigMap()));
     }
 
     /** A new address or login is tried first. */
@@ -57,13 +57,10 @@ record LinkRequests(RunningLinks links, LocalCluster cluster) {
             throw LinkChanges.refused("a stored login is not sent to another address; give --source-config again");
         }
         boolean reconnects = request.hasBootstrapServers() || request.getSourceConfigCount() > 0;
-        return withSource(
-                        next.getLink(),
-                        LinkChanges.properties(next),
-                        source -> reconnects
-                                ? SourceCheck.connect(cluster, source)
-                                        .thenAccept(found -> LinkFetcher.requireOwn(before, found))
-                                : Steps.done())
+        return withSource(next.getLink(), LinkChanges.properties(next), source -> {
+                    source.expect(before.getSourceClusterId());
+                    return reconnects ? SourceCheck.connect(cluster, source).thenRun(() -> {}) : Steps.done();
+                })
                 .thenCompose(checked -> cluster.change(
                         LinkChange.newBuilder().setName(request.getName()).setAlter(request)))
                 .thenApply(done -> AlterLinkResponse.getDefaultInstance());

@@ -121,7 +121,7 @@ final class Promotion {
         Source source = link.source();
         List<String> problems = new ArrayList<>();
         Map<String, Map<TopicPartition, Source.Committed>> offsets = new TreeMap<>();
-        return link.describe(names)
+        return source.describe(names)
                 .thenApply(this::partitionsOf)
                 .thenCompose(partitions -> source.offsets(partitions, Source.Bound.LAST_STABLE)
                         .thenCompose(stable -> source.offsets(partitions, Source.Bound.HIGH_WATERMARK)
@@ -169,7 +169,8 @@ final class Promotion {
 
     private CompletableFuture<?> followSettings() {
         List<String> problems = new ArrayList<>();
-        return link.describe(names)
+        return link.source()
+                .describe(names)
                 .thenCompose(found -> new TopicFollower(cluster, link.source(), link.name())
                         .follow(found.topics().values(), problems::add))
                 .thenCompose(nothing -> problems.isEmpty()

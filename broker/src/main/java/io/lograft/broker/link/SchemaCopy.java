@@ -13,6 +13,6 @@ public interface SchemaCopy {
     /** In PEM. */
     String TRUSTED = "schema.registry.ssl.truststore.certificates";
 
-    /** Completes on any thread. */
-    CompletableFuture<?> copy(Map<String, String> sourceProperties);
+    /** Completes on any thread. A dry run only reads them. */
+    CompletableFuture<?> copy(Map<String, String> sourceProperties, boolean dryRun);
 }

@@ -63,7 +63,17 @@ public interface Source extends AutoCloseable {
 
     record Committed(long offset, String metadata) {}
 
-    /** These topics, as far as they exist; all for null. */
+    /**
+     * What a link does not copy.
+     *
+     * @param users those with a SCRAM password
+     */
+    record Accounts(Set<String> users, int quotas, int delegationTokens) {}
+
+    /** From now on, an address at which another cluster responds counts as failed. An empty ID stands for any cluster. */
+    void expect(String clusterId);
+
+    /** These topics, as far as they exist; all for null. Requests for settings, ACLs and accounts go to the broker that responded. */
     CompletableFuture<Cluster> describe(@Nullable Collection<String> topics);
 
     /** Reads uncommitted records up to the high watermark, from partitions with one leader. The results are in the same order. */
@@ -85,6 +95,9 @@ public interface Source extends AutoCloseable {
 
     /** Empty if the source has no authorizer. */
     CompletableFuture<List<Acl>> acls();
+
+    /** Leaves out what the source cannot or will not tell. */
+    CompletableFuture<Accounts> accounts();
 
     /** The bytes of each partition's largest replica. */
     CompletableFuture<Map<TopicPartition, Long>> sizes();

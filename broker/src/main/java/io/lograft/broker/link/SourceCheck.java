@@ -63,7 +63,7 @@ final class SourceCheck {
         });
     }
 
-    CompletableFuture<CheckLinkResponse> run() {
+    CompletableFuture<CheckLinkResponse> run(Map<String, String> properties) {
         Predicate<String> wanted = Definition.topics(link.getTopics());
         return connect(cluster, source)
                 .thenCompose(found -> {
@@ -80,6 +80,13 @@ final class SourceCheck {
                                 "no topic that the link may describe matches; check the pattern, and the link's rights at the source");
                     }
                     return Steps.all(List.of(
+                            source.accounts().thenAccept(this::checkAccounts),
+                            Steps.reporting(
+                                    problem -> obstacles.add("the schemas cannot be read: " + problem),
+                                    () -> link.getSchemas()
+                                            ? cluster.onLoop(
+                                                    cluster.node().schemas().copy(properties, true))
+                                            : Steps.done()),
                             Steps.reporting(
                                     obstacles::add, () -> Steps.each(Steps.parts(topics, 100), 1, this::checkTopics)),
                             Steps.reporting(
@@ -201,13 +208,28 @@ final class SourceCheck {
                                     ? obstacles
                                     : warnings)
                             .add("an ACL cannot be copied: " + problem));
-            if (!user.equals(acl.getPrincipal())
-                    && !user.equals(AclTable.WILDCARD)
-                    && !cluster.image().security().users().containsKey(user)) {
-                warnings.add(
-                        "user " + Values.shown(user)
-                                + " has no password here; create it, unless it logs in with a certificate, a token or Kerberos");
+            if (!user.equals(acl.getPrincipal()) && !user.equals(AclTable.WILDCARD)) {
+                checkUser(user);
             }
+        }
+    }
+
+    private void checkAccounts(Source.Accounts accounts) {
+        accounts.users().forEach(this::checkUser);
+        if (accounts.quotas() > 0) {
+            warnings.add("the source has " + accounts.quotas()
+                    + " client quotas, which are not copied; set them with `lograft quota`");
+        }
+        if (accounts.delegationTokens() > 0) {
+            warnings.add("the source has " + accounts.delegationTokens()
+                    + " delegation tokens, which are not supported; give their clients another login");
+        }
+    }
+
+    private void checkUser(String user) {
+        if (!cluster.image().security().users().containsKey(user)) {
+            warnings.add("user " + Values.shown(user)
+                    + " has no password here; create it, unless it logs in with a certificate, a token or Kerberos");
         }
     }
 }

@@ -145,13 +145,14 @@ final class ClusterLinksIT {
                                 topic + ", " + isolation));
             }
         }
-        assertSameAfterCompaction(source);
+        assertSameAfterCompaction(source, COMMITTED);
+        assertSameAfterCompaction(source, "read_uncommitted");
     }
 
     /** Each side compacts on its own, so they agree where both have a record, and on the latest record of each key. */
-    private void assertSameAfterCompaction(String source) {
-        SortedMap<String, String> original = TopicContents.read(source, "compacted", COMMITTED);
-        SortedMap<String, String> copy = TopicContents.read(cluster.bootstrapServer(), "compacted", COMMITTED);
+    private void assertSameAfterCompaction(String source, String isolation) {
+        SortedMap<String, String> original = TopicContents.read(source, "compacted", isolation);
+        SortedMap<String, String> copy = TopicContents.read(cluster.bootstrapServer(), "compacted", isolation);
         copy.forEach((place, record) -> assertEquals(original.getOrDefault(place, record), record));
         assertEquals(latest(original), latest(copy));
         assertTrue(hasGaps(copy));

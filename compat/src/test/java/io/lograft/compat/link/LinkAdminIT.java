@@ -12,6 +12,7 @@ import io.lograft.proto.v1.CheckLinkRequest;
 import io.lograft.proto.v1.CheckLinkResponse;
 import io.lograft.proto.v1.ClusterLink;
 import io.lograft.proto.v1.CreateLinkRequest;
+import io.lograft.proto.v1.DeleteLinkRequest;
 import io.lograft.proto.v1.Schema;
 import io.lograft.proto.v1.SchemaVersion;
 import io.lograft.serde.RestRegistry;
@@ -23,6 +24,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -60,6 +63,29 @@ final class LinkAdminIT {
         assertThrows(
                 CompletionException.class,
                 () -> copy.admin().describeTopic("twice-not").join());
+    }
+
+    @Test
+    void aCheckReportsQuotasAndAnUnreadableRegistry() throws Exception {
+        source.createTopic("limited", 1);
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", source.bootstrapServers()))) {
+            admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
+                            new ClientQuotaEntity(Map.of("client-id", "batch")),
+                            List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1e6)))))
+                    .all()
+                    .get();
+        }
+
+        CheckLinkResponse report = copy.admin()
+                .links()
+                .check(CheckLinkRequest.newBuilder()
+                        .setLink(link("limited").setSchemas(true))
+                        .putSourceConfig("schema.registry.url", "http://" + source.httpAddress(1) + "/absent")
+                        .build())
+                .join();
+
+        assertTrue(report.getObstacles(0).startsWith("the schemas cannot be read"), report::toString);
+        assertTrue(report.getWarningsList().toString().contains("1 client quotas"), report::toString);
     }
 
     @ParameterizedTest
@@ -102,6 +128,16 @@ sasl.mechanism          | OAUTHBEARER                            | use PLAIN
                             () -> copy.admin().links().alter(move).join())
                     .getMessage();
             assertTrue(message.contains("create a new link for that cluster"), message);
+            copy.admin()
+                    .links()
+                    .alter(move.toBuilder()
+                            .setBootstrapServers(other.bootstrapServers() + "," + source.bootstrapServers())
+                            .build())
+                    .join();
+            copy.admin()
+                    .links()
+                    .delete(DeleteLinkRequest.newBuilder().setName("fixed").build())
+                    .join();
         }
     }
 

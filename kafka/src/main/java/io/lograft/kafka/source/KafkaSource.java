@@ -18,13 +18,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DescribeAclsRequestData;
 import org.apache.kafka.common.message.DescribeAclsResponseData;
+import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
+import org.apache.kafka.common.message.DescribeClientQuotasResponseData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
+import org.apache.kafka.common.message.DescribeDelegationTokenRequestData;
+import org.apache.kafka.common.message.DescribeDelegationTokenResponseData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
+import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
+import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -49,6 +56,11 @@ public final class KafkaSource implements Source {
     }
 
     @Override
+    public void expect(String clusterId) {
+        brokers.expect(clusterId);
+    }
+
+    @Override
     public CompletableFuture<Cluster> describe(@Nullable Collection<String> topics) {
         MetadataRequestData request = new MetadataRequestData()
                 .setAllowAutoTopicCreation(false)
@@ -59,7 +71,7 @@ public final class KafkaSource implements Source {
                                 : topics.stream()
                                         .map(name -> new MetadataRequestData.MetadataRequestTopic().setName(name))
                                         .toList());
-        return brokers.askAny(request, 9, 12, MetadataResponseData.class).thenApply(response -> {
+        return brokers.describe(request).thenApply(response -> {
             Map<Integer, Address> addresses = new TreeMap<>();
             response.brokers()
                     .forEach(broker -> addresses.put(broker.nodeId(), new Address(broker.host(), broker.port())));
@@ -125,7 +137,7 @@ public final class KafkaSource implements Source {
                                 .setResourceName(name)
                                 .setConfigurationKeys(keys.isEmpty() ? null : keys))
                         .toList());
-        return brokers.askAny(request, 2, 4, DescribeConfigsResponseData.class).thenApply(response -> {
+        return brokers.askLast(request, 2, 4, DescribeConfigsResponseData.class).thenApply(response -> {
             Map<String, Settings> found = new TreeMap<>();
             for (var topic : response.results()) {
                 if (topic.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED.code()
@@ -173,7 +185,7 @@ public final class KafkaSource implements Source {
                 .setHostFilter(null)
                 .setOperation(ANY)
                 .setPermissionType(ANY);
-        return brokers.askAny(all, 1, 3, DescribeAclsResponseData.class).thenApply(response -> {
+        return brokers.askLast(all, 1, 3, DescribeAclsResponseData.class).thenApply(response -> {
             if (response.errorCode() != Errors.SECURITY_DISABLED.code()) {
                 Brokers.check(response.errorCode(), "the list of ACLs");
             }
@@ -190,6 +202,35 @@ public final class KafkaSource implements Source {
                                     .build()))
                     .toList();
         });
+    }
+
+    @Override
+    public CompletableFuture<Accounts> accounts() {
+        var users = brokers.askLast(
+                        new DescribeUserScramCredentialsRequestData().setUsers(null),
+                        0,
+                        0,
+                        DescribeUserScramCredentialsResponseData.class)
+                .exceptionally(unknown -> new DescribeUserScramCredentialsResponseData());
+        var quotas = brokers.askLast(
+                        new DescribeClientQuotasRequestData(), 0, 1, DescribeClientQuotasResponseData.class)
+                .thenApply(response ->
+                        response.entries() == null ? 0 : response.entries().size())
+                .exceptionally(unknown -> 0);
+        var tokens = brokers.askLast(
+                        new DescribeDelegationTokenRequestData().setOwners(null),
+                        1,
+                        3,
+                        DescribeDelegationTokenResponseData.class)
+                .thenApply(response -> response.tokens().size())
+                .exceptionally(unknown -> 0);
+        return CompletableFuture.allOf(users, quotas, tokens)
+                .thenApply(nothing -> new Accounts(
+                        users.join().results().stream()
+                                .map(user -> user.user())
+                                .collect(Collectors.toCollection(TreeSet::new)),
+                        quotas.join(),
+                        tokens.join()));
     }
 
     @Override

@@ -5,10 +5,12 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Charges the responses of all sources to one of the node's pools, from their first byte. While they hold a quarter of it, no further
- * response is read. Thread-safe.
+ * Charges the responses of all sources to one of the node's pools, from their first byte. Fetches ask for a quarter of it in all, but may get more. While responses hold half, only
+ * small ones are read. Thread-safe.
  */
 public final class ResponseMemory implements org.apache.kafka.common.memory.MemoryPool {
+    private static final int SMALL_BYTES_MAX = 64 << 10;
+
     private final MemoryPool pool;
     private final MemoryPool.Reservation held;
     private final int responseBytesMax;
@@ -25,7 +27,7 @@ public final class ResponseMemory implements org.apache.kafka.common.memory.Memo
 
     @Override
     public synchronized @Nullable ByteBuffer tryAllocate(int bytes) {
-        if (isOutOfMemory()) {
+        if (bytes > SMALL_BYTES_MAX && isOutOfMemory()) {
             return null;
         }
         ByteBuffer buffer = ByteBuffer.allocate(bytes);
@@ -40,7 +42,7 @@ public final class ResponseMemory implements org.apache.kafka.common.memory.Memo
 
     @Override
     public long size() {
-        return pool.limitBytes() / 4;
+        return pool.limitBytes() / 2;
     }
 
     @Override

@@ -108,6 +108,13 @@ public final class LinkChanges {
                     ErrorCode.LINK_EXISTS,
                     "link '" + name + "' exists with another definition; " + ErrorCode.LINK_EXISTS.remedy());
         }
+        if (existing != null
+                && !change.getSourceClusterId().isEmpty()
+                && !change.getSourceClusterId().equals(existing.getSourceClusterId())) {
+            throw new LograftException(
+                    ErrorCode.LINK_EXISTS,
+                    "link '" + name + "' exists for another source cluster; delete it first, or choose another name");
+        }
         if (existing == null && image.links().byName().size() >= LINKS_MAX) {
             throw refused("the cluster has " + LINKS_MAX + " links, which is the limit; delete one");
         }

@@ -71,6 +71,16 @@ class LinkChangesTest {
     }
 
     @Test
+    void creationCannotBeRepeatedForARebuiltSource() {
+        assertEquals(
+                ErrorCode.LINK_EXISTS,
+                assertThrows(
+                                LograftException.class,
+                                () -> run(creation("secret").setSourceClusterId("rebuilt")))
+                        .code());
+    }
+
+    @Test
     void aLinkThatWouldNotFitASnapshotIsRefused() {
         LinkChange.Builder huge = LinkChange.newBuilder()
                 .setAlter(AlterLinkRequest.newBuilder().putSourceConfig("key", "x".repeat(4 << 20)));

@@ -44,18 +44,26 @@ record RegistryCopy(BrokerApi broker, EventLoop loop, Executor blocking) impleme
     private static final Caller NODE = new Caller(new Peer("localhost:0", Peer.NODE), Listener.NODE, "lograft-link");
 
     @Override
-    public CompletableFuture<?> copy(Map<String, String> properties) {
+    public CompletableFuture<?> copy(Map<String, String> properties, boolean dryRun) {
         return CompletableFuture.runAsync(
                 () -> {
-                    String[] login = properties.getOrDefault(LOGIN, "").split(":", 2);
-                    copy(OtherRegistry.read(
-                            new RestRegistry(
-                                    properties.getOrDefault(URL, ""),
-                                    trusting(properties.get(TRUSTED)),
-                                    login.length == 2 ? Credentials.password(login[0], login[1]) : null),
-                            false));
+                    OtherRegistry source = read(properties);
+                    if (!dryRun) {
+                        copy(source);
+                    }
+                    requireDefaultContext(source);
                 },
                 blocking);
+    }
+
+    private static OtherRegistry read(Map<String, String> properties) {
+        String[] login = properties.getOrDefault(LOGIN, "").split(":", 2);
+        return OtherRegistry.read(
+                new RestRegistry(
+                        properties.getOrDefault(URL, ""),
+                        trusting(properties.get(TRUSTED)),
+                        login.length == 2 ? Credentials.password(login[0], login[1]) : null),
+                false);
     }
 
     private static @Nullable SSLContext trusting(@Nullable String certificates) {
@@ -112,6 +120,9 @@ record RegistryCopy(BrokerApi broker, EventLoop loop, Executor blocking) impleme
                         subject);
             }
         });
+    }
+
+    private static void requireDefaultContext(OtherRegistry source) {
         if (!source.skipped().isEmpty()) {
             throw new LograftException(
                     ErrorCode.LINK_REFUSED,

@@ -291,7 +291,8 @@ final class SimulatedNode {
             boolean oldSource = LinkSimulation.hasOldSource(node.seed());
             Source.Factory sources =
                     (bootstrap, properties) -> new KafkaSource(new SimulatedWire(net, loop, oldSource), bootstrap);
-            broker.links().start(new LinkResources(id, loop, made, sources, properties -> Steps.done()), deferred);
+            broker.links()
+                    .start(new LinkResources(id, loop, made, sources, (properties, dryRun) -> Steps.done()), deferred);
         }
         new GrpcFrontEnd(broker, Listener.DEFAULT).serveClients(clientPort);
         AcceptedConnection.serve(

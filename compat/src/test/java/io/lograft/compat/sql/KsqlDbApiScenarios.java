@@ -100,11 +100,29 @@ record KsqlDbApiScenarios(SqlCluster cluster) {
                 .asText();
         assertEquals(200, post("/close-query", Map.of("queryId", id)).statusCode());
         assertEquals(2, closed.expect(0).output().lines().count());
+        assertEquals(
+                "[{\"status\":\"ok\",\"seq\":0},{\"status\":\"ok\",\"seq\":1}]",
+                send("/inserts-stream", "{\"target\":\"pings\"}\n{\"n\":9}\n{\"n\":10}\n", "Accept", "application/json")
+                        .body());
+        insertFromManyClients();
         killed.process().destroyForcibly();
         eventually()
                 .until(() -> !json(post("/ksql", Map.of("ksql", "SHOW QUERIES;")))
                         .findValuesAsText("queryType")
                         .contains("PUSH"));
+    }
+
+    /** More than may run at once. */
+    private void insertFromManyClients() {
+        HttpRequest insert = request("/inserts-stream")
+                .version(HttpClient.Version.HTTP_1_1)
+                .POST(HttpRequest.BodyPublishers.ofString("{\"target\":\"pings\"}\n{\"n\":11}\n"))
+                .build();
+        Stream.generate(() -> HTTP.sendAsync(insert, HttpResponse.BodyHandlers.ofString()))
+                .limit(100)
+                .toList()
+                .forEach(response -> assertEquals(
+                        "{\"status\":\"ok\",\"seq\":0}\n", response.join().body()));
     }
 
     private Workspace.Running push(String protocol) throws IOException {

@@ -59,6 +59,9 @@ public final class HttpApi {
     /** Beyond the transient queries; leaves threads for /health and /metrics. */
     private static final int OTHER_REQUESTS_MAX = 64;
 
+    /** Half of those, because such a stream may stay open for any time. */
+    private static final int INSERT_STREAMS_MAX = 32;
+
     private static final int SPARE_THREADS = 16;
     private static final int CONNECTIONS_MAX = 2_000;
     private static final int HTTP2_WINDOW_BYTES = 65_535;
@@ -97,13 +100,11 @@ public final class HttpApi {
         connector.setAcceptQueueSize(CONNECTIONS_MAX);
         jetty.addConnector(connector);
         jetty.addBean(new NetworkConnectionLimit(CONNECTIONS_MAX, jetty));
-        // Further requests wait without a thread, and without their bodies being read.
-        QoSHandler queue = new QoSHandler(new Routes(services, logins));
-        queue.setMaxRequestCount(requestsMax);
-        queue.setMaxSuspendedRequestCount(CONNECTIONS_MAX);
-        queue.setMaxSuspend(Duration.ofSeconds(30));
-        queue.excludePath("/health", "/metrics");
-        jetty.setHandler(queue);
+        QoSHandler all = queue(new Routes(services, logins), requestsMax);
+        all.excludePath("/health", "/metrics");
+        QoSHandler inserts = queue(all, INSERT_STREAMS_MAX);
+        inserts.includePath("/inserts-stream/*");
+        jetty.setHandler(inserts);
         jetty.setErrorHandler((request, response, callback) -> {
             int status = response.getStatus();
             boolean busy = status == HttpStatus.SERVICE_UNAVAILABLE_503;
@@ -176,6 +177,15 @@ public final class HttpApi {
 
     public void stop() throws Exception {
         jetty.stop();
+    }
+
+    /** Further requests wait without a thread, and without their bodies being read. */
+    private static QoSHandler queue(Handler next, int runningMax) {
+        QoSHandler queue = new QoSHandler(next);
+        queue.setMaxRequestCount(runningMax);
+        queue.setMaxSuspendedRequestCount(CONNECTIONS_MAX);
+        queue.setMaxSuspend(Duration.ofSeconds(30));
+        return queue;
     }
 
     private static final class Routes extends Handler.Abstract {

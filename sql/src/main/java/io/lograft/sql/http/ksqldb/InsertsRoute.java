@@ -1,5 +1,7 @@
 package io.lograft.sql.http.ksqldb;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lograft.sql.http.exchange.Exchange;
 import io.lograft.sql.http.exchange.Failure;
@@ -11,11 +13,11 @@ import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 
 /** {@code POST /inserts-stream}: a line that names a stream, then a row per line. Each is acknowledged, up to the first error. */
 record InsertsRoute(Services services, Exchange exchange) {
-    private static final byte[] NEWLINE = {'\n'};
 
     void run() throws IOException, Refusal {
         InputStream in = new BufferedInputStream(exchange.input());
@@ -26,7 +28,8 @@ record InsertsRoute(Services services, Exchange exchange) {
         } catch (SqlError unusable) {
             throw Arguments.invalid(String.valueOf(unusable.getMessage()));
         }
-        exchange.respond(HttpStatus.OK_200, Wire.DELIMITED);
+        exchange.respond(HttpStatus.OK_200, wantsArray() ? Wire.JSON : Wire.DELIMITED);
+        write("[", "");
         // A client may wait for the status before it sends rows.
         exchange.flush();
         long sequence = 0;
@@ -44,10 +47,22 @@ record InsertsRoute(Services services, Exchange exchange) {
             Failure failure = Failure.of(failed);
             acknowledge(Wire.error(failure.status(), failure.message()).put("status", "error"), sequence);
         }
+        write("]", "");
+    }
+
+    private boolean wantsArray() {
+        String accept = exchange.header(HttpHeader.ACCEPT);
+        return accept.contains(Wire.JSON) && !accept.contains(Wire.DELIMITED);
+    }
+
+    private void write(String inArray, String inLines) throws IOException {
+        exchange.write((wantsArray() ? inArray : inLines).getBytes(UTF_8));
     }
 
     private void acknowledge(ObjectNode result, long sequence) throws IOException {
-        exchange.write(Wire.bytes(result.put("seq", sequence)), NEWLINE);
+        write(sequence == 0 ? "" : ",", "");
+        exchange.write(Wire.bytes(result.put("seq", sequence)));
+        write("", "\n");
         exchange.flush();
     }
 

@@ -12,7 +12,6 @@ import io.lograft.sql.statement.Services;
 import io.lograft.sql.syntax.SqlError;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.KafkaException;
 import org.eclipse.jetty.http.HttpHeader;
@@ -20,8 +19,6 @@ import org.eclipse.jetty.http.HttpStatus;
 
 /** The table of ksqlDB's routes, and the small ones among them. The caller has checked the login. Thread-safe. */
 public final class KsqlDbApi {
-    /** Half of the requests beside queries, because a stream may stay open for any time. */
-    private static final int INSERT_STREAMS_MAX = 32;
 
     /** Clients choose their requests by this, so it is the version of the API and not Lograft's. */
     private static final String VERSION = "0.29.0";
@@ -32,7 +29,6 @@ public final class KsqlDbApi {
 
     private final Services services;
     private final ScriptRoute scripts;
-    private final Semaphore inserts = new Semaphore(INSERT_STREAMS_MAX);
 
     public KsqlDbApi(Services services) {
         this.services = services;
@@ -60,7 +56,7 @@ public final class KsqlDbApi {
             case "POST /ksql" -> scripts.run(exchange);
             case "POST /query" -> new QueryRoute(services, exchange, false).run();
             case "POST /query-stream" -> new QueryRoute(services, exchange, true).run();
-            case "POST /inserts-stream" -> insert(exchange);
+            case "POST /inserts-stream" -> new InsertsRoute(services, exchange).run();
             case "POST /close-query" -> close(exchange);
             case "GET /info" -> info(exchange);
             case "GET /healthcheck" -> health(exchange);
@@ -129,19 +125,5 @@ public final class KsqlDbApi {
             }
         }
         Wire.send(exchange, HttpStatus.OK_200, true);
-    }
-
-    private void insert(Exchange exchange) throws IOException, Refusal {
-        if (!inserts.tryAcquire()) {
-            throw new Refusal(
-                    HttpStatus.TOO_MANY_REQUESTS_429,
-                    "the server has its limit of " + INSERT_STREAMS_MAX
-                            + " open insert streams; close one, or use a producer");
-        }
-        try {
-            new InsertsRoute(services, exchange).run();
-        } finally {
-            inserts.release();
-        }
     }
 }

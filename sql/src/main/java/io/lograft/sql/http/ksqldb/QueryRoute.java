@@ -190,6 +190,10 @@ final class QueryRoute implements Results {
 
     private void write(String before, byte[] json, String after) throws IOException {
         exchange.write(before.getBytes(UTF_8), json, after.getBytes(UTF_8));
+        // Some clients parse each chunk as one line, which is how ksqlDB sends them.
+        if (push || format == Format.LINES) {
+            exchange.flush();
+        }
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Fetches a link's partitions from one broker of the source, with one request at a time. */
 final class FetchStream {
@@ -12,6 +13,9 @@ final class FetchStream {
 
     /** While a partition is left out, the others must not keep its next fetch waiting. */
     private static final int BRIEF_WAIT_MS = 10;
+
+    /** A copy that is up to date fetches at most this often, which saves both clusters many tiny requests. */
+    private static final int INTERVAL_MS = 10;
 
     private final LinkFetcher link;
     private final LocalCluster cluster;
@@ -50,18 +54,23 @@ final class FetchStream {
         int bytes = link.limit(budget.fetchBytes());
         int each = Math.min(bytes, budget.partitionBytes());
         long askedAtMs = cluster.loop().clock().wallMs();
+        long nextMs = cluster.nowMs() + INTERVAL_MS;
         List<Source.Read> reads = ready.stream()
                 .map(partition -> new Source.Read(partition.partition(), partition.offset(), each))
                 .toList();
         var unused = Steps.of(() ->
                         link.source().fetch(reads, bytes, ready.size() < partitions.size() ? BRIEF_WAIT_MS : WAIT_MS))
                 .whenComplete((results, failure) -> {
+                    boolean behind = false;
                     if (failure == null) {
                         take(ready, results, askedAtMs);
+                        behind = IntStream.range(0, ready.size())
+                                .anyMatch(i ->
+                                        ready.get(i).offset() < results.get(i).highWatermark());
                     } else {
                         ready.forEach(partition -> partition.fail(failure));
                     }
-                    cluster.loop().execute(this::fetch);
+                    cluster.loop().schedule(behind ? 0 : Math.max(0, nextMs - cluster.nowMs()), this::fetch);
                 });
     }
 

@@ -38,8 +38,8 @@ public final class LinksMain implements Callable<Integer> {
     private static final int PARTITIONS = 6;
     private static final int MANY_PARTITIONS = 1_000;
     private static final int RATE = 10_000;
-    private static final int LAG_WARM_UP_SECONDS = 90;
-    private static final int LAG_SECONDS = 30;
+    private static final int LAG_WARM_UP_SECONDS = 140;
+    private static final int LAG_SECONDS = 60;
 
     @Option(names = "--mib", description = "The size of the topic to copy.")
     private int mib = 1_024;
@@ -53,6 +53,12 @@ public final class LinksMain implements Callable<Integer> {
     @Option(names = "--dir", description = "A directory to create and delete.")
     private Path directory = Path.of("bench/target/links");
 
+    @Option(
+            names = "--source-dir",
+            description =
+                    "The same for Kafka, on another disk or in memory: its writeback would stall the target's syncs. Needs 10 GiB.")
+    private Path sourceDirectory = Path.of("/dev/shm/lograft-bench-links");
+
     private record Round(double mibPerSecond, double cpuSecondsPerGib) {}
 
     public static void main(String[] args) {
@@ -64,16 +70,17 @@ public final class LinksMain implements Callable<Integer> {
         Path distribution = Path.of(System.getProperty("lograft.distribution"));
         KafkaJava java = new KafkaJava(Path.of(System.getProperty("lograft.kafka")), KafkaJava.AS_SHIPPED);
         try (WorkingDirectory work = WorkingDirectory.make(directory);
+                WorkingDirectory sourceWork = WorkingDirectory.make(sourceDirectory);
                 LograftCluster lograft = LograftCluster.withHeap(
                         KafkaJava.HEAP_LIMIT, work.path().resolve("lograft"), distribution, new SystemClock(), null);
-                KafkaCluster kafka = new KafkaCluster(work.path().resolve("kafka"), 3, java, Map.of())) {
+                KafkaCluster kafka = new KafkaCluster(sourceWork.path().resolve("kafka"), 3, java, Map.of())) {
             kafka.start();
             try (LinkedClusters clusters = new LinkedClusters(kafka, lograft)) {
-                lag(clusters);
                 try (MirrorMaker mirrorMaker =
                         new MirrorMaker(work.path().resolve("worker.log"), distribution, lograft.bootstrapServers())) {
                     compare(clusters, mirrorMaker);
                 }
+                lag(clusters);
                 promotion(clusters);
             }
         }
@@ -136,10 +143,11 @@ public final class LinksMain implements Callable<Integer> {
         AtomicLongArray acknowledgedNs = new AtomicLongArray(records);
         CompletableFuture<long[]> arrivals = CompletableFuture.supplyAsync(() -> arrivals(clusters, records));
         try (var producer = clusters.producer(16_384)) {
-            long startedNs = System.nanoTime();
+            long dueNs = System.nanoTime();
             for (int number = 0; number < records; number++) {
-                LockSupport.parkNanos(
-                        number % 10 == 0 ? startedNs + number * 1_000_000_000L / RATE - System.nanoTime() : 0);
+                // What a cold source could not take in time is not made up for later.
+                dueNs = Math.max(dueNs + 1_000_000_000L / RATE, System.nanoTime() - TimeUnit.SECONDS.toNanos(1));
+                LockSupport.parkNanos(number % 10 == 0 ? dueNs - System.nanoTime() : 0);
                 int own = number;
                 var unused = producer.send(
                         clusters.record("paced", PARTITIONS, number),
@@ -151,9 +159,13 @@ public final class LinksMain implements Callable<Integer> {
                 .mapToDouble(number -> (arrivedNs[number] - acknowledgedNs.get(number)) / 1e6)
                 .sorted()
                 .toArray();
+        long measuredNs = acknowledgedNs.get(records - 1) - acknowledgedNs.get(LAG_WARM_UP_SECONDS * RATE);
         print(
-                "lag at %,d records/s: p50 %.1f ms, p99 %.1f ms, worst %.1f ms",
-                RATE, millis[millis.length / 2], millis[millis.length / 100 * 99], millis[millis.length - 1]);
+                "lag at %,.0f records/s: p50 %.1f ms, p99 %.1f ms, worst %.1f ms",
+                millis.length * 1e9 / measuredNs,
+                millis[millis.length / 2],
+                millis[millis.length / 100 * 99],
+                millis[millis.length - 1]);
         clusters.unlink("paced");
     }
 

@@ -41,6 +41,19 @@ record Coercion(Context context) {
         if (typing.isNull(value) || to.isEmpty()) {
             return to.map(known -> typing.known(result, known)).orElse(result);
         }
+        // Flink drops a time's milliseconds, and rounds a timestamp before 1970 up.
+        boolean toTime = to.get().is(LogicalTypeRoot.TIME_WITHOUT_TIME_ZONE);
+        if (!context.ksqlDb
+                && (toTime || to.get().is(LogicalTypeRoot.DATE))
+                && typing.of(value)
+                        .filter(known -> known.is(LogicalTypeRoot.TIMESTAMP_WITHOUT_TIME_ZONE)
+                                || (toTime && Types.isString(known)))
+                        .isPresent()) {
+            Sql exact = typing.typed(cast, "CAST", Types.loose(to.get()), List.of(value));
+            return typing.is(value, LogicalTypeFamily.CHARACTER_STRING)
+                    ? typing.known(Sql.of(cast, "COALESCE(", exact, ",", result, ")"), to.get())
+                    : exact;
+        }
         Optional<LogicalType> from = context.ksqlDb || target.equals("STRING") || target.contains("ROW<")
                 ? typing.of(value)
                 : Optional.empty();

@@ -156,13 +156,18 @@ record Predicates(Expressions expressions, Context context) {
                 .anyMatch(value -> typing.evident(value)
                         .filter(type -> type.is(LogicalTypeFamily.DATETIME))
                         .isPresent());
+        // Flink would drop a literal's milliseconds.
+        boolean timeOfDay = values.stream()
+                .anyMatch(value -> typing.evident(value)
+                        .filter(type -> type.is(LogicalTypeFamily.TIME))
+                        .isPresent());
         // Beside a time, Flink converts any string itself.
         return times
                         && values.stream()
                                 .anyMatch(value -> typing.text(value).isEmpty()
                                         && typing.is(value, LogicalTypeFamily.CHARACTER_STRING))
                 ? values
-                : new Coercion(context).common(node, values, context.ksqlDb && times);
+                : new Coercion(context).common(node, values, timeOfDay || (context.ksqlDb && times));
     }
 
     /** An ISO 8601 string beside a time is that time. */

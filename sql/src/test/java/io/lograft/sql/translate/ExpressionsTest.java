@@ -56,6 +56,11 @@ final class ExpressionsTest {
             i != 9                                             | true
             MAP_UNION(m, MAP('y' := i)) IN (m, MAP('y' := 10, 'x' := 1)) | true
             FROM_DAYS(i) > FROM_UNIXTIME(i)                    | true
+            CAST(FROM_UNIXTIME(-i) AS DATE)                    | "1969-12-31"
+            CAST(FROM_UNIXTIME(-i) AS TIME)                    | "23:59:59.99"
+            CAST('00:00:00.010' AS TIME)                       | "00:00:00.01"
+            CAST('1:02:03' AS TIME)                            | "01:02:03" | null
+            CAST(FROM_UNIXTIME(i) AS TIME) = '00:00:00.010'    | true
             REPLACE(zip, NULL, 'o')                            | null
             GEO_DISTANCE(0, 0, 0, 0, CAST(n AS STRING))        | null | 0.0
             a IN (b)                                           | true

@@ -206,9 +206,17 @@ final class LinkSimulation {
         copy.invariants().checkReplicas("NoAbortedRecordIsRead", source.ledgers()::get);
         copy.alterLink(AlterLinkRequest.newBuilder().setPaused(true));
         copy.await("Progress", copy.cluster()::isHealed);
+        List<LogLedger> before = source.ledgers();
         if (rng.chance(500)) {
             source.deleteTopic();
             source.createTopic();
+            if (hasOldSource(scheduler.seed())) {
+                // Without topic IDs, a new log that starts beyond the copy's end looks like the old one after
+                // retention.
+                List<LogLedger> after = source.ledgers();
+                copy.invariants()
+                        .mirrors(index -> (after.get(index).start() >= ends.get(index) ? after : before).get(index));
+            }
         } else {
             source.cluster().nodes().forEach(SimulatedNode::kill);
             source.cluster().nodes().forEach(node -> node.disk().replace(rng));

@@ -35,6 +35,7 @@ record QueryScenarios(SqlCluster cluster) {
                 dynamicTest("a record in a backlog is late for its own partition", this::lateInBacklog),
                 dynamicTest("a bounded query ends at its limit, before its input does", this::limit),
                 dynamicTest("a declared stream skips blanks after commas", this::blanks),
+                dynamicTest("with ksqlDB's semantics, a window's update is one record", this::windowUpdates),
                 dynamicTest("deleted records and a recreated topic are reported", this::gaps),
                 dynamicTest("a jar's functions run, and a replaced query keeps its state", this::functionsAndReplace));
     }
@@ -102,6 +103,20 @@ SELECT n FROM slow WHERE n > 0 LIMIT 2
             producer.send(new ProducerRecord<>("spaced", "1, Bonn")).get();
         }
         assertEquals(List.of("{'n':1,'city':'Bonn'}"), cluster.texts("SELECT * FROM spaced"));
+    }
+
+    private void windowUpdates() throws Exception {
+        cluster.rows(EARLIEST + """
+SET 'sql.semantics' = 'ksqldb';
+CREATE STREAM TAPS (K INT KEY, T BIGINT) WITH (partitions=1, timestamp='T');
+INSERT INTO TAPS VALUES (1, 1), (1, 2);
+CREATE TABLE TAP_COUNTS AS SELECT K, COUNT(*) AS N FROM TAPS WINDOW TUMBLING (SIZE 1 SECOND) GROUP BY K;
+""");
+        eventually()
+                .untilAsserted(() -> assertEquals(
+                        List.of("{\"N\":1}", "{\"N\":2}"),
+                        Topics.values(cluster.local.bootstrapServer(), "TAP_COUNTS")));
+        cluster.rows("DROP TABLE TAP_COUNTS DELETE TOPIC");
     }
 
     private void gaps() throws Exception {

@@ -1,6 +1,7 @@
 package io.lograft.sql.connector;
 
 import io.grpc.Context;
+import io.lograft.sql.operator.Operators;
 import io.lograft.sql.schema.Json;
 import io.lograft.sql.schema.Relation;
 import java.time.Duration;
@@ -99,6 +100,7 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
                 DataType.getFieldNames(context.getPhysicalRowDataType()),
                 options.get(STAMPS),
                 options.get(NULL_KEYS),
+                context.getConfiguration().get(Operators.ROWS_STAY),
                 options.get(FUTURE_MS));
     }
 }

@@ -4,6 +4,7 @@ import io.grpc.Context;
 import io.lograft.sql.format.BadRecord;
 import io.lograft.sql.format.RecordEncoder;
 import io.lograft.sql.format.RecordTime;
+import io.lograft.sql.operator.Operators;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.schema.Trailing;
 import io.lograft.sql.syntax.SqlError;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param fields the names of a row's fields
  * @param stamps whether the relation's timestamp column gives a record's time
  * @param nullKeys see {@link RelationFactory#NULL_KEYS}
+ * @param rowsStay see {@link Operators#ROWS_STAY}
  * @param futureMs how far ahead of the clock a record's time may be
  */
 record RelationSink(
@@ -47,6 +49,7 @@ record RelationSink(
         List<String> fields,
         boolean stamps,
         boolean nullKeys,
+        boolean rowsStay,
         long futureMs)
         implements DynamicTableSink {
     @Override
@@ -162,6 +165,7 @@ record RelationSink(
         private final String topic;
 
         private final Encoding trial;
+        private final boolean rowsStay;
         private final long futureMs;
 
         /** False for a schema that refuses some values, such as a NULL in an array. */
@@ -172,6 +176,7 @@ record RelationSink(
         Counting(RelationSink sink) {
             topic = sink.relation.topic();
             trial = new Encoding(sink);
+            rowsStay = sink.rowsStay;
             futureMs = sink.futureMs;
             takesEveryValue = sink.relation.key().takesEveryValue()
                     && sink.relation.value().takesEveryValue();
@@ -187,6 +192,9 @@ record RelationSink(
             // Flink still sends the old row of an update if it cannot derive the table's key.
             if (row.getRowKind() == RowKind.UPDATE_BEFORE) {
                 row.setRowKind(RowKind.DELETE);
+            }
+            if (rowsStay && row.getRowKind() == RowKind.DELETE) {
+                return false;
             }
             try {
                 Long timeMs = trial.timeMs(row);

@@ -31,6 +31,10 @@ public final class Operators {
     public static final ConfigOption<Boolean> KEEPS_EMPTY_GROUPS =
             ConfigOptions.key("lograft.groups.keep-empty").booleanType().defaultValue(false);
 
+    /** Job configuration: whether rows never leave the result, so that the sink omits the deletions that Flink makes of updates. */
+    public static final ConfigOption<Boolean> ROWS_STAY =
+            ConfigOptions.key("lograft.rows.stay").booleanType().defaultValue(false);
+
     /** Job configuration: the earliest start of a hopping window, in epoch milliseconds. */
     public static final ConfigOption<Long> HOP_START_MIN =
             ConfigOptions.key("lograft.hop.start-min").longType().defaultValue(Long.MIN_VALUE);

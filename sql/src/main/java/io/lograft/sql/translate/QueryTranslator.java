@@ -50,6 +50,7 @@ public final class QueryTranslator {
     private final Set<String> namedQueries = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private Translation.Result sink = Translation.Result.NONE;
     private SessionUpdates sessionUpdates = SessionUpdates.NONE;
+    private boolean windowsStay;
     private int selects;
     private boolean aggregatesTable;
 
@@ -116,6 +117,8 @@ public final class QueryTranslator {
                 "0",
                 Operators.KEEPS_EMPTY_GROUPS.key(),
                 Boolean.toString(aggregatesTable && selects == 1),
+                Operators.ROWS_STAY.key(),
+                Boolean.toString(windowsStay && selects == 1),
                 Operators.SESSION_UPDATES.key(),
                 sessionUpdates.name());
     }
@@ -261,6 +264,7 @@ public final class QueryTranslator {
             scope.window = window;
             timing.windows = true;
             timing.sessions |= window.isSession();
+            windowsStay = !window.isSession() && select.having == null && endsWithWindow(select);
             if (window.isSession()
                     && context.ksqlDb
                     && !isFinal()

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One row of CSV. Flink's format only splits it, because it rolls impossible dates over, and reads any unknown word as false. */
 final class DelimitedCodec implements Codec {
+    private static final String BYTE_ORDER_MARK =
+            new String(Character.toString(0xFEFF).getBytes(UTF_8), ISO_8859_1);
     private static final Pattern WHOLE = Pattern.compile("-?[0-9]{1,18}");
     private static final Pattern SINGLE_DIGIT = Pattern.compile("(?<=-)(?=[0-9](-|$))");
 
@@ -81,11 +83,12 @@ final class DelimitedCodec implements Codec {
     private byte[] singleRow(byte[] bytes) {
         // One character per byte, so that malformed UTF-8 stays as it is.
         String row = new String(bytes, ISO_8859_1);
-        StringBuilder kept = new StringBuilder(row.length());
+        int start = row.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK.length() : 0;
+        StringBuilder kept = new StringBuilder(row.length()).append(row, 0, start);
         boolean fieldStarts = true;
         boolean quotedField = false;
         boolean quoted = false;
-        for (int i = 0; i < row.length(); i++) {
+        for (int i = start; i < row.length(); i++) {
             char next = row.charAt(i);
             if (!quoted && (next == '\r' || next == '\n')) {
                 if (!row.substring(i).isBlank()) {
@@ -93,7 +96,7 @@ final class DelimitedCodec implements Codec {
                 }
                 return kept.append(row, i, row.length()).toString().getBytes(ISO_8859_1);
             }
-            if (fieldStarts && i > 0 && next == ' ' && skipsBlanks) {
+            if (fieldStarts && i > start && next == ' ' && skipsBlanks) {
                 continue;
             }
             kept.append(next);

@@ -104,6 +104,8 @@ public final class HttpApi {
         all.excludePath("/health", "/metrics");
         QoSHandler inserts = queue(all, INSERT_STREAMS_MAX);
         inserts.includePath("/inserts-stream/*");
+        // Over HTTP/2, the unread rows of a waiting stream hold up the others of its connection.
+        inserts.setMaxSuspend(Duration.ofSeconds(10));
         jetty.setHandler(inserts);
         jetty.setErrorHandler((request, response, callback) -> {
             int status = response.getStatus();

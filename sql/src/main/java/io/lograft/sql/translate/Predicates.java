@@ -157,10 +157,8 @@ record Predicates(Expressions expressions, Context context) {
                         .filter(type -> type.is(LogicalTypeFamily.DATETIME))
                         .isPresent());
         // Flink would drop a literal's milliseconds.
-        boolean timeOfDay = values.stream()
-                .anyMatch(value -> typing.evident(value)
-                        .filter(type -> type.is(LogicalTypeFamily.TIME))
-                        .isPresent());
+        boolean timeOfDay = values.stream().anyMatch(value -> typing.text(value).isPresent())
+                && values.stream().anyMatch(value -> typing.is(value, LogicalTypeFamily.TIME));
         // Beside a time, Flink converts any string itself.
         return times
                         && values.stream()

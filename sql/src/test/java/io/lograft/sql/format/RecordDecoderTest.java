@@ -109,6 +109,10 @@ final class RecordDecoderTest {
         assertEquals(
                 "+I(1,5\" pipe,\"Bonn\", DE,x)",
                 String.valueOf(decode(relation, null, "1,5\" pipe, \"\"\"Bonn\"\", DE\", x".getBytes(UTF_8))));
+        Relation named = Fixtures.relation("s", Kind.STREAM, csv, "a STRING", "n INT");
+        assertEquals(
+                "+I(a, b,1)",
+                String.valueOf(decode(named, null, (Character.toString(0xFEFF) + "\"a, b\", 1").getBytes(UTF_8))));
         GenericRowData padded = GenericRowData.of(1, StringData.fromString(" a"), StringData.fromString(" "), null);
         Codec codec = Codec.of(csv, relation.rowType(), false);
         assertEquals(padded, codec.read(codec.write(padded)));

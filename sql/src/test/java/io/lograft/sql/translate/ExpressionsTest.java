@@ -59,6 +59,7 @@ final class ExpressionsTest {
             CAST(FROM_UNIXTIME(-i) AS DATE)                    | "1969-12-31"
             CAST(FROM_UNIXTIME(-i) AS TIME)                    | "23:59:59.99"
             CAST('00:00:00.010' AS TIME)                       | "00:00:00.01"
+            PARSE_TIME('00.010', 'ss.SSS') = '00:00:00.010'    | true
             CAST('1:02:03' AS TIME)                            | "01:02:03" | null
             CAST(FROM_UNIXTIME(i) AS TIME) = '00:00:00.010'    | true
             REPLACE(zip, NULL, 'o')                            | null

@@ -67,6 +67,7 @@ public interface Source extends AutoCloseable {
      * What a link does not copy.
      *
      * @param users those with a SCRAM password
+     * @param quotas -1 if the source does not list them
      */
     record Accounts(Set<String> users, int quotas, int delegationTokens) {}
 

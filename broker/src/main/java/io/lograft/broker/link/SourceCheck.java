@@ -215,8 +215,17 @@ final class SourceCheck {
     }
 
     private void checkAccounts(Source.Accounts accounts) {
-        accounts.users().forEach(this::checkUser);
-        if (accounts.quotas() > 0) {
+        List<String> absent = accounts.users().stream()
+                .filter(user -> !cluster.image().security().users().containsKey(user))
+                .toList();
+        if (!absent.isEmpty()) {
+            warnings.add(absent.size() + " users have a password at the source and none here, such as "
+                    + Values.shown(absent.get(0)) + "; create those that you need");
+        }
+        if (accounts.quotas() < 0) {
+            warnings.add(
+                    "the source's client quotas cannot be listed, and are not copied; listing needs Kafka 2.6 and DescribeConfigs on the cluster");
+        } else if (accounts.quotas() > 0) {
             warnings.add("the source has " + accounts.quotas()
                     + " client quotas, which are not copied; set them with `lograft quota`");
         }

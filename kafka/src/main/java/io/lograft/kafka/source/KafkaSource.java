@@ -8,6 +8,7 @@ import io.lograft.base.text.Values;
 import io.lograft.broker.link.Source;
 import io.lograft.broker.link.Steps;
 import io.lograft.broker.request.Messages;
+import io.lograft.dataplane.coordinator.Accounts;
 import io.lograft.proto.v1.Acl;
 import io.lograft.proto.v1.AclOperation;
 import java.util.Collection;
@@ -214,9 +215,10 @@ public final class KafkaSource implements Source {
                 .exceptionally(unknown -> new DescribeUserScramCredentialsResponseData());
         var quotas = brokers.askLast(
                         new DescribeClientQuotasRequestData(), 0, 1, DescribeClientQuotasResponseData.class)
-                .thenApply(response ->
-                        response.entries() == null ? 0 : response.entries().size())
-                .exceptionally(unknown -> 0);
+                .thenApply(response -> response.errorCode() != Errors.NONE.code()
+                        ? -1
+                        : response.entries() == null ? 0 : response.entries().size())
+                .exceptionally(unknown -> -1);
         var tokens = brokers.askLast(
                         new DescribeDelegationTokenRequestData().setOwners(null),
                         1,

@@ -8,7 +8,6 @@ import io.lograft.base.text.Values;
 import io.lograft.broker.link.Source;
 import io.lograft.broker.link.Steps;
 import io.lograft.broker.request.Messages;
-import io.lograft.dataplane.coordinator.Accounts;
 import io.lograft.proto.v1.Acl;
 import io.lograft.proto.v1.AclOperation;
 import java.util.Collection;

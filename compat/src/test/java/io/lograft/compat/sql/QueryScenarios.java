@@ -108,15 +108,15 @@ SELECT n FROM slow WHERE n > 0 LIMIT 2
     private void windowUpdates() throws Exception {
         cluster.rows(EARLIEST + """
 SET 'sql.semantics' = 'ksqldb';
-CREATE STREAM TAPS (K INT KEY, T BIGINT) WITH (partitions=1, timestamp='T');
-INSERT INTO TAPS VALUES (1, 1), (1, 2);
-CREATE TABLE TAP_COUNTS AS SELECT K, COUNT(*) AS N FROM TAPS WINDOW TUMBLING (SIZE 1 SECOND) GROUP BY K;
+CREATE STREAM KNOCKS (K INT KEY, T BIGINT) WITH (partitions=1, timestamp='T');
+INSERT INTO KNOCKS VALUES (1, 1), (1, 2);
+CREATE TABLE KNOCK_COUNTS AS SELECT K, COUNT(*) AS N FROM KNOCKS WINDOW TUMBLING (SIZE 1 SECOND) GROUP BY K;
 """);
         eventually()
                 .untilAsserted(() -> assertEquals(
                         List.of("{\"N\":1}", "{\"N\":2}"),
-                        Topics.values(cluster.local.bootstrapServer(), "TAP_COUNTS")));
-        cluster.rows("DROP TABLE TAP_COUNTS DELETE TOPIC");
+                        Topics.values(cluster.local.bootstrapServer(), "KNOCK_COUNTS")));
+        cluster.rows("DROP TABLE KNOCK_COUNTS DELETE TOPIC");
     }
 
     private void gaps() throws Exception {

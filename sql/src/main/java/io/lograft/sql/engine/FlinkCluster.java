@@ -51,7 +51,7 @@ public final class FlinkCluster implements AutoCloseable {
     /** The jars that jobs need and Flink's distribution lacks. */
     private static final String SHIPPED =
             "(lograft-[a-z-]+|flink-connector-kafka|flink-avro|avro|kafka-clients|zstd-jni"
-                    + "|(grpc|netty|perfmark|proto|protobuf|wire|okio|kotlin)-[a-z0-9-]+|guava|failureaccess|gson|re2j|json-schema-validator|itu"
+                    + "|(grpc|netty|perfmark|proto|protobuf|wire|okio|kotlin)-[a-z0-9-]+|guava|failureaccess|gson|re2j|json-schema-validator|itu|antlr4-runtime"
                     + "|jackson-(core|databind|annotations))-[0-9].*\\.jar";
 
     private final ClusterClient<?> client;

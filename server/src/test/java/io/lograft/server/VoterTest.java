@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lograft.base.real.FreePorts;
 import io.lograft.client.Admin;
+import io.lograft.client.BrokerDescription;
 import io.lograft.client.LograftClient;
 import io.lograft.client.NewTopic;
 import io.lograft.client.QuorumChange;
@@ -98,6 +99,9 @@ class VoterTest {
     }
 
     private static List<Integer> votersAfterWrite(Admin admin) {
+        // On a busy machine, the brokers may miss their session timeout when they look for the new controller.
+        await().atMost(PATIENCE)
+                .until(() -> admin.describeCluster().join().brokers().stream().noneMatch(BrokerDescription::fenced));
         admin.createTopic(new NewTopic("afterwards", 1, 2)).join();
         return admin.describeCluster().join().quorum().stream()
                 .flatMap(quorum -> quorum.voters().stream())

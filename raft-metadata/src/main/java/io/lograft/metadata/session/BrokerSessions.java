@@ -176,7 +176,11 @@ final class BrokerSessions {
             if (own != null && image.brokers().size() == 1 && contacts.containsKey(nodeId)) {
                 table.heard(nodeId, own.incarnation(), clock.monotonicMs());
             }
-            carryOut(table.tick(clock.monotonicMs()));
+            // Without its quorum the controller acknowledges no heartbeat and no registration, so silence proves
+            // nothing.
+            if (!controller.isCutOff()) {
+                carryOut(table.tick(clock.monotonicMs()));
+            }
             count = table.size();
             timer = loop.schedule(table.nextTickMs(), this::tick);
         }

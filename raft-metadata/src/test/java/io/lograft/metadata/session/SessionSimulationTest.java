@@ -11,6 +11,7 @@ import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.sim.SimNode;
 import io.lograft.metadata.controller.ReplyHandler;
+import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.sim.SimLogFaults;
@@ -97,6 +98,19 @@ class SessionSimulationTest {
         assertTrue(leader.session.lastContactMs() <= cutOffAtMs);
         cluster.quorum.leaderCutOff = false;
         cluster.await("an acknowledgement", () -> leader.session.lastContactMs() > cutOffAtMs);
+    }
+
+    @Test
+    void aLeaderThatIsCutOffFromItsMajorityCountsNoSilence() {
+        SimCluster cluster = SimCluster.ofThree(1);
+        cluster.awaitAllInService();
+        SimMember broker = cluster.bystander();
+        cluster.quorum.leaderCutOff = true;
+        broker.node.pause();
+        cluster.runFor(5_000);
+        assertTrue(cluster.image().brokers().stream().noneMatch(BrokerImage::fenced));
+        cluster.quorum.leaderCutOff = false;
+        cluster.await("the fencing", () -> cluster.image().brokers().stream().anyMatch(BrokerImage::fenced));
     }
 
     @Test

@@ -264,6 +264,9 @@ final class PartitionCopy {
             List<RecordBatch> batches = SourceBatches.of(fetched);
             boolean allDeleted =
                     batches.isEmpty() && sourceStart > tail.end() && sourceStart >= fetched.highWatermark();
+            if (tail.end() > 0 && sourceStart > tail.end() && (allDeleted || !batches.isEmpty())) {
+                onMissingRecords();
+            }
             if (batches.isEmpty()) {
                 append(allDeleted ? tail.skipTo(sourceStart) : List.of());
                 return onTaken(fetched, askedAtMs);
@@ -280,17 +283,25 @@ final class PartitionCopy {
                         if (isOver()) {
                             return Steps.done();
                         }
-                        if (tail.end() > 0 && sourceStart > tail.end()) {
-                            LOG.warn(
-                                    "The source of link '{}' has deleted offsets {} to {} of {} before they were copied.",
-                                    link.name(),
-                                    tail.end(),
-                                    sourceStart - 1,
-                                    name);
-                        }
+
                         append(tail.add(batches, sourceStart, doomed));
                         return onTaken(fetched, askedAtMs);
                     });
+        }
+
+        /** Without topic IDs, retention cannot be told from a recreated topic. */
+        private void onMissingRecords() {
+            String missing = "offsets " + tail.end() + " to " + (sourceStart - 1);
+            if (partition().topicId().isEmpty() && !stored.getMaySkip()) {
+                throw new Stop("the source no longer has " + missing
+                        + ", which were not copied; if its topic was recreated, delete the copy to mirror it again;"
+                        + " if retention deleted them, resume with --skip-deleted-records");
+            }
+            LOG.warn(
+                    "The source of link '{}' has deleted {} of {} before they were copied.",
+                    link.name(),
+                    missing,
+                    name);
         }
 
         private void requireCopyable(List<RecordBatch> batches) {
@@ -377,10 +388,15 @@ final class PartitionCopy {
                 retryMs = RETRY_MIN_MS;
             }
             boolean due = stored.getCompleteAtMs() == LinkChanges.GAPS_ACCEPTED
+                    || (stored.getMaySkip() && committed >= sourceEnd)
                     || (tail.end() > 0
                             && askedAtMs - stored.getCompleteAtMs()
                                     > Math.max(COMPLETION_NOTE_MIN_MS, tombstoneRetentionMs() / 4));
-            return due ? note(stored.toBuilder().setCompleteAtMs(askedAtMs)) : Steps.done();
+            return due
+                    ? note(stored.toBuilder()
+                            .setCompleteAtMs(askedAtMs)
+                            .setMaySkip(stored.getMaySkip() && committed < sourceEnd))
+                    : Steps.done();
         }
 
         private void onProgress() {

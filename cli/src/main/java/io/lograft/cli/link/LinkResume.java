@@ -27,6 +27,11 @@ public final class LinkResume implements Callable<Integer> {
     @Option(names = "--keep-deleted-keys", description = "Continue compacted topics that may have missed tombstones.")
     private boolean keepDeletedKeys;
 
+    @Option(
+            names = "--skip-deleted-records",
+            description = "Continue stopped partitions whose next records the source has deleted.")
+    private boolean skipDeletedRecords;
+
     @Override
     public Integer call() throws IOException {
 
@@ -34,6 +39,7 @@ public final class LinkResume implements Callable<Integer> {
                 .setName(name)
                 .setPaused(false)
                 .setKeepDeletedKeys(keepDeletedKeys)
+                .setSkipDeletedRecords(skipDeletedRecords)
                 .build();
         LinkCommand.call(target, links -> links.alter(request));
         Terminal.standard().say("resumed link " + name);

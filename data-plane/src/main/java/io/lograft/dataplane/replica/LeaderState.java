@@ -109,7 +109,7 @@ final class LeaderState {
                     LeaderEpochs.message(requestedEpoch, leaderEpoch));
             return;
         }
-        if (refusesAppends(reply) || mirror.refuses((code, why) -> refuse(reply, code, why))) {
+        if (refusesAppends(reply) || mirror.refuses(batch, (code, why) -> refuse(reply, code, why))) {
             return;
         }
         appends.produce(acks, acks == Acks.ALL ? missingReplicas() : 0, timeoutMs, batch, state.config(), reply);

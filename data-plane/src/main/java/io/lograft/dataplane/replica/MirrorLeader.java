@@ -10,6 +10,7 @@ import io.lograft.dataplane.api.PartitionState;
 import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.ReplicaLog;
+import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.TransactionMarker;
 import io.lograft.proto.internal.v1.Marker;
 import io.lograft.proto.v1.ActiveProducer;
@@ -63,6 +64,30 @@ public final class MirrorLeader {
             refusal.accept(ErrorCode.NOT_READY, "topic '" + topic + "' is being promoted; retry");
         }
         return !admitsProducers;
+    }
+
+    /**
+     * Whether the batch was refused. Of two producers with one ID, each could have its batches taken for retries of the other's. A
+     * transactional batch is verified with this cluster's coordinator, so it comes from a local producer.
+     */
+    boolean refuses(ByteBuffer batch, BiConsumer<ErrorCode, String> refusal) {
+        if (refuses(refusal)) {
+            return true;
+        }
+        if (mirroring.sharedProducerIds() == 0 || !RecordBatch.isComplete(batch, batch.position())) {
+            return false;
+        }
+        RecordBatch header = RecordBatch.of(batch);
+        boolean shared = header.hasProducerId()
+                && !header.isTransactional()
+                && header.producerId() < mirroring.sharedProducerIds();
+        if (shared) {
+            refusal.accept(
+                    ErrorCode.INVALID_REQUEST,
+                    "topic '" + topic + "' was promoted, and a producer of its former source may also have the ID "
+                            + header.producerId() + "; restart this producer, which gives it a new ID");
+        }
+        return shared;
     }
 
     /** Whether the marker was answered instead of appended. The source decides the outcome of every transaction in a copy. */

@@ -9,18 +9,19 @@ import io.lograft.proto.metadata.v1.PartitionMirror;
 import io.lograft.proto.metadata.v1.PartitionNote;
 import io.lograft.proto.metadata.v1.StoredLink;
 import io.lograft.proto.metadata.v1.TopicMirror;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /** The cluster's links, and the topics that they mirror or have promoted. Immutable. */
 @NullMarked
-public record LinksImage(PSortedMap<String, StoredLink> byName, PSortedMap<TopicId, TopicMirror> topics) {
-    public static final LinksImage EMPTY = new LinksImage(TreePMap.empty(), TreePMap.empty());
+public record LinksImage(
+        PSortedMap<String, StoredLink> byName, PSortedMap<TopicId, TopicMirror> topics, long sharedProducerIds) {
+    public static final LinksImage EMPTY = new LinksImage(TreePMap.empty(), TreePMap.empty(), 0);
 
     /** Throws UNKNOWN_LINK if there is none. */
     public StoredLink require(String name) {
@@ -67,23 +68,31 @@ public record LinksImage(PSortedMap<String, StoredLink> byName, PSortedMap<Topic
         for (Map.Entry<TopicId, TopicMirror.Builder> topic : changed.entrySet()) {
             mirrors = mirrors.plus(topic.getKey(), topic.getValue().build());
         }
-        return new LinksImage(links.minusAll(record.getRemovedLinksList()), mirrors);
+        return new LinksImage(
+                links.minusAll(record.getRemovedLinksList()),
+                mirrors,
+                Math.max(sharedProducerIds, record.getSharedProducerIds()));
     }
 
     LinksImage without(TopicId topic) {
-        return topics.containsKey(topic) ? new LinksImage(byName, topics.minus(topic)) : this;
+        return topics.containsKey(topic) ? new LinksImage(byName, topics.minus(topic), sharedProducerIds) : this;
     }
 
     /** What rebuilds this image from the empty one. */
     List<LinkRecord> records() {
-        return Stream.concat(
-                        byName.values().stream()
-                                .map(link ->
-                                        LinkRecord.newBuilder().addLinks(link).build()),
-                        topics.values().stream()
-                                .map(topic ->
-                                        LinkRecord.newBuilder().addTopics(topic).build()))
-                .toList();
+        List<LinkRecord> records = new ArrayList<>();
+        byName.values()
+                .forEach(link ->
+                        records.add(LinkRecord.newBuilder().addLinks(link).build()));
+        topics.values()
+                .forEach(topic ->
+                        records.add(LinkRecord.newBuilder().addTopics(topic).build()));
+        if (sharedProducerIds > 0) {
+            records.add(LinkRecord.newBuilder()
+                    .setSharedProducerIds(sharedProducerIds)
+                    .build());
+        }
+        return records;
     }
 
     /** Without the credentials. */

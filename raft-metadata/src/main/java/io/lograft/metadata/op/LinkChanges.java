@@ -11,7 +11,6 @@ import io.lograft.proto.internal.v1.LinkChange;
 import io.lograft.proto.internal.v1.LinkChangeResponse;
 import io.lograft.proto.metadata.v1.LinkRecord;
 import io.lograft.proto.metadata.v1.MetadataRecord;
-import io.lograft.proto.metadata.v1.ProducerIdsRecord;
 import io.lograft.proto.metadata.v1.SourceProperty;
 import io.lograft.proto.metadata.v1.StoredLink;
 import io.lograft.proto.v1.AlterLinkRequest;
@@ -36,9 +35,6 @@ public final class LinkChanges {
     /** A completion time that never expires: the operator has accepted that tombstones may be missing. */
     public static final long GAPS_ACCEPTED = Long.MAX_VALUE;
 
-    /** From here to 2^52, no other cluster is likely to have allocated the same producer IDs. */
-    private static final long DISTINCT_PRODUCER_IDS = 1L << 40;
-
     /** {@code random} is the ID of a topic that the change creates. */
     public record Request(LinkChange change, TopicId random, Set<Integer> fullBrokers, long nowMs) {}
 
@@ -49,7 +45,7 @@ public final class LinkChanges {
         LinkChange change = request.change();
         LinkChangeResponse.Builder response = LinkChangeResponse.newBuilder();
         if (change.hasCreate()) {
-            return new Decision<>(create(image, change, request.random()), response.build());
+            return new Decision<>(create(image, change), response.build());
         }
         StoredLink link = image.links().require(change.getName());
         MirrorChanges mirrors = new MirrorChanges(image, link);
@@ -83,7 +79,7 @@ public final class LinkChanges {
         }
     }
 
-    private static List<MetadataRecord> create(ClusterImage image, LinkChange change, TopicId random) {
+    private static List<MetadataRecord> create(ClusterImage image, LinkChange change) {
         CreateLinkRequest request = change.getCreate();
         String name = request.getLink().getName();
         if (!name.matches("[a-zA-Z0-9._-]{1,100}")) {
@@ -121,18 +117,8 @@ public final class LinkChanges {
         if (existing != null || request.getValidateOnly()) {
             return List.of();
         }
-        MetadataRecord stored = record(
-                LinkRecord.newBuilder().addLinks(link.toBuilder().setSourceClusterId(change.getSourceClusterId())));
-        if (image.nextProducerId() >= DISTINCT_PRODUCER_IDS) {
-            return List.of(stored);
-        }
-        // A running producer that is redirected here keeps the ID which the source gave it.
-        long first = (DISTINCT_PRODUCER_IDS + (random.leastSignificantBits() >>> 12)) / 1_000 * 1_000 + 1_000;
-        return List.of(
-                stored,
-                MetadataRecord.newBuilder()
-                        .setProducerIds(ProducerIdsRecord.newBuilder().setNextProducerId(first))
-                        .build());
+        return List.of(record(
+                LinkRecord.newBuilder().addLinks(link.toBuilder().setSourceClusterId(change.getSourceClusterId()))));
     }
 
     /** The link as the request leaves it. */

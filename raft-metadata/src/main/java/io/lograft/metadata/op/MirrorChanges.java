@@ -60,22 +60,25 @@ final class MirrorChanges {
             record.addLinks(next);
         }
         if (request.hasPaused() && !request.getPaused()) {
-            owned().forEach(topic -> resume(topic, request.getKeepDeletedKeys()));
+            owned().forEach(topic -> resume(topic, request));
         }
         return records();
     }
 
-    private void resume(TopicImage topic, boolean keepDeletedKeys) {
+    private void resume(TopicImage topic, AlterLinkRequest request) {
+        boolean keepDeletedKeys = request.getKeepDeletedKeys();
         TopicMirror mirror = image.links().of(topic.id());
         for (int index = 0; index < mirror.getPartitionsCount(); index++) {
             PartitionMirror state = mirror.getPartitions(index);
-            if (!state.getStopped().isEmpty() || keepDeletedKeys) {
+            boolean stopped = !state.getStopped().isEmpty();
+            if (stopped || keepDeletedKeys) {
                 record.addNotesBuilder()
                         .setTopicId(mirror.getTopicId())
                         .setPartition(index)
                         .setLeaderEpoch(fence(topic, index))
                         .setState(state.toBuilder()
                                 .clearStopped()
+                                .setMaySkip(state.getMaySkip() || (stopped && request.getSkipDeletedRecords()))
                                 .setCompleteAtMs(
                                         keepDeletedKeys ? LinkChanges.GAPS_ACCEPTED : state.getCompleteAtMs()));
             }

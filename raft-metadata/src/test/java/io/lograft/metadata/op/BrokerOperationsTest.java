@@ -13,9 +13,13 @@ import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FaultKind;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.ImageDelta;
+import io.lograft.metadata.image.LevelRecords;
+import io.lograft.metadata.image.SnapshotReader;
+import io.lograft.metadata.image.SnapshotWriter;
 import io.lograft.metadata.sim.TestCluster;
 import io.lograft.proto.internal.v1.Register;
 import io.lograft.proto.internal.v1.ReplicaState;
+import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.v1.DeleteTopicRequest;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.UnregisterBrokerRequest;
@@ -249,6 +253,27 @@ class BrokerOperationsTest {
         AllocateProducerIds.Reply second = cluster.run(AllocateProducerIds::decide, cluster.current(2));
         assertEquals(1000, first.count());
         assertEquals(first.first() + 1000, second.first());
+    }
+
+    @Test
+    void producerIdsMoveToARangeOfTheirOwnWithTheLevelOfLinks() {
+        TestCluster cluster = new TestCluster(FeatureLevel.OLDEST).withBrokers(1);
+        assertEquals(
+                0, cluster.run(AllocateProducerIds::decide, cluster.current(1)).first());
+        cluster.apply(List.of(MetadataRecord.newBuilder()
+                .setFeatureLevel(LevelRecords.record(FeatureLevel.NEWEST))
+                .build()));
+        assertEquals(1_000, AllocateProducerIds.sharedIds(cluster.image()));
+
+        BrokerRequest broker = cluster.current(1);
+        long elsewhere =
+                AllocateProducerIds.decide(cluster.image(), broker, -1).reply().first();
+        long first = cluster.run(AllocateProducerIds::decide, broker).first();
+
+        assertTrue(first > 1L << 40 && first < 1L << 53 && Math.abs(first - elsewhere) > 1L << 32);
+        SnapshotReader reader = new SnapshotReader();
+        SnapshotWriter.chunks(cluster.image(), 1 << 16).forEach(reader::accept);
+        assertEquals(1_000, AllocateProducerIds.sharedIds(reader.finish()));
     }
 
     @Test

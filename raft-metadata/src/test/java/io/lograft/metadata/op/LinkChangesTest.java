@@ -48,7 +48,6 @@ class LinkChangesTest {
         SnapshotWriter.chunks(cluster.image(), 1 << 16).forEach(reader::accept);
         assertEquals(cluster.image(), reader.finish());
         assertFalse((cluster.image() + " " + cluster.image().links()).contains("secret"));
-        assertTrue(cluster.image().nextProducerId() > 1L << 40);
     }
 
     @Test

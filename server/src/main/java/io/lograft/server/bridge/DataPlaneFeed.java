@@ -18,6 +18,7 @@ import io.lograft.metadata.image.LocalChanges;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.ReplicaFault;
 import io.lograft.metadata.image.TopicImage;
+import io.lograft.metadata.op.AllocateProducerIds;
 import io.lograft.metadata.op.TopicConfigs;
 import io.lograft.metadata.op.TopicSettings;
 import io.lograft.proto.metadata.v1.PartitionMirror;
@@ -93,22 +94,24 @@ public final class DataPlaneFeed implements MetadataWatcher {
             LogConfig config = configs.computeIfAbsent(
                     id.topicId(),
                     same -> config(topic, image.links().ownerOf(same).isEmpty()));
-            states.add(state(id, topic, config, mirroring(image.links().of(topic.id()), id.partition())));
+            states.add(state(id, topic, config, mirroring(image, id)));
         });
         return states;
     }
 
-    private static Mirroring mirroring(TopicMirror topic, int index) {
-        PartitionMirror partition = LinksImage.partition(topic, index);
+    private static Mirroring mirroring(ClusterImage image, TopicIdPartition id) {
+        TopicMirror topic = image.links().of(id.topicId());
+        PartitionMirror partition = LinksImage.partition(topic, id.partition());
         if (!topic.getLink().isEmpty()) {
-            return new Mirroring(Mirroring.Mode.MIRRORED, partition.getSinceEpoch(), partition.getCommonEnd());
+            return new Mirroring(Mirroring.Mode.MIRRORED, partition.getSinceEpoch(), partition.getCommonEnd(), 0);
         }
         if (!topic.getAdoptingLink().isEmpty()) {
-            return new Mirroring(Mirroring.Mode.HELD, 0, 0);
+            return new Mirroring(Mirroring.Mode.HELD, 0, 0, 0);
         }
         return topic.getPromotedAtMs() == 0
                 ? Mirroring.NONE
-                : new Mirroring(Mirroring.Mode.PROMOTED, partition.getSinceEpoch(), 0);
+                : new Mirroring(
+                        Mirroring.Mode.PROMOTED, partition.getSinceEpoch(), 0, AllocateProducerIds.sharedIds(image));
     }
 
     private PartitionState state(TopicIdPartition id, TopicImage topic, LogConfig config, Mirroring mirroring) {

@@ -206,17 +206,9 @@ final class LinkSimulation {
         copy.invariants().checkReplicas("NoAbortedRecordIsRead", source.ledgers()::get);
         copy.alterLink(AlterLinkRequest.newBuilder().setPaused(true));
         copy.await("Progress", copy.cluster()::isHealed);
-        List<LogLedger> before = source.ledgers();
         if (rng.chance(500)) {
             source.deleteTopic();
             source.createTopic();
-            if (hasOldSource(scheduler.seed())) {
-                // Without topic IDs, a new log that starts beyond the copy's end looks like the old one after
-                // retention.
-                List<LogLedger> after = source.ledgers();
-                copy.invariants()
-                        .mirrors(index -> (after.get(index).start() >= ends.get(index) ? after : before).get(index));
-            }
         } else {
             source.cluster().nodes().forEach(SimulatedNode::kill);
             source.cluster().nodes().forEach(node -> node.disk().replace(rng));
@@ -244,14 +236,18 @@ final class LinkSimulation {
         transacting = false;
     }
 
-    /** An operator accepts missed tombstones. No other stop may occur. */
+    /** An operator accepts missed tombstones, and retention at a source without topic IDs. No other stop may occur. */
     private void awaitCopy(Region region, List<Long> ends) {
         region.await("Progress", () -> {
             for (String reason : region.stops()) {
-                if (!reason.contains("--keep-deleted-keys")) {
+                boolean skipped = hasOldSource(scheduler.seed()) && reason.contains("--skip-deleted-records");
+                if (!skipped && !reason.contains("--keep-deleted-keys")) {
                     throw region.invariants().violated("StopsOnlyForAReason", reason);
                 }
-                region.alterLink(AlterLinkRequest.newBuilder().setPaused(false).setKeepDeletedKeys(true));
+                region.alterLink(AlterLinkRequest.newBuilder()
+                        .setPaused(false)
+                        .setKeepDeletedKeys(true)
+                        .setSkipDeletedRecords(skipped));
             }
             return reaches(region, ends) && region.cluster().isHealed();
         });

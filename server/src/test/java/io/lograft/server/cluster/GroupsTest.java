@@ -109,10 +109,13 @@ class GroupsTest {
         start();
         write();
         await().atMost(ThreeNodes.PATIENCE).until(() -> everythingIsRead());
-        // A partition without a committed offset has no lag.
+        // The metric is sampled, so a lag of 0 can be from before the records were written.
         await().atMost(ThreeNodes.PATIENCE)
                 .ignoreExceptions()
-                .until(() -> describe().offsets().size() == PARTITIONS);
+                .until(() -> describe().offsets().values().stream()
+                                .mapToLong(committed -> committed.offset())
+                                .sum()
+                        == PARTITIONS * 10);
         awaitLag(0);
         members.forEach(MemberProcess::kill);
         write();

@@ -137,7 +137,7 @@ final class PartitionCopy {
                             : "the copy's log is not open, or its disk is full");
         }
         return link.locate(name).thenCompose(partition -> {
-            ByteString expected = cluster.image().links().of(id.topicId()).getSourceTopicId();
+            ByteString expected = sourceTopicId();
             if (!expected.isEmpty() && !expected.equals(partition.topicId())) {
                 throw Stop.diverged(
                         "the source's topic has another ID, so it was recreated, or this is another cluster");
@@ -153,6 +153,11 @@ final class PartitionCopy {
         });
     }
 
+    /** Empty if the source had no topic IDs when the copy began, even if it has been upgraded since. */
+    private ByteString sourceTopicId() {
+        return cluster.image().links().of(id.topicId()).getSourceTopicId();
+    }
+
     /** Stale metadata passes. Without topic IDs, an epoch that stays lower is the only certain sign of a recreated topic. */
     private void requireCurrentEpoch(Source.Partition partition) {
         if (!stored.hasSourceEpoch() || partition.leaderEpoch() >= stored.getSourceEpoch()) {
@@ -162,7 +167,7 @@ final class PartitionCopy {
         lowerEpochSinceMs = Math.min(lowerEpochSinceMs, cluster.nowMs());
         String observed =
                 "the source's leader epoch is " + partition.leaderEpoch() + " after " + stored.getSourceEpoch();
-        throw partition.topicId().isEmpty() && cluster.nowMs() - lowerEpochSinceMs > LOWER_EPOCH_MAX_MS
+        throw sourceTopicId().isEmpty() && cluster.nowMs() - lowerEpochSinceMs > LOWER_EPOCH_MAX_MS
                 ? Stop.diverged(observed + ", so its topic was recreated")
                 : new LograftException(ErrorCode.NOT_READY, observed);
     }
@@ -292,10 +297,10 @@ final class PartitionCopy {
         /** Without topic IDs, retention cannot be told from a recreated topic. */
         private void onMissingRecords() {
             String missing = "offsets " + tail.end() + " to " + (sourceStart - 1);
-            if (partition().topicId().isEmpty() && !stored.getMaySkip()) {
+            if (sourceTopicId().isEmpty() && !stored.getMaySkip()) {
                 throw new Stop("the source no longer has " + missing
                         + ", which were not copied; if its topic was recreated, delete the copy to mirror it again;"
-                        + " if retention deleted them, resume with --skip-deleted-records");
+                        + " if retention deleted them, resume with " + LinkChanges.SKIP_FLAG);
             }
             LOG.warn(
                     "The source of link '{}' has deleted {} of {} before they were copied.",
@@ -380,6 +385,9 @@ final class PartitionCopy {
                 awaitedSinceMs = cluster.nowMs();
             }
             onProgress();
+            if (stored.getMaySkip() && committed >= sourceStart) {
+                return note(stored.toBuilder().setMaySkip(false));
+            }
             if (tail.end() < fetched.highWatermark()) {
                 return Steps.done();
             }
@@ -388,15 +396,10 @@ final class PartitionCopy {
                 retryMs = RETRY_MIN_MS;
             }
             boolean due = stored.getCompleteAtMs() == LinkChanges.GAPS_ACCEPTED
-                    || (stored.getMaySkip() && committed >= sourceEnd)
                     || (tail.end() > 0
                             && askedAtMs - stored.getCompleteAtMs()
                                     > Math.max(COMPLETION_NOTE_MIN_MS, tombstoneRetentionMs() / 4));
-            return due
-                    ? note(stored.toBuilder()
-                            .setCompleteAtMs(askedAtMs)
-                            .setMaySkip(stored.getMaySkip() && committed < sourceEnd))
-                    : Steps.done();
+            return due ? note(stored.toBuilder().setCompleteAtMs(askedAtMs)) : Steps.done();
         }
 
         private void onProgress() {

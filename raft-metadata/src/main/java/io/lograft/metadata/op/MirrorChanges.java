@@ -70,15 +70,16 @@ final class MirrorChanges {
         TopicMirror mirror = image.links().of(topic.id());
         for (int index = 0; index < mirror.getPartitionsCount(); index++) {
             PartitionMirror state = mirror.getPartitions(index);
-            boolean stopped = !state.getStopped().isEmpty();
-            if (stopped || keepDeletedKeys) {
+            if (!state.getStopped().isEmpty() || keepDeletedKeys) {
                 record.addNotesBuilder()
                         .setTopicId(mirror.getTopicId())
                         .setPartition(index)
                         .setLeaderEpoch(fence(topic, index))
                         .setState(state.toBuilder()
                                 .clearStopped()
-                                .setMaySkip(state.getMaySkip() || (stopped && request.getSkipDeletedRecords()))
+                                .setMaySkip(state.getMaySkip()
+                                        || (request.getSkipDeletedRecords()
+                                                && state.getStopped().endsWith(LinkChanges.SKIP_FLAG)))
                                 .setCompleteAtMs(
                                         keepDeletedKeys ? LinkChanges.GAPS_ACCEPTED : state.getCompleteAtMs()));
             }

@@ -33,6 +33,17 @@
       <!-- Reads private keys that are encrypted or not in PKCS#8; the distribution has it. -->
       <optional>true</optional>
     </dependency>
+    <!-- For tiered storage in S3; the distribution has them. -->
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>url-connection-client</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>io.lograft</groupId>
       <artifactId>lograft-broker</artifactId>

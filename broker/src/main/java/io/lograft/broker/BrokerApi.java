@@ -30,6 +30,7 @@ import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.broker.schema.SchemaCalls;
 import io.lograft.broker.schema.SchemaResources;
+import io.lograft.broker.tier.Tiers;
 import io.lograft.broker.transaction.TransactionApi;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.proto.v1.AclOperation;
@@ -49,6 +50,7 @@ public final class BrokerApi {
     private final GroupApi groups;
     private final TransactionApi transactions;
     private final Links links;
+    private final Tiers tiers;
     private final Barrier barrier;
     private final TopicCreation topicCreation;
     private final AccessChanges accessChanges;
@@ -101,8 +103,10 @@ public final class BrokerApi {
                 cluster.voters(),
                 () -> dataPlane.groups().kafkaTimeouts());
         this.links = new Links(view, cluster.net(), internalTopics, dataPlane.groups(), chain.memory());
+        this.tiers = new Tiers(view, cluster.controller(), barrier, dataPlane.groups(), links);
         Stream.of(
                         admin.calls(),
+                        tiers.calls(),
                         links.calls(),
                         new SecurityCalls(cluster.controller(), view, barrier, chain.authorizer(), planner).calls(),
                         schemas.calls(),
@@ -139,6 +143,10 @@ public final class BrokerApi {
 
     public Links links() {
         return links;
+    }
+
+    public Tiers tiers() {
+        return tiers;
     }
 
     public GroupApi groups() {

@@ -32,6 +32,9 @@ import io.lograft.proto.v1.PlanBalanceRequest;
 import io.lograft.proto.v1.PlanBalanceResponse;
 import io.lograft.proto.v1.PlanReassignmentRequest;
 import io.lograft.proto.v1.PlanReassignmentResponse;
+import io.lograft.proto.v1.RemoteStorageStatus;
+import io.lograft.proto.v1.RestoreRequest;
+import io.lograft.proto.v1.RestoreResponse;
 import io.lograft.proto.v1.UnregisterBrokerRequest;
 import io.lograft.proto.v1.UnregisterBrokerResponse;
 import java.time.Duration;
@@ -435,6 +438,27 @@ public final class Admin {
                 .thenApply(answer -> {
                     Failures.check(answer.reply().getError());
                     return BrokerStorage.of(answer.reply());
+                });
+    }
+
+    /** A broker's view of tiered storage, with the tiered partitions that it leads. Fails as {@link #describeStorage} does. */
+    public CompletableFuture<RemoteStorageStatus> describeRemoteStorage(int broker) {
+        DescribeStorageRequest request =
+                DescribeStorageRequest.newBuilder().setBroker(broker).build();
+        return call(Rpc.DESCRIBE_STORAGE, request, DescribeStorageResponse::getError, false)
+                .thenApply(answer -> {
+                    Failures.check(answer.reply().getError());
+                    return answer.reply().getRemote();
+                });
+    }
+
+    /** One step of a restore from tiered storage. Repeat it with the response's cursor until that is empty. */
+    public CompletableFuture<RestoreResponse> restore(RestoreRequest request) {
+        return calls.patient()
+                .call(Rpc.RESTORE, request, RestoreResponse::getError, true, timeoutMs)
+                .thenApply(answer -> {
+                    Failures.check(answer.reply().getError());
+                    return answer.reply();
                 });
     }
 

@@ -36,6 +36,7 @@ import io.lograft.dataplane.replica.MirrorLeader;
 import io.lograft.dataplane.replica.Partition;
 import io.lograft.dataplane.replica.ReplicaContext;
 import io.lograft.dataplane.replica.Subscription;
+import io.lograft.dataplane.tier.RemoteStorage;
 import io.lograft.dataplane.transaction.NodeTransactions;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.internal.v1.Marker;
@@ -128,6 +129,11 @@ public final class NodeDataPlane implements DataPlane, MirrorLogs {
         host(GroupCoordinator.TOPIC, groups);
         this.transactions = new NodeTransactions(options.brokerId());
         host(TransactionCoordinator.TOPIC, transactions);
+    }
+
+    /** Before the first metadata. */
+    public void useRemoteStorage(RemoteStorage storage) {
+        replicas.forEach(loop -> loop.context().setRemoteStorage(storage));
     }
 
     /** Has something live on the partitions of an internal topic, and alone write to them. Before the first metadata. */

@@ -268,7 +268,8 @@ class HostedReplicaTest {
                             highWatermark,
                             0,
                             BatchChecksums.ofHeaders(batch),
-                            batch));
+                            batch,
+                            0));
         });
     }
 

@@ -5,14 +5,20 @@ import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.log.AppendResult;
 import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.EpochStart;
+import io.lograft.dataplane.log.EvictedPrefix;
 import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.LogHealth;
 import io.lograft.dataplane.log.LogSize;
 import io.lograft.dataplane.log.ProducerStates;
+import io.lograft.dataplane.log.RemoteLog;
 import io.lograft.dataplane.log.ReplicaLog;
+import io.lograft.dataplane.log.TieredLog;
+import io.lograft.dataplane.log.transaction.AbortedRange;
 import io.lograft.proto.batch.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** A real log, and beside it what it must hold: begun from its files at each start, then by what is done to it. */
 public final class WitnessLog implements ReplicaLog, SimBroker.Readable {
@@ -174,7 +180,7 @@ public final class WitnessLog implements ReplicaLog, SimBroker.Readable {
     private void onCut(Runnable done) {
         while (!batches.isEmpty()
                 && (RecordBatch.of(batches.get(batches.size() - 1)).nextOffset() > real.endOffset()
-                        || real.endOffset() == real.startOffset())) {
+                        || real.endOffset() == real.localStartOffset())) {
             batches.remove(batches.size() - 1);
         }
         done.run();
@@ -228,5 +234,63 @@ public final class WitnessLog implements ReplicaLog, SimBroker.Readable {
     @Override
     public long lastStableOffset(long bound) {
         return real.lastStableOffset(bound);
+    }
+
+    @Override
+    public long localStartOffset() {
+        return real.localStartOffset();
+    }
+
+    @Override
+    public long uploadedEndOffset() {
+        return real.uploadedEndOffset();
+    }
+
+    @Override
+    public Optional<TieredLog> tiered() {
+        return real.tiered().map(WitnessTier::new);
+    }
+
+    private final class WitnessTier implements TieredLog {
+        private final TieredLog tier;
+
+        WitnessTier(TieredLog tier) {
+            this.tier = tier;
+        }
+
+        @Override
+        public void readEvictedFrom(RemoteLog remote) {
+            tier.readEvictedFrom(remote);
+        }
+
+        @Override
+        public void noteUploaded(long endOffset) {
+            tier.noteUploaded(endOffset);
+        }
+
+        @Override
+        public void lowerStartOffset(long offset) {
+            tier.lowerStartOffset(offset);
+        }
+
+        @Override
+        public long bytesFrom(long offset) {
+            return tier.bytesFrom(offset);
+        }
+
+        @Override
+        public void findAborted(long startOffset, long endOffset, Consumer<Optional<AbortedRange>> then) {
+            tier.findAborted(startOffset, endOffset, then);
+        }
+
+        @Override
+        public EvictedPrefix prefixBelow(long offset) {
+            return tier.prefixBelow(offset);
+        }
+
+        @Override
+        public void resetTo(long offset, EvictedPrefix prefix, Runnable done) {
+            tier.resetTo(offset, prefix, () -> onCut(done));
+        }
     }
 }

@@ -12,7 +12,8 @@ final class ProductClasses {
         "io.lograft.proto.v1..",
         "io.lograft.proto.internal.v1..",
         "io.lograft.proto.metadata.v1..",
-        "io.lograft.proto.group.v1.."
+        "io.lograft.proto.group.v1..",
+        "io.lograft.proto.tier.v1.."
     };
 
     /** The thin shells that implement the seam: real clocks, disks, threads and sockets are theirs to touch. */

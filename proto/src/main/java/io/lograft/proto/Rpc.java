@@ -162,6 +162,8 @@ import io.lograft.proto.v1.PublishTransactionRequest;
 import io.lograft.proto.v1.PublishTransactionResponse;
 import io.lograft.proto.v1.RegisterSchemaRequest;
 import io.lograft.proto.v1.RegisterSchemaResponse;
+import io.lograft.proto.v1.RestoreRequest;
+import io.lograft.proto.v1.RestoreResponse;
 import io.lograft.proto.v1.SubscribeRequest;
 import io.lograft.proto.v1.SubscribeResponse;
 import io.lograft.proto.v1.UnregisterBrokerRequest;
@@ -220,6 +222,8 @@ public final class Rpc {
             new CallType<>("lograft.v1.AdminService/PlanReassignment");
     public static final CallType<DescribeStorageRequest, DescribeStorageResponse> DESCRIBE_STORAGE =
             new CallType<>("lograft.v1.AdminService/DescribeStorage");
+    public static final CallType<RestoreRequest, RestoreResponse> RESTORE =
+            new CallType<>("lograft.v1.AdminService/Restore");
     public static final CallType<DescribeLimitsRequest, DescribeLimitsResponse> DESCRIBE_LIMITS =
             new CallType<>("lograft.v1.AdminService/DescribeLimits");
     public static final CallType<UnregisterBrokerRequest, UnregisterBrokerResponse> UNREGISTER_BROKER =

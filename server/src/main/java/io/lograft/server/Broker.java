@@ -36,6 +36,7 @@ import io.lograft.server.options.NamedListener;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.ReplicationOptions;
 import io.lograft.server.service.GrpcFrontEnd;
+import io.lograft.server.tier.NodeTier;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
@@ -65,6 +66,7 @@ final class Broker {
     private final Net net;
     private final SessionSettings settings;
     private final DataDirectories directories;
+    private final NodeTier tier;
     private final Consumer<NodeFailure> onFailure;
     private final MetadataView view;
     private final CatchUp catchUp;
@@ -83,7 +85,9 @@ final class Broker {
             Rng rng,
             SessionSettings settings,
             DataDirectories directories,
+            NodeTier tier,
             Consumer<NodeFailure> onFailure) {
+        this.tier = tier;
         this.options = options;
         this.threads = threads;
         this.net = networks.replication();
@@ -172,6 +176,7 @@ final class Broker {
                 new ControllerMailbox(session::control, replicas, threads.intake()),
                 this::lastContactMs,
                 () -> groupLimits(live));
+        made.useRemoteStorage(tier.storage());
         dataPlane = made;
         made.serveReplication(deferred);
         String incarnation = Base64.getUrlEncoder().withoutPadding().encodeToString(session.incarnation());
@@ -251,6 +256,10 @@ final class Broker {
     /** Takes, on the liveness loop, the id of a controller whose process is gone; before the start. Must not block. */
     void onControllerGone(IntConsumer told) {
         onControllerGone = told;
+    }
+
+    NodeTier tier() {
+        return tier;
     }
 
     MetadataView view() {

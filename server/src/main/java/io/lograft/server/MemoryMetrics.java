@@ -4,6 +4,7 @@ import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.memory.ReceiveMemory;
 import io.lograft.dataplane.DataPlane;
+import io.lograft.dataplane.tier.RemoteStorage;
 import io.lograft.gateway.Gateway;
 import io.lograft.server.grpc.GrpcServer;
 import io.lograft.server.metrics.Metric;
@@ -54,6 +55,12 @@ final class MemoryMetrics {
         pool("group_state", dataPlane.groups()::stateBytes, () -> options.get(GroupOptions.STATE_BYTES_MAX));
         pool("gateway_published", gateway::publishedBytes, () -> options.get(LimitOptions.GATEWAY_BYTES_MAX));
         pool("gateway_fetched", gateway::fetchedBytes, () -> options.get(LimitOptions.GATEWAY_BYTES_MAX));
+    }
+
+    void bind(RemoteStorage remote) {
+        if (remote.isConfigured()) {
+            pool("remote", remote::usedBytes, remote.settings()::memoryBytes);
+        }
     }
 
     private void pool(String name, ReceiveMemory pool) {

@@ -272,17 +272,24 @@ final class Node {
                 broker.deferred(),
                 parts.metrics());
         links = requests.links();
+        broker.tier().start(requests.tiers(), parts.threads().links(), parts.metrics());
         broker.deferred().serve(Rpc.TRAFFIC, new TrafficService(dataPlane.metrics()));
         applications.forEach(application -> application.attach(clientServices.forConsole()));
         broker.deferred()
                 .serve(
                         Rpc.DESCRIBE_STORAGE,
                         new StorageService(
-                                dataPlane, logs, store.disks(), parts.directories()::unusable, broker.view()));
+                                dataPlane,
+                                logs,
+                                store.disks(),
+                                parts.directories()::unusable,
+                                broker.view(),
+                                requests.tiers()::status));
         figures.bind(parts.gateway().orElseThrow());
         MemoryMetrics pools = new MemoryMetrics(parts.metrics(), live);
         pools.bind(parts.memory(), List.of(clientPort, parts.nodePort()));
         pools.bind(store, dataPlane, parts.gateway().orElseThrow());
+        pools.bind(broker.tier().storage());
         parts.voter().ifPresent(voter -> {
             broker.onControllerGone(voter::processGone);
             voter.listenTo(broker.session());
@@ -448,6 +455,7 @@ final class Node {
             parts.broker().ifPresent(broker -> {
                 awaitDrained(drained);
                 broker.leave();
+                broker.tier().close();
             });
             parts.gateway().ifPresent(Gateway::close);
             namedPorts.forEach(Node::stopPort);

@@ -43,6 +43,7 @@ import io.lograft.server.options.TopicOptions;
 import io.lograft.server.options.TransactionOptions;
 import io.lograft.server.security.NodeSecurity;
 import io.lograft.server.store.NodeStore;
+import io.lograft.server.tier.NodeTier;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -93,7 +94,15 @@ final class Wiring {
                 ? new Voter(options, threads, disk, net.control(), rng, clock, sessions, fatal)
                 : null;
         Broker broker = options.isBroker()
-                ? new Broker(options, threads, net, rng, sessions, directories, failure::complete)
+                ? new Broker(
+                        options,
+                        threads,
+                        net,
+                        rng,
+                        sessions,
+                        directories,
+                        new NodeTier(options, rng, fatal),
+                        failure::complete)
                 : null;
         images.set(broker != null ? broker.view()::image : voter::image);
         GrpcServer nodePort = ports.nodePort(threads.data(), threads.control());

@@ -34,6 +34,7 @@ public final class Rights {
                     ALTER_LINK,
                     PROMOTE_LINK,
                     DELETE_LINK,
+                    RESTORE,
                     CREATE_ACLS,
                     DELETE_ACLS -> AclOperation.ACL_OPERATION_ALTER;
             case ALTER_CONFIG, ALTER_LOG_LEVELS, ALTER_QUOTA -> AclOperation.ACL_OPERATION_ALTER_CONFIGS;

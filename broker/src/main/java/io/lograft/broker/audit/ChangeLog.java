@@ -17,6 +17,7 @@ import io.lograft.proto.v1.DeleteRecordsResponse;
 import io.lograft.proto.v1.DeleteRecordsResult;
 import io.lograft.proto.v1.RegisterSchemaRequest;
 import io.lograft.proto.v1.RegisterSchemaResponse;
+import io.lograft.proto.v1.RestoreRequest;
 import java.util.Optional;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -65,6 +66,11 @@ public final class ChangeLog implements Audit {
                 audited(message, response, outcome).ifPresent(shown -> AdminLog.onAnswered(peer, shown, outcome));
             case CREATE_LINK, ALTER_LINK, PROMOTE_LINK, DELETE_LINK ->
                 AdminLog.onAnswered(peer, withoutSourceConfig(message), outcome);
+            case RESTORE -> {
+                if (((RestoreRequest) message).getCursor().isEmpty() && !((RestoreRequest) message).getDryRun()) {
+                    AdminLog.onAnswered(peer, message, outcome);
+                }
+            }
             case DELETE_RECORDS ->
                 ((DeleteRecordsResponse) response).getResultsList().forEach(result -> onDeleted(peer, result));
             case DELETE_GROUP, DELETE_OFFSETS, COMMIT_OFFSETS -> {

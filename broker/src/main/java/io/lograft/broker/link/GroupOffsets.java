@@ -1,13 +1,10 @@
 package io.lograft.broker.link;
 
-import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
 import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.api.group.GroupCoordinator;
-import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
-import io.lograft.proto.Rpc;
 import io.lograft.proto.internal.v1.LeaderProgress;
 import io.lograft.proto.internal.v1.MirrorOffsetsRequest;
 import io.lograft.proto.v1.GroupOffset;
@@ -70,16 +67,8 @@ record GroupOffsets(LocalCluster cluster, Source source) {
                                         .build()));
             }
         });
-        return Steps.each(
-                Steps.parts(copies, GroupLimits.scaled(GroupLimits.OFFSETS, group)),
-                1,
-                part -> coordinatorOf(group)
-                        .thenCompose(broker -> send(
-                                broker,
-                                MirrorOffsetsRequest.newBuilder()
-                                        .setGroup(group)
-                                        .addAllOffsets(part)
-                                        .setLast(last))));
+        return new OffsetSender(cluster)
+                .write(group, copies, MirrorOffsetsRequest.newBuilder().setLast(last));
     }
 
     /** Lowers every local group's offsets in the topic to these ends. */
@@ -95,7 +84,7 @@ record GroupOffsets(LocalCluster cluster, Source source) {
                                 .distinct()
                                 .toList(),
                         GROUPS_AT_ONCE,
-                        broker -> send(broker, request));
+                        broker -> new OffsetSender(cluster).send(broker, request));
     }
 
     private static GroupOffset.Builder offset(TopicImage topic, int index, long offset) {
@@ -104,36 +93,5 @@ record GroupOffsets(LocalCluster cluster, Source source) {
                 .setPartition(index)
                 .setOffset(offset)
                 .setLeaderEpoch(-1);
-    }
-
-    private CompletableFuture<Integer> coordinatorOf(String group) {
-        CompletableFuture<Void> created = new CompletableFuture<>();
-        if (cluster.image().topic(GroupCoordinator.TOPIC) == null) {
-            cluster.internalTopics()
-                    .create(
-                            GroupCoordinator.TOPIC,
-                            cluster.loop(),
-                            () -> created.complete(null),
-                            (code, why) -> created.completeExceptionally(new LograftException(code, why)));
-        } else {
-            created.complete(null);
-        }
-        return created.thenApply(nothing -> {
-            TopicImage topic = cluster.image().topic(GroupCoordinator.TOPIC);
-            return topic == null
-                    ? -1
-                    : topic.partition(GroupCoordinator.partitionOf(
-                                    group, topic.partitions().size()))
-                            .leader();
-        });
-    }
-
-    private CompletableFuture<Void> send(int broker, MirrorOffsetsRequest.Builder request) {
-        return cluster.ask(broker, Rpc.MIRROR_OFFSETS, request.build()).thenAccept(response -> {
-            if (response.hasError()) {
-                throw new LograftException(
-                        Messages.code(response.getError()), response.getError().getMessage());
-            }
-        });
     }
 }

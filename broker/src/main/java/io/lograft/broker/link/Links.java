@@ -17,6 +17,7 @@ import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.internal.v1.MirrorOffsetsRequest;
 import io.lograft.proto.internal.v1.MirrorOffsetsResponse;
 import io.lograft.proto.v1.AlterLinkResponse;
 import io.lograft.proto.v1.CheckLinkResponse;
@@ -24,8 +25,10 @@ import io.lograft.proto.v1.CreateLinkResponse;
 import io.lograft.proto.v1.DeleteLinkResponse;
 import io.lograft.proto.v1.DescribeLinksResponse;
 import io.lograft.proto.v1.Error;
+import io.lograft.proto.v1.GroupOffset;
 import io.lograft.proto.v1.PromoteLinkResponse;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
@@ -101,6 +104,12 @@ public final class Links {
         if (links != null) {
             links.cluster().loop().execute(links::close);
         }
+    }
+
+    /** Stores the offsets of a backup where the group has none. On the links' loop, after {@link #start}. */
+    public CompletableFuture<Void> storeOffsets(String group, List<GroupOffset> offsets) {
+        return new OffsetSender(Objects.requireNonNull(running).cluster())
+                .write(group, offsets, MirrorOffsetsRequest.newBuilder().setRestored(true));
     }
 
     /** At most a second old. */

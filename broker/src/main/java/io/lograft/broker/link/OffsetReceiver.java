@@ -31,6 +31,9 @@ record OffsetReceiver(LocalCluster cluster, GroupCoordinator coordinator) {
                         offset.getMetadata(),
                         0))
                 .toList();
+        if (request.getRestored()) {
+            return store(request.getGroup(), offsets, OffsetCopy.RESTORE);
+        }
         if (!request.getGroup().isEmpty()) {
             return store(request.getGroup(), offsets, request.getLast() ? OffsetCopy.LAST : OffsetCopy.FOLLOW);
         }

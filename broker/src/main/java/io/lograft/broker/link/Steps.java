@@ -37,7 +37,8 @@ public final class Steps {
     }
 
     /** Runs the step for each item, a few at a time, and ends at the first failure. */
-    static <T> CompletableFuture<Void> each(Collection<T> items, int atOnce, Function<T, CompletableFuture<?>> step) {
+    public static <T> CompletableFuture<Void> each(
+            Collection<T> items, int atOnce, Function<T, CompletableFuture<?>> step) {
         CompletableFuture<Void> result = done();
         for (List<T> part : parts(items, atOnce)) {
             result = result.thenCompose(
@@ -54,7 +55,7 @@ public final class Steps {
     }
 
     /** Never fails: a failure's message goes to {@code problems}. */
-    static CompletableFuture<Void> reporting(Consumer<String> problems, Supplier<CompletableFuture<?>> step) {
+    public static CompletableFuture<Void> reporting(Consumer<String> problems, Supplier<CompletableFuture<?>> step) {
         return done().thenCompose(nothing -> step.get().thenRun(() -> {})).exceptionally(failure -> {
             problems.accept(message(failure));
             return null;
@@ -73,7 +74,7 @@ public final class Steps {
         if (cause instanceof LograftException known) {
             return known;
         }
-        LOG.error("A cluster link failed unexpectedly; please report it.", cause);
+        LOG.error("A cluster link or a backup failed unexpectedly; please report it.", cause);
         return new LograftException(ErrorCode.UNKNOWN, "an unexpected failure, which the broker has logged", cause);
     }
 }

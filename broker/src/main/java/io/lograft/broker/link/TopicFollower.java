@@ -4,6 +4,7 @@ import io.lograft.broker.request.Messages;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.LinkChanges;
 import io.lograft.metadata.op.MirroredSettings;
+import io.lograft.metadata.op.TierConfigs;
 import io.lograft.metadata.op.TopicSettings;
 import io.lograft.proto.internal.v1.Adoption;
 import io.lograft.proto.internal.v1.CommonLog;
@@ -103,7 +104,7 @@ record TopicFollower(LocalCluster cluster, Source source, String link) {
                 });
     }
 
-    /** Compaction may have removed common records in favour of ones that only this cluster has. */
+    /** Compaction may have removed common records in favour of ones that only this cluster has, and tiered storage cannot be truncated. */
     private boolean mustDiscard(Source.Topic topic, TopicImage held, List<Long> ends, Progress progress) {
         long surplus = 0;
         boolean discard = held.partitions().size() > topic.partitions();
@@ -113,13 +114,17 @@ record TopicFollower(LocalCluster cluster, Source source, String link) {
             surplus += Math.max(0, log.getLogEndOffset() - ends.get(index));
             discard |= log.getState().getStartOffset() > ends.get(index);
         }
+        boolean whole = discard
+                || (surplus > 0
+                        && (TopicSettings.of(held.configs()).compact() || TierConfigs.isEnabled(held.configs())));
         if ((surplus > 0 || discard)
                 && !progress.image().links().require(link).getLink().getTruncate()) {
             throw LinkChanges.refused(
                     surplus + " offsets" + (held.partitions().size() > topic.partitions() ? " and some partitions" : "")
                             + " here never reached the source; read what you need of them, then run: lograft link update "
-                            + link + " --truncate");
+                            + link + " --truncate"
+                            + (whole ? " (which deletes the whole topic here, and copies what the source has)" : ""));
         }
-        return discard || (surplus > 0 && TopicSettings.of(held.configs()).compact());
+        return whole;
     }
 }

@@ -73,6 +73,8 @@ record ListOffsetsService(DataPlane dataPlane, ImageHints hints)
                 dataPlane.listOffset(id, wanted.getLeaderEpoch(), query.withReadCommitted(readCommitted), reply);
         switch (wanted.getPositionCase()) {
             case EARLIEST -> lookUp.accept(OffsetQuery.EARLIEST);
+            case EARLIEST_LOCAL -> lookUp.accept(new OffsetQuery(OffsetQuery.Kind.EARLIEST_LOCAL, -1, -1));
+            case UPLOADED_END -> lookUp.accept(new OffsetQuery(OffsetQuery.Kind.UPLOADED_END, -1, -1));
             case LATEST -> lookUp.accept(OffsetQuery.LATEST);
             case TIMESTAMP_MS -> lookUp.accept(OffsetQuery.atTimestamp(wanted.getTimestampMs()));
             case MAX_TIMESTAMP -> lookUp.accept(OffsetQuery.MAX_TIMESTAMP);

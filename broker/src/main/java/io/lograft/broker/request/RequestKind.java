@@ -75,5 +75,6 @@ public enum RequestKind {
     DESCRIBE_LINKS,
     ALTER_LINK,
     PROMOTE_LINK,
-    DELETE_LINK
+    DELETE_LINK,
+    RESTORE
 }

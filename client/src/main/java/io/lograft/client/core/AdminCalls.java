@@ -209,7 +209,7 @@ public final class AdminCalls {
                 return;
             }
             Address node = route.next(failures);
-            long limitMs = Math.min(leftMs, change ? SLOW_ATTEMPT_MS : attemptMs);
+            long limitMs = Math.min(leftMs, change ? Math.max(attemptMs, SLOW_ATTEMPT_MS) : attemptMs);
             net.call(node, type, request, limitMs, loop, new CallHandler<>() {
                 @Override
                 public void onReply(P reply) {

@@ -33,6 +33,10 @@ public record OffsetQuery(Kind kind, long timestampMs, int epoch, boolean readCo
     public enum Kind {
         /** The first offset that the log holds. */
         EARLIEST,
+        /** The first offset on the leader's disk. */
+        EARLIEST_LOCAL,
+        /** The offset after the last record in tiered storage; -1 if there is none. */
+        UPLOADED_END,
         /** The high watermark. */
         LATEST,
         /** The first record with this time stamp or a later one. */

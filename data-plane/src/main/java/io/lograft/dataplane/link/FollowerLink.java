@@ -419,7 +419,10 @@ public final class FollowerLink {
                                     answer.getTruncateTo().getEpoch(),
                                     answer.getTruncateTo().getEndOffset()));
                 case RESET_TO ->
-                    follower.onResetTo(generation, answer.getResetTo().getOffset());
+                    follower.onResetTo(
+                            generation,
+                            answer.getResetTo().getOffset(),
+                            ReplicationMessages.prefixOf(answer.getResetTo()));
                 case ATTACHED ->
                     follower.onAttached(
                             generation,

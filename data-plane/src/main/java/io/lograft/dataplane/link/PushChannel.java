@@ -1,8 +1,10 @@
 package io.lograft.dataplane.link;
 
+import com.google.protobuf.UnsafeByteOperations;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.log.EpochEnd;
+import io.lograft.dataplane.log.EvictedPrefix;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.replica.LargePushes;
 import io.lograft.dataplane.replica.LinkLiveness;
@@ -53,6 +55,7 @@ final class PushChannel implements OfferAnswers, PushTarget {
     private int lastEpoch;
     private long sentHighWatermark = -1;
     private long sentLogStart;
+    private long sentUploadedEnd;
     private long unacknowledgedBytes;
     private boolean marked;
     private boolean boundsMarked;
@@ -102,8 +105,11 @@ final class PushChannel implements OfferAnswers, PushTarget {
     }
 
     @Override
-    public void resetTo(long offset) {
-        finish(answer().setResetTo(ResetTo.newBuilder().setOffset(offset)));
+    public void resetTo(long offset, EvictedPrefix prefix) {
+        finish(answer().setResetTo(ResetTo.newBuilder()
+                .setOffset(offset)
+                .setRemoteOffsets(offset - prefix.startOffset())
+                .setProducers(UnsafeByteOperations.unsafeWrap(prefix.producers()))));
     }
 
     @Override
@@ -115,7 +121,7 @@ final class PushChannel implements OfferAnswers, PushTarget {
                             .setHighWatermark(newSource.highWatermark())
                             .setHonorsDisk(true))
                     .build());
-            if (newSource.log().startOffset() > sentLogStart) {
+            if (newSource.log().startOffset() > sentLogStart || newSource.log().uploadedEndOffset() > 0) {
                 boundsMoved();
             }
         }
@@ -282,7 +288,9 @@ final class PushChannel implements OfferAnswers, PushTarget {
     }
 
     private boolean haveMoved() {
-        return bounds() > sentHighWatermark || source.log().startOffset() > sentLogStart;
+        return bounds() > sentHighWatermark
+                || source.log().startOffset() > sentLogStart
+                || source.log().uploadedEndOffset() != sentUploadedEnd;
     }
 
     /**
@@ -292,8 +300,13 @@ final class PushChannel implements OfferAnswers, PushTarget {
      */
     void read(ColdReads turn) {
         ReplicaLog log = source.log();
-        long from = Math.max(nextOffset, log.startOffset());
+        long from = Math.max(nextOffset, log.localStartOffset());
         log.read(from, log.endOffset(), outbox.readBytesMax(), new ReplicaLog.ReadCallback() {
+            @Override
+            public boolean isLocalOnly() {
+                return true;
+            }
+
             @Override
             public boolean reserve(int bytes) {
                 return permit.admits(bytes);
@@ -391,11 +404,13 @@ final class PushChannel implements OfferAnswers, PushTarget {
     private Push.Builder boundsOf() {
         sentHighWatermark = bounds();
         sentLogStart = source.log().startOffset();
+        sentUploadedEnd = source.log().uploadedEndOffset();
         return Push.newBuilder()
                 .setChannel(number)
                 .setGeneration(generation)
                 .setHighWatermark(sentHighWatermark)
-                .setLogStartOffset(sentLogStart);
+                .setLogStartOffset(sentLogStart)
+                .setUploadedEndOffset(sentUploadedEnd);
     }
 
     /** Never beyond what was pushed. */

@@ -7,6 +7,7 @@ import io.lograft.base.LograftException;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.log.EpochStart;
+import io.lograft.dataplane.log.EvictedPrefix;
 import io.lograft.dataplane.replica.Offer.Space;
 import io.lograft.dataplane.replica.PushedBatches;
 import io.lograft.proto.Payloads;
@@ -14,6 +15,7 @@ import io.lograft.proto.internal.v1.EpochStartOffset;
 import io.lograft.proto.internal.v1.FollowerDisk;
 import io.lograft.proto.internal.v1.Offer;
 import io.lograft.proto.internal.v1.Push;
+import io.lograft.proto.internal.v1.ResetTo;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +40,7 @@ final class ReplicationMessages {
                 .setBrokerEpoch(offer.brokerEpoch())
                 .setDirectoryId(bytesOf(offer.directoryId()))
                 .setLogStartOffset(offer.startOffset())
+                .setLossyStartOffset(offer.lossyStartOffset())
                 .setLogEndOffset(offer.endOffset())
                 .setDisk(
                         switch (offer.space()) {
@@ -86,7 +89,8 @@ final class ReplicationMessages {
                     case FOLLOWER_DISK_UNSPECIFIED -> Space.FREE;
                     case FOLLOWER_DISK_RESERVE -> Space.RESERVE;
                     case FOLLOWER_DISK_EXHAUSTED, UNRECOGNIZED -> Space.EXHAUSTED;
-                });
+                },
+                message.getLossyStartOffset());
     }
 
     static TopicIdPartition partitionOf(Offer message) {
@@ -101,7 +105,14 @@ final class ReplicationMessages {
                 push.getHighWatermark(),
                 push.getLogStartOffset(),
                 push.getHeaderCrc(),
-                Payloads.arrayOf(push.getBatches()));
+                Payloads.arrayOf(push.getBatches()),
+                push.getUploadedEndOffset());
+    }
+
+    static EvictedPrefix prefixOf(ResetTo reset) {
+        return new EvictedPrefix(
+                reset.getOffset() - reset.getRemoteOffsets(),
+                ByteBuffer.wrap(reset.getProducers().toByteArray()));
     }
 
     private static ByteString bytesOf(UUID id) {

@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param compressionLevel the level of that codec
  * @param flushMessages with {@code flushAsync}, a sync starts at this many unsynced records
  * @param flushMs with {@code flushAsync}, a sync starts within this time
+ * @param tiering the settings for tiered storage
  */
 public record LogConfig(
         int segmentBytes,
@@ -35,7 +36,42 @@ public record LogConfig(
         Optional<Compression> compression,
         int compressionLevel,
         long flushMessages,
-        long flushMs) {
+        long flushMs,
+        Tiering tiering) {
+    /** Without tiered storage. */
+    public LogConfig(
+            int segmentBytes,
+            long segmentMs,
+            long retentionMs,
+            long retentionBytes,
+            int maxMessageBytes,
+            boolean flushAsync,
+            boolean compact,
+            boolean delete,
+            Compaction compaction,
+            Timestamps timestamps,
+            Optional<Compression> compression,
+            int compressionLevel,
+            long flushMessages,
+            long flushMs) {
+        this(
+                segmentBytes,
+                segmentMs,
+                retentionMs,
+                retentionBytes,
+                maxMessageBytes,
+                flushAsync,
+                compact,
+                delete,
+                compaction,
+                timestamps,
+                compression,
+                compressionLevel,
+                flushMessages,
+                flushMs,
+                Tiering.OFF);
+    }
+
     /**
      * The {@code message.timestamp.*} settings.
      *

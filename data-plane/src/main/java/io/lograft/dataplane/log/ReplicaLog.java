@@ -4,6 +4,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One replica's log: an ordered sequence of record batches on one disk. Owned by the partition's loop; callbacks run on
@@ -16,8 +17,28 @@ import java.util.List;
 public interface ReplicaLog {
     TopicIdPartition id();
 
-    /** First offset that the log holds. */
+    /** First offset that can be read. */
     long startOffset();
+
+    /** First offset on the disk. Tiered storage has those before it. */
+    default long localStartOffset() {
+        return startOffset();
+    }
+
+    /** Whether some records are only in tiered storage. */
+    default boolean hasEvicted() {
+        return startOffset() < localStartOffset();
+    }
+
+    /** Tiered storage is known to have the log below this offset. */
+    default long uploadedEndOffset() {
+        return 0;
+    }
+
+    /** Empty if this kind of log cannot evict records. */
+    default Optional<TieredLog> tiered() {
+        return Optional.empty();
+    }
 
     /** The start offset that survives a power cut. It follows {@link #startOffset} with the next sync of the checkpoint. */
     long durableStartOffset();
@@ -166,6 +187,9 @@ public interface ReplicaLog {
         /** {@link #durableStartOffset} grew. */
         default void onDurableStart() {}
 
+        /** {@link #uploadedEndOffset} changed. */
+        default void onUploaded() {}
+
         /** {@link #isWritable} or {@link #isWritableInReserve} became true. */
         void onWritable();
 
@@ -200,6 +224,14 @@ public interface ReplicaLog {
 
         /** {@link #reserve} was refused, and nothing was read. */
         default void onNoMemory() {}
+
+        /** Whether an evicted offset is out of range, so that the read never waits for tiered storage. */
+        default boolean isLocalOnly() {
+            return false;
+        }
+
+        /** The read waits for tiered storage, and needs no memory until {@link #reserve} is called again. */
+        default void onWaiting() {}
 
         /** Batches in order; empty if nothing lies between the offset and the bound. */
         void onBatches(List<ByteBuffer> batches, long nextOffset);

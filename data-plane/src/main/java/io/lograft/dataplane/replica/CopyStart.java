@@ -30,17 +30,22 @@ final class CopyStart {
 
     /** At most the log's start: less if it is known that a batch begins there that holds it. */
     long offset() {
-        return ofStart == log.startOffset() ? offset : log.startOffset();
+        return ofStart == log.localStartOffset() ? offset : log.localStartOffset();
     }
 
     /** Looks at the first batch, unless it is known. */
     void find(Finding finding) {
-        long start = log.startOffset();
+        long start = log.localStartOffset();
         if (ofStart == start) {
             finding.onFound(offset);
             return;
         }
         log.read(start, log.endOffset(), 1, new ReplicaLog.ReadCallback() {
+            @Override
+            public boolean isLocalOnly() {
+                return true;
+            }
+
             @Override
             public void onBatches(List<ByteBuffer> batches, long nextOffset) {
                 offset = batches.isEmpty()

@@ -6,7 +6,10 @@ import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.log.AppendResult;
 import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.EpochStart;
+import io.lograft.dataplane.log.EvictedPrefix;
+import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.log.ReplicaLog;
+import io.lograft.dataplane.log.TieredLog;
 import io.lograft.proto.batch.BatchChecksums;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -154,7 +157,8 @@ public final class FollowerState {
                 log.startOffset(),
                 end,
                 tail,
-                space);
+                space,
+                log.health().state() == LogStore.Health.LOSSY ? log.localStartOffset() : 0);
     }
 
     /** The leader does not take the offer, or ends an attempt that had begun. */
@@ -171,7 +175,7 @@ public final class FollowerState {
             return;
         }
         EpochEnd own = log.endOffsetFor(leaderEnd.epoch());
-        long ownEnd = own.epoch() < 0 ? log.startOffset() : own.endOffset();
+        long ownEnd = own.epoch() < 0 ? log.localStartOffset() : own.endOffset();
         long target = Math.min(ownEnd, leaderEnd.endOffset());
         if (target >= log.endOffset()) {
             LOG.warn(
@@ -185,16 +189,23 @@ public final class FollowerState {
             offerAfterPause();
             return;
         }
-        if (target < log.startOffset()) {
-            cut(target, true);
+        if (target < log.localStartOffset()) {
+            // Tiered storage may have the records below; the leader says so when this empty log is behind its own.
+            long offset = log.hasEvicted() ? 0 : target;
+            cut(offset, () -> log.resetTo(offset, this::onCutDone));
             return;
         }
-        cut(target, false);
+        cut(target, () -> log.truncateTo(target, this::onCutDone));
     }
 
-    public void onResetTo(long answered, long offset) {
+    public void onResetTo(long answered, long offset, EvictedPrefix prefix) {
         if (step == Step.OFFERED && answered == generation && offset >= 0) {
-            cut(offset, true);
+            cut(
+                    offset,
+                    () -> log.tiered()
+                            .ifPresentOrElse(
+                                    tiered -> tiered.resetTo(offset, prefix, this::onCutDone),
+                                    () -> log.resetTo(offset, this::onCutDone)));
         }
     }
 
@@ -289,7 +300,18 @@ public final class FollowerState {
         if (push.logStartOffset() > log.startOffset()) {
             log.advanceStartOffset(Math.min(push.logStartOffset(), highWatermark));
         }
+        if (push.uploadedEndOffset() > 0 || log.uploadedEndOffset() > 0) {
+            log.tiered().ifPresent(tiered -> onUploaded(tiered, push));
+        }
         noteCaughtUp();
+    }
+
+    /** A replica that has lost its log start offset must get it back: as the leader it would delete what the store has below its own. */
+    private void onUploaded(TieredLog tiered, PushedBatches push) {
+        tiered.noteUploaded(push.uploadedEndOffset());
+        if (push.logStartOffset() < log.startOffset() && log.localStartOffset() <= push.uploadedEndOffset()) {
+            tiered.lowerStartOffset(push.logStartOffset());
+        }
     }
 
     private boolean append(PushedBatches push) {
@@ -368,7 +390,7 @@ public final class FollowerState {
         }
     }
 
-    private void cut(long offset, boolean reset) {
+    private void cut(long offset, Runnable cutting) {
         step = Step.CUTTING;
         long before = log.endOffset();
         if (offset < highWatermark && before > offset) {
@@ -386,11 +408,7 @@ public final class FollowerState {
             context.counters().truncations.increment();
         }
         events.onCutBegins();
-        if (reset) {
-            log.resetTo(offset, this::onCutDone);
-        } else {
-            log.truncateTo(offset, this::onCutDone);
-        }
+        cutting.run();
     }
 
     private void onCutDone() {

@@ -6,6 +6,7 @@ import io.lograft.dataplane.api.BrokerPeer;
 import io.lograft.dataplane.api.ControllerCalls.IsrProposal;
 import io.lograft.dataplane.api.PartitionState;
 import io.lograft.dataplane.api.ReplicaFigures.Lag;
+import io.lograft.dataplane.log.EvictedPrefix;
 import io.lograft.dataplane.log.ReplicaLog;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -115,7 +116,7 @@ final class LeaderFollowers {
         Lag slowest = Lag.NONE;
         for (ReplicaProgress other : others.values()) {
             boolean member = isr.isInMaximal(other.brokerId());
-            long known = Math.max(other.positionOffset(), member ? highWatermark.offset() : log.startOffset());
+            long known = Math.max(other.positionOffset(), member ? highWatermark.offset() : log.localStartOffset());
             slowest = slowest.max(other.lag(log.endOffset() - known, context.nowMs()));
         }
         return slowest;
@@ -234,9 +235,9 @@ final class LeaderFollowers {
     }
 
     private void answer(Offer offer, OfferAnswers answers, ReplicaProgress replica) {
-        long start = copyStart == null ? log.startOffset() : copyStart.offset();
+        long start = copyStart == null ? log.localStartOffset() : copyStart.offset();
         LogAgreement.Verdict verdict = LogAgreement.compare(offer, start, log.endOffset(), log::endOffsetFor);
-        switch (verdict.kind()) {
+        switch (hasHole(offer) ? LogAgreement.Kind.RESET : verdict.kind()) {
             case TRUNCATE -> answers.truncateTo(verdict.end());
             case RESET -> reset(answers);
             case AGREES -> {
@@ -246,6 +247,14 @@ final class LeaderFollowers {
                 }
             }
         }
+    }
+
+    /** Whether a replica that cannot be elected has lost records that the store may not have. */
+    private boolean hasHole(Offer offer) {
+        return (state.config().tiering().isEnabled() || log.hasEvicted())
+                && offer.lossyStartOffset() > Math.max(log.localStartOffset(), log.uploadedEndOffset())
+                && !isr.isInMaximal(offer.brokerId())
+                && !state.elr().contains(offer.brokerId());
     }
 
     private void reset(OfferAnswers answers) {
@@ -258,7 +267,11 @@ final class LeaderFollowers {
                 if (closed) {
                     onFailed(ErrorCode.NOT_LEADER, "the leadership of epoch " + leaderEpoch + " is over");
                 } else {
-                    answers.resetTo(offset);
+                    answers.resetTo(
+                            offset,
+                            log.tiered()
+                                    .map(tiered -> tiered.prefixBelow(offset))
+                                    .orElseGet(() -> new EvictedPrefix(offset)));
                 }
             }
 
@@ -555,7 +568,7 @@ final class LeaderFollowers {
                     log.id(),
                     replica.brokerId(),
                     nextOffset,
-                    log.startOffset());
+                    log.localStartOffset());
             copyStart = null;
             replica.detach();
             evaluate();

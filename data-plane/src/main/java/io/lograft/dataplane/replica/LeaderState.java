@@ -175,6 +175,11 @@ final class LeaderState {
         long bound = query.readCommitted() ? log.lastStableOffset(highWatermark.offset()) : highWatermark.offset();
         switch (query.kind()) {
             case EARLIEST -> reply.onOffset(log.startOffset(), -1, leaderEpoch);
+            case EARLIEST_LOCAL -> reply.onOffset(log.localStartOffset(), -1, leaderEpoch);
+            case UPLOADED_END -> {
+                long end = log.uploadedEndOffset();
+                reply.onOffset(end > log.startOffset() ? end : -1, -1, -1);
+            }
             case LATEST -> reply.onOffset(bound, -1, leaderEpoch);
             case TIMESTAMP -> log.offsetForTimestamp(query.timestampMs(), bound, callbackOf(reply));
             case MAX_TIMESTAMP -> new MaxTimestampSearch(log, bound, callbackOf(reply)).start();
@@ -190,7 +195,7 @@ final class LeaderState {
             return new EpochEnd(-1, -1);
         }
         EpochEnd known = epoch == leaderEpoch ? new EpochEnd(epoch, log.endOffset()) : log.endOffsetFor(epoch);
-        return known.epoch() < 0 ? new EpochEnd(epoch, log.startOffset()) : known;
+        return known.epoch() < 0 ? new EpochEnd(epoch, log.localStartOffset()) : known;
     }
 
     private ReplicaLog.TimestampCallback callbackOf(OffsetReply reply) {
@@ -252,6 +257,10 @@ final class LeaderState {
             reads.onStartOffset();
             followers.onBounds();
         }
+    }
+
+    void onUploaded() {
+        followers.onBounds();
     }
 
     void onOffer(Offer offer, OfferAnswers answers) {

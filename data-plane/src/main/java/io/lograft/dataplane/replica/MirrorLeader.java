@@ -136,7 +136,7 @@ public final class MirrorLeader {
         long end = log.endOffset();
         boolean writable = log.isWritable();
         List<ActiveProducer> open = openTransactions();
-        if (!forAppends || start == end) {
+        if (!forAppends || log.localStartOffset() == end) {
             return CompletableFuture.completedFuture(
                     new MirrorLogs.Position(start, committed, end, writable, open, null));
         }

@@ -17,6 +17,7 @@ import java.util.UUID;
  * @param startOffset its log start
  * @param endOffset its log end
  * @param epochTail newest epochs of its log, ascending; empty if the log is empty
+ * @param lossyStartOffset if it has lost data, the first offset on its disk; else 0
  */
 public record Offer(
         TopicIdPartition id,
@@ -28,7 +29,8 @@ public record Offer(
         long startOffset,
         long endOffset,
         List<EpochStart> epochTail,
-        Space space) {
+        Space space,
+        long lossyStartOffset) {
     /** What a follower's disk can take. */
     public enum Space {
         FREE,
@@ -57,7 +59,8 @@ public record Offer(
                 startOffset,
                 endOffset,
                 epochTail,
-                Space.FREE);
+                Space.FREE,
+                0);
     }
 
     /** Whether the follower made this offer after the other one. */

@@ -2,6 +2,7 @@ package io.lograft.dataplane.replica;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.dataplane.log.EpochEnd;
+import io.lograft.dataplane.log.EvictedPrefix;
 
 /** Takes the answer to one offer: exactly one call, on the partition's loop. */
 public interface OfferAnswers {
@@ -9,7 +10,7 @@ public interface OfferAnswers {
 
     void truncateTo(EpochEnd end);
 
-    void resetTo(long offset);
+    void resetTo(long offset, EvictedPrefix prefix);
 
     /** The logs agree: the target pushes what follows the offered end. */
     PushTarget attach(PushSource source);

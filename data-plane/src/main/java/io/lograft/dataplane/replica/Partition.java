@@ -18,6 +18,7 @@ import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.replica.EarlyProduces.Early;
+import io.lograft.dataplane.tier.ReplicaTier;
 import io.lograft.proto.internal.v1.Marker;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -40,6 +41,7 @@ public final class Partition implements ReplicaLog.Listener {
     private final ParkedOffers parked;
     private final EarlyProduces early;
     private final ReplicaLog log;
+    private final ReplicaTier tier;
     private ReplicaListener listener = ReplicaListener.NONE;
     private PartitionState metadata;
     private PartitionState inForce;
@@ -74,6 +76,7 @@ public final class Partition implements ReplicaLog.Listener {
         LogStore.Health health = context.store().health(first.id());
         this.mustReportGood = health == LogStore.Health.CUT || health == LogStore.Health.LOSSY;
         this.log = context.store().open(first.id(), first.topic(), first.config(), context.loop(), this);
+        this.tier = ReplicaTier.of(context.remoteStorage(), context.loop(), log);
         this.epochOfDamage = -1;
         if (health == LogStore.Health.OFFLINE) {
             role = ReplicaState.OFFLINE;
@@ -277,6 +280,7 @@ public final class Partition implements ReplicaLog.Listener {
         parked.takeAll().forEach(waiting -> waiting.answers().refuse(code, message, metadata.leaderEpoch()));
         early.takeUpTo(Integer.MAX_VALUE).forEach(each -> each.reply().onError(code, message, context.hint(id())));
         role = ReplicaState.CLOSED;
+        tier.stop();
         endListening();
         gauges.remove();
         if (cutting) {
@@ -326,6 +330,13 @@ public final class Partition implements ReplicaLog.Listener {
     }
 
     @Override
+    public void onUploaded() {
+        if (role == ReplicaState.LEADING) {
+            leader.onUploaded();
+        }
+    }
+
+    @Override
     public void onWritable() {
         if (role == ReplicaState.LEADING) {
             leader.onWritable();
@@ -359,6 +370,7 @@ public final class Partition implements ReplicaLog.Listener {
         leaveRole(ErrorCode.STORAGE_ERROR, "the leader's disk failed: " + reason + "; another replica takes over");
         role = ReplicaState.OFFLINE;
         endListening();
+        tier.stop();
         cutting = false;
         gauges.offline();
         if (damaged) {
@@ -421,6 +433,7 @@ public final class Partition implements ReplicaLog.Listener {
         if (same) {
             if (role == ReplicaState.LEADING) {
                 leader.onMetadata(metadata);
+                tier.lead(metadata, leader::isReady);
             } else if (role == ReplicaState.FOLLOWING) {
                 follower.reads().onInSync(metadata.isr().contains(context.brokerId()));
             }
@@ -430,7 +443,7 @@ public final class Partition implements ReplicaLog.Listener {
                 ErrorCode.NOT_LEADER,
                 "the leadership of " + id() + " moved at leader epoch " + metadata.leaderEpoch()
                         + "; the batch may be written, an idempotent retry at the new leader is safe");
-        if (truncateToCommonEnd()) {
+        if (truncateToCommonEnd() || waitsForManifest(target)) {
             return;
         }
         role = target;
@@ -440,6 +453,18 @@ public final class Partition implements ReplicaLog.Listener {
             default -> {}
         }
         parked.takeAll().forEach(waiting -> onOffer(waiting.offer(), waiting.answers()));
+    }
+
+    /** A leader that may lack committed records first compares its log with tiered storage. */
+    private boolean waitsForManifest(ReplicaState target) {
+        boolean doubtful =
+                metadata.recovering() || (mustReportGood && metadata.config().flushAsync());
+        if (target != ReplicaState.LEADING || !doubtful) {
+            tier.stop();
+            return false;
+        }
+        CutGuard guard = new CutGuard();
+        return tier.reconcile(metadata, guard::onCutBegins, guard::onCutDone, this::enforce);
     }
 
     /** After a link has adopted the partition, drops what its source never had. Whether a truncation has begun. */
@@ -460,7 +485,7 @@ public final class Partition implements ReplicaLog.Listener {
         CutGuard guard = new CutGuard();
         guard.onCutBegins();
         inForce = null;
-        if (log.startOffset() > mirroring.commonEnd()) {
+        if (log.localStartOffset() > mirroring.commonEnd()) {
             log.resetTo(mirroring.commonEnd(), guard::onCutDone);
         } else {
             log.truncateTo(mirroring.commonEnd(), guard::onCutDone);
@@ -492,6 +517,7 @@ public final class Partition implements ReplicaLog.Listener {
             onCaughtUp();
         }
         listener.onLeading();
+        tier.lead(metadata, leader::isReady);
     }
 
     private void follow() {
@@ -505,6 +531,7 @@ public final class Partition implements ReplicaLog.Listener {
 
     private void leaveRole(ErrorCode code, String message) {
         if (leader != null) {
+            tier.stop();
             listener.onLeadingEnds(code, message);
             leader.close(code, message);
             leader = null;

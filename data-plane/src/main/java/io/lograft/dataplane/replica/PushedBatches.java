@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
  * @param logStartOffset the leader's
  * @param headerCrc CRC-32C over what the batches' own checksums leave out
  * @param batches whole batches, array-backed; empty if only the bounds moved
+ * @param uploadedEndOffset the leader's
  */
 public record PushedBatches(
         int previousEpoch,
@@ -18,4 +19,5 @@ public record PushedBatches(
         long highWatermark,
         long logStartOffset,
         int headerCrc,
-        ByteBuffer batches) {}
+        ByteBuffer batches,
+        long uploadedEndOffset) {}

@@ -7,6 +7,7 @@ import io.lograft.dataplane.api.ControllerCalls;
 import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.log.LogStore;
+import io.lograft.dataplane.tier.RemoteStorage;
 import io.lograft.proto.batch.BatchValidator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,6 +30,7 @@ public final class ReplicaContext {
 
     private final Map<Integer, LinkLiveness> followerLinks = new ConcurrentHashMap<>();
     private volatile Map<Integer, BrokerPeer> peers = Map.of();
+    private volatile RemoteStorage remoteStorage = RemoteStorage.ABSENT;
     private long ownBrokerEpoch = -1;
     private long lastGeneration;
     private boolean stopping;
@@ -69,6 +71,15 @@ public final class ReplicaContext {
     /** The newest link that the broker opened; null if it opened none. */
     LinkLiveness followerLink(int brokerId) {
         return followerLinks.get(brokerId);
+    }
+
+    RemoteStorage remoteStorage() {
+        return remoteStorage;
+    }
+
+    /** Before the first replica. From any thread. */
+    public void setRemoteStorage(RemoteStorage storage) {
+        remoteStorage = storage;
     }
 
     public DataPlaneOptions options() {

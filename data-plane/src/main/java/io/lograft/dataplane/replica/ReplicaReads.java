@@ -30,6 +30,9 @@ final class ReplicaReads {
     /** Null until somebody waits for the first time. */
     private Set<Subscription> parked;
 
+    /** Those that wait for tiered storage; null until one does. */
+    private Set<Subscription> remote;
+
     private long highWatermark;
 
     /** How reads are answered once the role has ended; null before. */
@@ -121,6 +124,13 @@ final class ReplicaReads {
         if (parked != null) {
             parked.remove(subscription);
         }
+        forgetRemote(subscription);
+    }
+
+    private void forgetRemote(Subscription subscription) {
+        if (remote != null) {
+            remote.remove(subscription);
+        }
     }
 
     /** The role has ended, also for reads that a cold reader still has in hand. */
@@ -128,6 +138,9 @@ final class ReplicaReads {
         over = new End(code, message, context.hint(id()), -1);
         if (parked != null) {
             takeParked().forEach(this::read);
+        }
+        if (remote != null) {
+            List.copyOf(remote).forEach(this::read);
         }
     }
 
@@ -161,7 +174,7 @@ final class ReplicaReads {
         }
         EpochEnd known = log.endOffsetFor(subscription.lastEpoch());
         boolean belowStart = known.epoch() < 0;
-        long agreedEnd = belowStart ? log.startOffset() : known.endOffset();
+        long agreedEnd = belowStart ? log.localStartOffset() : known.endOffset();
         if (subscription.offset() <= agreedEnd) {
             return false;
         }
@@ -223,6 +236,7 @@ final class ReplicaReads {
 
         @Override
         public void onBatches(List<ByteBuffer> batches, long nextOffset) {
+            forgetRemote(subscription);
             if (over != null) {
                 // The log may have been truncated and rewritten while the read waited for the disk.
                 buffer.release();
@@ -267,13 +281,24 @@ final class ReplicaReads {
         }
 
         @Override
+        public void onWaiting() {
+            if (remote == null) {
+                remote = new LinkedHashSet<>();
+            }
+            remote.add(subscription);
+            subscription.parked();
+        }
+
+        @Override
         public void onNoMemory() {
+            forgetRemote(subscription);
             buffer.release();
             subscription.noMemory();
         }
 
         @Override
         public void onError(ErrorCode code, String message) {
+            forgetRemote(subscription);
             buffer.release();
             if (code == ErrorCode.OFFSET_OUT_OF_RANGE) {
                 endOutOfRange(subscription, message);

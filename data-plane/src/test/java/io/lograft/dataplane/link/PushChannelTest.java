@@ -117,7 +117,7 @@ final class PushChannelTest {
             return (ReplicaLog) Proxy.newProxyInstance(
                     ReplicaLog.class.getClassLoader(), new Class<?>[] {ReplicaLog.class}, (log, method, arguments) -> {
                         return switch (method.getName()) {
-                            case "startOffset" -> 0L;
+                            case "startOffset", "localStartOffset", "uploadedEndOffset" -> 0L;
                             case "endOffset" -> 10L;
                             case "inTailCache" -> true;
                             case "read" -> reads++;

@@ -15,6 +15,7 @@ import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.PartitionState;
 import io.lograft.dataplane.log.EpochEnd;
+import io.lograft.dataplane.log.EvictedPrefix;
 import io.lograft.dataplane.log.LogConfig;
 import java.util.ArrayList;
 import java.util.List;
@@ -250,7 +251,7 @@ class LeaderFollowersTest {
         }
 
         @Override
-        public void resetTo(long offset) {
+        public void resetTo(long offset, EvictedPrefix prefix) {
             throw new AssertionError("nothing to cut");
         }
 

@@ -6,6 +6,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.log.EpochEnd;
+import io.lograft.dataplane.log.EvictedPrefix;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -70,7 +71,7 @@ class ParkedOffersTest {
         public void truncateTo(EpochEnd end) {}
 
         @Override
-        public void resetTo(long offset) {}
+        public void resetTo(long offset, EvictedPrefix prefix) {}
 
         @Override
         public PushTarget attach(PushSource source) {

@@ -15,6 +15,7 @@ import io.lograft.dataplane.api.DataPlaneOptions;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.PartitionState;
 import io.lograft.dataplane.api.ProduceReply;
+import io.lograft.dataplane.log.EvictedPrefix;
 import io.lograft.dataplane.log.LogConfig;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -130,7 +131,7 @@ class PartitionTest {
 
     private void beginCut() {
         Offer offer = follower.makeOffer();
-        follower.onResetTo(offer.generation(), 40);
+        follower.onResetTo(offer.generation(), 40, new EvictedPrefix(40));
         assertTrue(logs.isCutting());
     }
 

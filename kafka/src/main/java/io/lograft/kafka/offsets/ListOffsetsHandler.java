@@ -75,6 +75,12 @@ final class ListOffsetsHandler implements KafkaHandler<ListOffsetsRequestData> {
         if (time == MAX_TIMESTAMP) {
             return lookup.setMaxTimestamp(true);
         }
+        if (time == EARLIEST_LOCAL) {
+            return lookup.setEarliestLocal(true);
+        }
+        if (time == LATEST_TIERED || time == EARLIEST_PENDING_UPLOAD) {
+            return lookup.setUploadedEnd(true);
+        }
         return time == LATEST ? lookup.setLatest(true) : lookup.setEarliest(true);
     }
 
@@ -89,7 +95,9 @@ final class ListOffsetsHandler implements KafkaHandler<ListOffsetsRequestData> {
                     code == ErrorCode.NOT_READY && request.version() >= 5
                             ? Errors.OFFSET_NOT_AVAILABLE
                             : PartitionErrors.ofRead(code, wanted.currentLeaderEpoch())));
-        } else if (wanted.timestamp() >= EARLIEST_LOCAL) { // There is no tiered storage, so its offsets stay -1.
+        } else if (wanted.timestamp() == LATEST_TIERED) {
+            result.setOffset(Math.max(-1, found.getOffset() - 1));
+        } else {
             result.setOffset(found.getOffset())
                     .setTimestamp(found.getTimestampMs())
                     .setLeaderEpoch(request.version() >= 4 ? found.getLeaderEpoch() : -1);

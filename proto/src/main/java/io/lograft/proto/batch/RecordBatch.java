@@ -278,6 +278,13 @@ public final class RecordBatch {
         buffer.putInt(start + BatchLayout.CRC, computeCrc());
     }
 
+    /** Makes it a batch of no producer and no transaction. */
+    public void removeProducer() {
+        int at = start + BatchLayout.ATTRIBUTES;
+        buffer.putShort(at, (short) (buffer.getShort(at) & ~BatchLayout.TRANSACTIONAL_FLAG));
+        setProducer(BatchLayout.NO_PRODUCER_ID, BatchLayout.NO_PRODUCER_EPOCH, BatchLayout.NO_SEQUENCE);
+    }
+
     @Override
     public String toString() {
         return buffer == null

@@ -65,6 +65,9 @@ public record FeatureLevel(int number, String release) {
     /** From here on every broker runs cluster links, and keeps mirrored topics read-only. */
     public static final int LINKS = 9;
 
+    /** From here on every broker knows that a log may begin in tiered storage. */
+    public static final int TIERED_STORAGE = 9;
+
     /** Whether every node of a cluster at this level can read the message; its definition says since when it exists. */
     public boolean allows(Message message) {
         return SinceLevel.of(message) <= number && (number >= TIMESTAMP_SETTINGS || !setsTimestampSetting(message));

@@ -12,7 +12,7 @@ public final class GroupSettings {
     public static final String SESSION_TIMEOUT = "consumer.session.timeout.ms";
     public static final String HEARTBEAT_INTERVAL = "consumer.heartbeat.interval.ms";
 
-    private static final String PREFIX = "group/";
+    public static final String PREFIX = "group/";
 
     private GroupSettings() {}
 

@@ -61,6 +61,7 @@ public final class InheritedSettings {
             new Synonym("log.index.size.max.bytes", "segment.index.bytes"),
             new Synonym("log.local.retention.bytes", "local.retention.bytes"),
             new Synonym("log.local.retention.ms", "local.retention.ms"),
+            new Synonym("log.remote.storage.enable", "remote.storage.enable"),
             new Synonym("log.preallocate", "preallocate"),
             new Synonym("log.roll.jitter.ms", "segment.jitter.ms"),
             new Synonym("log.segment.delete.delay.ms", "file.delete.delay.ms"));

@@ -173,7 +173,7 @@ public record SchemaImage(
     }
 
     /** The items of a snapshot. */
-    List<SchemaRecord> records() {
+    public List<SchemaRecord> records() {
         Iterator<SchemaRecord.Builder> parts = Stream.of(
                         schemas.values().stream()
                                 .map(schema -> SchemaRecord.newBuilder().addSchemas(schema)),

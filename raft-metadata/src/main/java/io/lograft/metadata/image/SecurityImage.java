@@ -57,7 +57,7 @@ public record SecurityImage(
     }
 
     /** The items of a snapshot. */
-    List<SecurityRecord> records() {
+    public List<SecurityRecord> records() {
         List<SecurityRecord> records = new ArrayList<>();
         if (!decoyKey.isEmpty()) {
             records.add(SecurityRecord.newBuilder().setDecoyKey(decoyKey).build());

@@ -54,11 +54,15 @@ public final class AlterConfig {
         if (outcome.done()) {
             outcome = HeapLimits.checkBatches(image, request.getSetMap());
         }
+        if (outcome.done()) {
+            outcome = TierConfigs.checkStore(image, request.getSetMap());
+        }
         List<MetadataRecord> records = outcome.done() ? records(image, request, resource) : List.of();
         if (!records.isEmpty()) {
             ClusterImage after = image.apply(records.subList(0, 1), ClusterImage.UNCOMMITTED, image.term());
             outcome = HeapLimits.checkPools(
                     after, request.getResource(), request.getSetMap().keySet());
+            outcome = outcome.done() ? TierConfigs.checkChange(image, after) : outcome;
         }
         if (!outcome.done()) {
             return Decision.noChange(AlterConfigResponse.newBuilder()

@@ -117,7 +117,8 @@ public final class CreateTopic {
                 TopicConfigs.TABLE.canonical(request.body().getConfigsMap());
         Outcome valid = numbers.done() ? TopicConfigs.TABLE.check(configs, List.of()) : numbers;
         Outcome known = valid.done() ? KafkaConfigs.checkLevel(image, TopicConfigs.TABLE, configs) : valid;
-        return known.done() ? HeapLimits.checkBatches(image, configs) : known;
+        Outcome fits = known.done() ? HeapLimits.checkBatches(image, configs) : known;
+        return fits.done() ? TierConfigs.checkStore(image, configs) : fits;
     }
 
     private static MetadataRecord settings(TopicId topic, Map<String, String> configs) {

@@ -26,7 +26,7 @@ final class KafkaConfigs {
     private static final String INDEX = "indexes are sized automatically";
     private static final String LEVEL =
             "Level at which the leader converts batches to this compression.type. Batches above 1 MiB uncompressed use the default.";
-    private static final String TIERS = "there is no tiered storage";
+
     private static final ConfigType REPLICAS =
             new ConfigType.Matching("list", "\\*|(?:\\s*+\\d++:\\d++\\s*+,?+)*+", "* or a list of partition:broker");
 
@@ -59,15 +59,31 @@ final class KafkaConfigs {
             ignored("segment.index.bytes", "10485760", intFrom(4), INDEX),
             ignored("segment.jitter.ms", "0", longFrom(0), "segments roll at segment.ms"),
             ignored("preallocate", "false", SWITCH, "file allocation is not configurable"),
-            ignored("local.retention.bytes", "-2", longFrom(-2), TIERS),
-            ignored("local.retention.ms", "-2", longFrom(-2), TIERS),
-            ignored("remote.log.copy.disable", "false", SWITCH, TIERS),
-            ignored("remote.log.delete.on.disable", "false", SWITCH, TIERS),
-            ignored(
-                    "remote.storage.enable",
+            new ConfigKey(
+                    TierConfigs.LOCAL_RETENTION_BYTES,
+                    "-2",
+                    longFrom(-2),
+                    "With tiered storage, uploaded segments may leave the disk above this size; -1 is unlimited, and -2 is retention.bytes."),
+            new ConfigKey(
+                    TierConfigs.LOCAL_RETENTION_MS,
+                    "-2",
+                    longFrom(-2),
+                    "With tiered storage, uploaded segments may leave the disk at this age in ms; -1 is unlimited, and -2 is retention.ms."),
+            new ConfigKey(
+                    TierConfigs.COPY_DISABLE,
                     "false",
-                    new ConfigType.Matching("boolean", "(?i)false", "only false, because " + TIERS),
-                    TIERS));
+                    SWITCH,
+                    "Stop uploading, and keep what tiered storage has until retention deletes it."),
+            new ConfigKey(
+                    TierConfigs.DELETE_ON_DISABLE,
+                    "false",
+                    SWITCH,
+                    "Allow remote.storage.enable=false, which deletes the records that are only in tiered storage."),
+            new ConfigKey(
+                    TierConfigs.ENABLE,
+                    "false",
+                    SWITCH,
+                    "Upload records to tiered storage. A compacted topic also keeps all of them on disk."));
 
     /** For single brokers and for the cluster. */
     static final List<ConfigKey> BROKER = List.of(

@@ -30,8 +30,8 @@ public final class MirroredSettings {
             TopicConfigs.TIMESTAMP_TYPE);
 
     /** Durability and placement are each cluster's own. */
-    private static final Pattern LOCAL =
-            Pattern.compile("min\\.insync\\.replicas|unclean\\..*|flush.*|.*\\.throttled\\.replicas");
+    private static final Pattern LOCAL = Pattern.compile(
+            "min\\.insync\\.replicas|unclean\\..*|flush.*|remote\\..*|local\\.retention\\..*|.*\\.throttled\\.replicas");
 
     private MirroredSettings() {}
 

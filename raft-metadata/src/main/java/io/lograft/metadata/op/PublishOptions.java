@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,8 @@ public final class PublishOptions {
             TopicConfigs.RETENTION_BYTES,
             TopicConfigs.CLEANUP_POLICY,
             TopicConfigs.UNCLEAN_ELECTION);
+
+    private static final Set<String> OF_TIERING = Set.of(TierConfigs.DEFAULT_ENABLE, DefaultConfigs.CLEANUP_POLICY);
 
     private static final int HEAP_LIMITS_MAX = 16;
 
@@ -87,6 +90,7 @@ public final class PublishOptions {
         if (request.getUpgraded()) {
             keepRetention(image, request, agreed);
         }
+        keepTiering(image, agreed);
         List<MetadataRecord> records = new ArrayList<>();
         for (ConfigRecord.Builder record : List.of(own, agreed)) {
             if (record.getSetCount() + record.getRemoveCount() > 0) {
@@ -95,6 +99,25 @@ public final class PublishOptions {
         }
         records.addAll(AlterConfig.partitionChanges(image, records));
         return records;
+    }
+
+    /** Leaves out the values that would be refused as cluster settings. */
+    private static void keepTiering(ClusterImage image, ConfigRecord.Builder agreed) {
+        if (agreed.getSetCount() + agreed.getRemoveCount() == 0) {
+            return;
+        }
+        ClusterImage after = image.apply(
+                List.of(MetadataRecord.newBuilder().setConfig(agreed).build()), ClusterImage.UNCOMMITTED, image.term());
+        if (!TierConfigs.checkChange(image, after).done()) {
+            ConfigRecord all = agreed.build();
+            Predicate<String> allowed = key -> !OF_TIERING.contains(key.replace(InheritedSettings.FILE_PREFIX, ""));
+            agreed.clearSet()
+                    .addAllSet(all.getSetList().stream()
+                            .filter(setting -> allowed.test(setting.getKey()))
+                            .toList());
+            agreed.clearRemove()
+                    .addAllRemove(all.getRemoveList().stream().filter(allowed).toList());
+        }
     }
 
     /** The files had no effect until the upgrade, which must not delete records. A cluster setting overrides them until it is removed. */
@@ -145,9 +168,12 @@ public final class PublishOptions {
                     InheritedSettings.fileValue(own, name),
                     InheritedSettings.fileValue(image.clusterConfigs(), name))) {
                 if (own.containsKey(key) || image.clusterConfigs().containsKey(key)) {
-                    reasons.add(
-                            "The brokers' options differ in " + name
-                                    + ", so the previous value stays until all registered brokers have the same; see: lograft config describe --cluster");
+                    reasons.add("The brokers' options differ in " + name
+                            + ", so the previous value stays until all registered brokers have the same"
+                            + (OF_TIERING.contains(name) && TierConfigs.isUsed(image)
+                                    ? ", and no tiered topic would be disabled or compacted by it"
+                                    : "")
+                            + "; see: lograft config describe --cluster");
                 }
             } else if (own.containsKey(key) && overriding != null) {
                 reasons.add("The cluster setting " + overriding + " overrides the option " + name + "=" + own.get(key)

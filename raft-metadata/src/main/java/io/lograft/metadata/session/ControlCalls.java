@@ -35,6 +35,7 @@ import io.lograft.metadata.op.PublishListeners;
 import io.lograft.metadata.op.PublishOptions;
 import io.lograft.metadata.op.RecreatedTopics;
 import io.lograft.metadata.op.ReportReplicas;
+import io.lograft.metadata.op.TierChanges;
 import io.lograft.metadata.op.UnregisterBroker;
 import io.lograft.metadata.schema.AlterSchemaSettings;
 import io.lograft.metadata.schema.DeleteSchemaVersions;
@@ -46,6 +47,7 @@ import io.lograft.proto.internal.v1.ControlRequest;
 import io.lograft.proto.internal.v1.ControlResponse;
 import io.lograft.proto.internal.v1.CreateInternalTopicResponse;
 import io.lograft.proto.internal.v1.ReportReplicasResponse;
+import io.lograft.proto.internal.v1.TierChange;
 import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.NodeFeatures;
@@ -253,6 +255,12 @@ final class ControlCalls {
                                     sessions.fullBrokers(),
                                     clock.wallMs()),
                             ControlResponse.Builder::setLinkChange);
+                case TIER_CHANGE ->
+                    runThrowing(
+                            (ClusterImage image, TierChange change) ->
+                                    new Decision<>(TierChanges.records(image, change, sessions.fullBrokers()), true),
+                            request.getTierChange(),
+                            (answer, done) -> {});
                 case DESCRIBE_FEATURES -> sessions.levels().ask(active.voters(), this::describeFeatures);
                 case UPGRADE_FEATURES -> sessions.levels().ask(active.voters(), this::upgradeFeatures);
                 case ALTER_QUORUM -> alterQuorum(quorumChanges);

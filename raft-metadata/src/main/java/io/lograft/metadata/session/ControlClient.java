@@ -54,6 +54,7 @@ final class ControlClient {
                     BARRIER,
                     PUBLISH_LISTENERS,
                     PUBLISH_OPTIONS,
+                    TIER_CHANGE,
                     CREATE_INTERNAL_TOPIC,
                     ALTER_CONFIG,
                     DESCRIBE_FEATURES,

@@ -9,6 +9,7 @@ import io.lograft.dataplane.api.MetadataUpdate;
 import io.lograft.dataplane.api.Mirroring;
 import io.lograft.dataplane.api.PartitionState;
 import io.lograft.dataplane.log.LogConfig;
+import io.lograft.dataplane.log.Tiering;
 import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FaultKind;
@@ -19,6 +20,7 @@ import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.ReplicaFault;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.AllocateProducerIds;
+import io.lograft.metadata.op.TierConfigs;
 import io.lograft.metadata.op.TopicConfigs;
 import io.lograft.metadata.op.TopicSettings;
 import io.lograft.proto.metadata.v1.PartitionMirror;
@@ -160,7 +162,18 @@ public final class DataPlaneFeed implements MetadataWatcher {
                 settings.compression(),
                 settings.compressionLevel(),
                 settings.flushMessages(),
-                settings.flushMs());
+                settings.flushMs(),
+                tiering(topic.configs()));
+    }
+
+    private static Tiering tiering(Map<String, String> configs) {
+        if (!TierConfigs.isEnabled(configs)) {
+            return TierConfigs.deletesOnDisable(configs) ? new Tiering(Tiering.Mode.DELETE, -1, -1) : Tiering.OFF;
+        }
+        return new Tiering(
+                TierConfigs.isCopyDisabled(configs) ? Tiering.Mode.KEEP : Tiering.Mode.UPLOAD,
+                TierConfigs.localRetentionMs(configs),
+                TierConfigs.localRetentionBytes(configs));
     }
 
     private static Map<Integer, BrokerPeer> peers(ClusterImage image) {

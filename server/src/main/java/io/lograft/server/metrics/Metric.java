@@ -371,6 +371,29 @@ public enum Metric {
             "Problems with following topics, settings, group offsets, ACLs or schemas.",
             "link"),
     LINK_PAUSED(MetricSection.LINKS, GAUGE, "lograft_link_paused", "1 while the link is paused.", "link"),
+    REMOTE_BYTES(
+            MetricSection.TIERED_STORAGE, GAUGE, "lograft_remote_stored_bytes", "Size of the records in the store."),
+    REMOTE_OVERDUE(
+            MetricSection.TIERED_STORAGE,
+            GAUGE,
+            "lograft_remote_upload_overdue_seconds",
+            "For how long the oldest record that is not uploaded has waited beyond remote.upload.interval.ms."),
+    REMOTE_PROBLEMS(
+            MetricSection.TIERED_STORAGE,
+            GAUGE,
+            "lograft_remote_problems",
+            "Partitions whose last upload failed, plus 1 if the store cannot be used or the last backup failed."),
+    REMOTE_REQUESTS(
+            MetricSection.TIERED_STORAGE,
+            COUNTER,
+            "lograft_remote_requests_total",
+            "Requests to the store, without the SDK's own retries.",
+            "operation"),
+    REMOTE_FAILURES(
+            MetricSection.TIERED_STORAGE,
+            COUNTER,
+            "lograft_remote_failures_total",
+            "Requests to the store that failed, and downloads with a wrong checksum."),
     GROUPS_LEFT_OUT(
             MetricSection.GROUPS,
             GAUGE,

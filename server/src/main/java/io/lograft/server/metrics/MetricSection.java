@@ -21,6 +21,7 @@ public enum MetricSection {
                     + " Each lag metric has at most `group.lag.series.max` series."),
     TRANSACTIONS("Transactions"),
     LINKS("Cluster links", "Each broker reports the mirrored partitions that it leads."),
+    TIERED_STORAGE("Tiered storage", "Each broker reports the tiered partitions that it leads."),
     GATEWAY("Gateway"),
     SECURITY("Security", "Reported by nodes with `tls.certificate`."),
     PROCESS("JVM and process", "Most of these come from Micrometer's JVM binders.");

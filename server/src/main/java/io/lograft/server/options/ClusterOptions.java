@@ -3,6 +3,7 @@ package io.lograft.server.options;
 import io.lograft.metadata.op.ConfigKey;
 import io.lograft.metadata.op.DefaultConfigs;
 import io.lograft.metadata.op.HeapLimits;
+import io.lograft.metadata.op.TierConfigs;
 import io.lograft.proto.batch.BatchSizes;
 import io.lograft.proto.internal.v1.PublishOptionsRequest;
 import java.util.ArrayList;
@@ -47,6 +48,10 @@ public final class ClusterOptions {
         return option.name().equals(DefaultConfigs.MESSAGE_MAX_BYTES) && Long.parseLong(value) > allowed
                 ? BatchSizes.tooLargeForHeap(option.name(), Long.parseLong(value), "this node", allowed)
                 : null;
+    }
+
+    static boolean enablesTiering(NodeOptions options) {
+        return Boolean.parseBoolean(valid(options).get(TierConfigs.DEFAULT_ENABLE));
     }
 
     /** The values that cannot be honoured. */

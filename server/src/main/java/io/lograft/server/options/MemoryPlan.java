@@ -24,6 +24,8 @@ public final class MemoryPlan {
     private record Share(
             Option<Long> option, int divisor, int minMib, int maxMib, int heapCopies, double directCopies) {}
 
+    private static final Share REMOTE = new Share(TierOptions.BYTES_MAX, 16, 8, 512, 1, 0);
+
     private static final List<Share> SHARES = List.of(
             // The collector copies what the tail cache holds, so a larger one lengthens pauses.
             new Share(ReplicationOptions.TAIL_CACHE, 28, 4, 64, 1, 0),
@@ -35,13 +37,18 @@ public final class MemoryPlan {
             new Share(LimitOptions.CONNECTION_STATE_BYTES_MAX, 7, 4, 8_192, 1, 0),
             new Share(LimitOptions.PRODUCER_STATE_BYTES_MAX, 16, 2, 1_024, 1, 0),
             new Share(TransactionOptions.STATE_BYTES_MAX, 48, 1, 512, 1, 0),
-            new Share(GroupOptions.STATE_BYTES_MAX, 14, 2, 1_024, 1, 0));
+            new Share(GroupOptions.STATE_BYTES_MAX, 14, 2, 1_024, 1, 0),
+            REMOTE);
 
     private final Machine machine;
+    private final List<Share> inUse;
     private final Map<Share, Long> configured = new LinkedHashMap<>();
     private final Map<Share, Long> sizes = new LinkedHashMap<>();
 
-    MemoryPlan(Machine machine, Function<Option<Long>, Optional<Long>> values) {
+    MemoryPlan(Machine machine, Function<Option<Long>, Optional<Long>> values, boolean hasStore) {
+        this.inUse = SHARES.stream()
+                .filter(share -> hasStore || !share.equals(REMOTE))
+                .toList();
         this.machine = machine;
         SHARES.forEach(share -> values.apply(share.option()).ifPresent(bytes -> configured.put(share, bytes)));
         for (int percent = 100; percent >= 0; percent -= 5) {
@@ -105,6 +112,7 @@ public final class MemoryPlan {
 
     private long total(ToDoubleFunction<Share> copies) {
         return (long) sizes.entrySet().stream()
+                .filter(pool -> inUse.contains(pool.getKey()))
                 .mapToDouble(pool -> copies.applyAsDouble(pool.getKey()) * pool.getValue())
                 .sum();
     }
@@ -135,6 +143,6 @@ public final class MemoryPlan {
     @Override
     public String toString() {
         return "heap " + ByteCount.text(machine.heapBytes()) + ", direct memory "
-                + ByteCount.text(machine.directBytes()) + ": " + describe(SHARES.stream());
+                + ByteCount.text(machine.directBytes()) + ": " + describe(inUse.stream());
     }
 }

@@ -22,6 +22,7 @@ public final class NodeOptions {
             NetworkOptions.SECTION,
             SecurityOptions.SECTION,
             ReplicationOptions.SECTION,
+            TierOptions.SECTION,
             LimitOptions.SECTION,
             TopicOptions.SECTION,
             ClusterOptions.SECTION,
@@ -39,7 +40,8 @@ public final class NodeOptions {
 
     private NodeOptions(OptionValues values, Path home, Machine machine) {
         this.machine = machine;
-        this.memory = new MemoryPlan(machine, values::find);
+        this.memory = new MemoryPlan(
+                machine, values::find, values.find(TierOptions.URL).isPresent());
         this.values = values;
         this.home = home;
         this.advertisedHost = values.find(NetworkOptions.ADVERTISED_HOST).orElseGet(this::ownHost);
@@ -72,6 +74,7 @@ public final class NodeOptions {
         options.checkVoters(problems);
         options.checkTimes(problems);
         if (options.isBroker()) {
+            TierOptions.check(options, problems);
             problems.addAll(options.memory.problems());
             problems.addAll(ClusterOptions.hasData(options) ? List.of() : ClusterOptions.problems(options));
         }

@@ -63,6 +63,7 @@ public final class AuditLog implements Audit, LoginAudit {
             RequestKind.ALTER_LINK,
             RequestKind.PROMOTE_LINK,
             RequestKind.DELETE_LINK,
+            RequestKind.RESTORE,
             RequestKind.REGISTER_SCHEMA,
             RequestKind.DELETE_SCHEMA_VERSIONS,
             RequestKind.ALTER_SCHEMA_SETTINGS);

@@ -15,6 +15,7 @@ import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.v1.DataDirectory;
 import io.lograft.proto.v1.DescribeStorageRequest;
 import io.lograft.proto.v1.DescribeStorageResponse;
+import io.lograft.proto.v1.RemoteStorageStatus;
 import io.lograft.proto.v1.TopicStorage;
 import io.lograft.server.dir.UnusableDirectory;
 import java.util.HashMap;
@@ -31,6 +32,7 @@ public final class StorageService implements CallAcceptor<DescribeStorageRequest
     private final List<DiskLogs> disks;
     private final Supplier<List<UnusableDirectory>> unusable;
     private final MetadataView view;
+    private final Supplier<RemoteStorageStatus> remote;
     private final Map<UUID, Integer> places = new HashMap<>();
 
     /**
@@ -43,7 +45,9 @@ public final class StorageService implements CallAcceptor<DescribeStorageRequest
             LogStore logs,
             List<DiskLogs> disks,
             Supplier<List<UnusableDirectory>> unusable,
-            MetadataView view) {
+            MetadataView view,
+            Supplier<RemoteStorageStatus> remote) {
+        this.remote = remote;
         this.dataPlane = dataPlane;
         this.logs = logs;
         this.disks = List.copyOf(disks);
@@ -58,8 +62,9 @@ public final class StorageService implements CallAcceptor<DescribeStorageRequest
     public void accept(
             DescribeStorageRequest request, Peer peer, EventLoop loop, CallReply<DescribeStorageResponse> reply) {
         dataPlane.lookAtReplicas(found -> loop.execute(() -> {
-            DescribeStorageResponse.Builder response =
-                    DescribeStorageResponse.newBuilder().addAllTopics(topics(found));
+            DescribeStorageResponse.Builder response = DescribeStorageResponse.newBuilder()
+                    .addAllTopics(topics(found))
+                    .setRemote(remote.get());
             look(0, response, loop, reply);
         }));
     }

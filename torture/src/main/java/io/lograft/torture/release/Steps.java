@@ -162,6 +162,7 @@ final class Steps {
         addSimulation("seeds.kafka.transactions", 8, "--kafka --transactions --seeds 1.." + SEEDS);
         addSimulation("seeds.kafka.twice", 1, "--kafka --twice --seeds 1..8");
         addSimulation("seeds.links", 8, "--links --seeds 1.." + SEEDS);
+        addSimulation("seeds.tiered", 40, "--tiered --seeds 1.." + 5 * SEEDS);
     }
 
     private void addSimulation(String name, int minutes, String options) {

@@ -6,11 +6,8 @@ import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.metadata.image.LinksImage;
-import io.lograft.metadata.image.PartitionImage;
 import io.lograft.proto.v1.AlterLinkRequest;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -67,7 +64,7 @@ final class LinkSimulation {
         }
         return new Simulation.Outcome(
                 seed,
-                simulation.coverage(simulation.source).plus(simulation.coverage(simulation.copy)),
+                simulation.source.coverage(scheduler.executed()).plus(simulation.copy.coverage(0)),
                 scheduler.digest(),
                 violation);
     }
@@ -205,6 +202,12 @@ final class LinkSimulation {
         awaitCopy(copy, ends);
         copy.invariants().checkReplicas("NoAbortedRecordIsRead", source.ledgers()::get);
         copy.alterLink(AlterLinkRequest.newBuilder().setPaused(true));
+        boolean oldSource = hasOldSource(scheduler.seed());
+        if (oldSource && scheduler.seed() % 4 == 0) {
+            copy.cluster().upgradeSource();
+            copy.cluster().nodes().forEach(SimulatedNode::kill);
+            copy.cluster().nodes().forEach(SimulatedNode::restart);
+        }
         copy.await("Progress", copy.cluster()::isHealed);
         if (rng.chance(500)) {
             source.deleteTopic();
@@ -216,14 +219,15 @@ final class LinkSimulation {
         }
         source.writeBatches(rng.chance(500) ? 20 : ends.get(0) + ends.get(1));
         copy.alterLink(AlterLinkRequest.newBuilder().setPaused(false).setKeepDeletedKeys(true));
-        // Where retention has passed the copy's end, the copy starts over and has nothing left that could differ.
+        // Where retention has passed the copy's end in the same topic, the copy starts over and has nothing left that
+        // could differ.
         copy.await(
                 "NeverContinuesAnotherLog",
                 () -> IntStream.range(0, ends.size())
                         .allMatch(index -> !LinksImage.partition(copy.mirror(), index)
                                         .getStopped()
                                         .isEmpty()
-                                || copy.ledgers().get(index).start() >= ends.get(index)));
+                                || (!oldSource && copy.ledgers().get(index).start() >= ends.get(index))));
     }
 
     private void quiet() {
@@ -290,30 +294,5 @@ final class LinkSimulation {
         copy.heal();
         source.await(
                 "Progress", () -> source.cluster().isHealed() && copy.cluster().isHealed());
-    }
-
-    /** Committed batches are the copied ones. */
-    private Coverage coverage(Region region) {
-        Map<Fault.Kind, Integer> done = new EnumMap<>(Fault.Kind.class);
-        region.injectors()
-                .forEach(injector -> injector.done().forEach((kind, count) -> done.merge(kind, count, Integer::sum)));
-        SimulatedCluster cluster = region.cluster();
-        long leaderEpochs = cluster.newestImage().topics().stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .mapToLong(PartitionImage::leaderEpoch)
-                .sum();
-        return new Coverage(
-                region.equals(source) ? scheduler.executed() : 0,
-                done,
-                region.invariants().copiedBatches(),
-                region.acknowledged(),
-                0,
-                region.invariants().readRecords(),
-                leaderEpochs,
-                cluster.nodes().stream().mapToLong(SimulatedNode::truncations).sum(),
-                0,
-                0,
-                0,
-                cluster.quorum().snapshots());
     }
 }

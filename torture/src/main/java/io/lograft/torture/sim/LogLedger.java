@@ -60,6 +60,11 @@ final class LogLedger {
         return end;
     }
 
+    /** The first offset of an open transaction, or the end. */
+    long stableEnd() {
+        return open.isEmpty() ? end : open.get(0).offset();
+    }
+
     int sinceEpoch() {
         return sinceEpoch;
     }

@@ -7,6 +7,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.SimScheduler;
+import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.batch.BatchBuilder;
@@ -38,6 +39,7 @@ import io.lograft.proto.v1.PromoteLinkResponse;
 import io.lograft.proto.v1.TopicPartitions;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -46,7 +48,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** One of two linked clusters, with its administrator and an application that writes plain records and commits offsets. */
+/** A linked or tiered cluster, with its administrator and an application that writes plain records and commits offsets. */
 @NullMarked
 final class Region {
     static final int PARTITIONS = TransactionSimulation.PARTITIONS;
@@ -85,10 +87,6 @@ final class Region {
         return invariants;
     }
 
-    List<FaultInjector> injectors() {
-        return injectors;
-    }
-
     int acknowledged() {
         return acknowledged;
     }
@@ -111,9 +109,14 @@ final class Region {
     }
 
     void createTopic() {
+        createTopic(Map.of());
+    }
+
+    void createTopic(Map<String, String> settings) {
         Map<String, String> configs = new TreeMap<>(Map.of("segment.ms", "700"));
         configs.putAll((TransactionSimulation.isCompacted(cluster.profile()) ? Profile.COMPACTION : cluster.profile())
                 .topicConfigs());
+        configs.putAll(settings);
         call(
                 Rpc.CREATE_TOPIC,
                 CreateTopicRequest.newBuilder()
@@ -272,7 +275,7 @@ final class Region {
         return ByteString.copyFrom(partitions().get(0).topicId().toBytes());
     }
 
-    private <Q, P> P call(CallType<Q, P> type, Q request, Function<P, Error> error) {
+    <Q, P> P call(CallType<Q, P> type, Q request, Function<P, Error> error) {
         List<P> response = new ArrayList<>();
         client.loop().execute(() -> calls.call(type, request, error, response::add));
         scheduler.runUntil(type.name() + " is answered", () -> !response.isEmpty(), WAIT_MS);
@@ -289,5 +292,28 @@ final class Region {
             }
             scheduler.runFor(100);
         }
+    }
+
+    /** Committed batches are the copied ones. */
+    Coverage coverage(long events) {
+        Map<Fault.Kind, Integer> done = new EnumMap<>(Fault.Kind.class);
+        injectors.forEach(injector -> injector.done().forEach((kind, count) -> done.merge(kind, count, Integer::sum)));
+        long leaderEpochs = cluster.newestImage().topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .mapToLong(PartitionImage::leaderEpoch)
+                .sum();
+        return new Coverage(
+                events,
+                done,
+                invariants.copiedBatches(),
+                acknowledged,
+                0,
+                invariants.readRecords(),
+                leaderEpochs,
+                cluster.nodes().stream().mapToLong(SimulatedNode::truncations).sum(),
+                0,
+                0,
+                0,
+                cluster.quorum().snapshots());
     }
 }

@@ -69,6 +69,11 @@ public final class SimMain implements Callable<Integer> {
     @Option(names = "--links", description = "Run two linked clusters and check the rules of cluster links.")
     private boolean links;
 
+    @Option(
+            names = "--tiered",
+            description = "Run a cluster with a faulty object store and check the rules of tiered storage.")
+    private boolean tiered;
+
     @Option(names = "--no-faults", description = "Inject no faults.")
     private boolean noFaults;
 
@@ -129,6 +134,11 @@ public final class SimMain implements Callable<Integer> {
                     "--seeds must be A..B with 0 <= A <= B, was '" + seeds + "'; for example 1..100");
         }
         links |= canary != null && canary.startsWith("link-");
+        tiered |= canary != null && canary.startsWith("tier-");
+        if (tiered && (links || kafka || transactions)) {
+            throw new ParameterException(
+                    spec.commandLine(), "--tiered has its own workload; leave out --links, --kafka and --transactions");
+        }
         if (links && (kafka || transactions)) {
             throw new ParameterException(
                     spec.commandLine(), "--links has its own workload; leave out --kafka and --transactions");
@@ -251,12 +261,18 @@ public final class SimMain implements Callable<Integer> {
         if (links) {
             return LinkSimulation.plan(seed);
         }
+        if (tiered) {
+            return TierSimulation.plan(seed);
+        }
         return transactions ? TransactionSimulation.plan(seed) : Simulation.plan(seed);
     }
 
     private Simulation.Outcome simulate(long seed, List<Fault> faults, Consumer<String> events) {
         if (links) {
             return LinkSimulation.run(seed, faults, events);
+        }
+        if (tiered) {
+            return TierSimulation.run(seed, faults, events);
         }
         return transactions
                 ? TransactionSimulation.run(seed, faults, events, kafka)
@@ -282,7 +298,8 @@ public final class SimMain implements Callable<Integer> {
     }
 
     private String again(long seed, List<Fault> plan, List<Fault> faults) {
-        return (links ? "--links " : "") + (kafka ? "--kafka " : "") + (transactions ? "--transactions " : "")
+        return (links ? "--links " : "") + (tiered ? "--tiered " : "") + (kafka ? "--kafka " : "")
+                + (transactions ? "--transactions " : "")
                 + "--seeds " + seed + choosing(faults, plan)
                 + (canary == null ? " --trace" : " --canary " + canary + " --trace");
     }

@@ -31,21 +31,35 @@ final class SimulatedCluster {
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final List<SimNode> clients = new ArrayList<>();
     private ClusterImage newest = ClusterImage.EMPTY;
+    private boolean sourceUpgraded;
     private boolean runsLinks;
+    private final SimulatedStore store;
+    private SimulatedStore restorable;
 
     /** @param kafka whether Kafka clients will connect */
     SimulatedCluster(SimScheduler scheduler, boolean kafka) {
-        this(scheduler, kafka, "n", null);
+        this(scheduler, kafka, "n", null, null);
     }
 
     /** A cluster that runs links. Its nodes' names begin with the prefix, and it is on the neighbour's network unless that is null. */
     static SimulatedCluster linked(SimScheduler scheduler, String prefix, SimulatedCluster neighbour) {
-        SimulatedCluster cluster = new SimulatedCluster(scheduler, false, prefix, neighbour);
+        SimulatedCluster cluster = new SimulatedCluster(scheduler, false, prefix, neighbour, null);
         cluster.runsLinks = true;
         return cluster;
     }
 
-    private SimulatedCluster(SimScheduler scheduler, boolean kafka, String prefix, SimulatedCluster neighbour) {
+    /** A cluster with tiered storage, whose restores read the other store. */
+    static SimulatedCluster tiered(
+            SimScheduler scheduler, String prefix, SimulatedStore store, SimulatedStore restorable) {
+        SimulatedCluster cluster = new SimulatedCluster(scheduler, false, prefix, null, store);
+        cluster.runsLinks = true;
+        cluster.restorable = restorable;
+        return cluster;
+    }
+
+    private SimulatedCluster(
+            SimScheduler scheduler, boolean kafka, String prefix, SimulatedCluster neighbour, SimulatedStore store) {
+        this.store = store;
         this.kafka = kafka;
         this.scheduler = scheduler;
         SimRng rng = scheduler.rng("cluster");
@@ -76,6 +90,15 @@ final class SimulatedCluster {
         return network;
     }
 
+    /** Null without tiered storage. */
+    SimulatedStore store() {
+        return store;
+    }
+
+    SimulatedStore restorable() {
+        return restorable;
+    }
+
     boolean runsLinks() {
         return runsLinks;
     }
@@ -103,7 +126,8 @@ final class SimulatedCluster {
     }
 
     Profile profile() {
-        return Profile.of(scheduler.seed());
+        // Only the profiles of even seeds maintain their logs often enough to evict.
+        return Profile.of(store == null ? scheduler.seed() : 2 * scheduler.seed());
     }
 
     /** Whether every life of a node must use the newest files. Without those, an evicted Kafka producer's retry can be written twice. */
@@ -187,6 +211,15 @@ final class SimulatedCluster {
                 && nodes.stream()
                         .allMatch(
                                 node -> node.isInService(newest) && node.image().equals(newest));
+    }
+
+    /** From their next start on, the nodes see topic IDs at their link's source. */
+    void upgradeSource() {
+        sourceUpgraded = true;
+    }
+
+    boolean isSourceUpgraded() {
+        return sourceUpgraded;
     }
 
     private static boolean isWhole(PartitionImage partition) {

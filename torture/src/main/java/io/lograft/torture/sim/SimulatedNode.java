@@ -23,10 +23,12 @@ import io.lograft.broker.request.Quotas;
 import io.lograft.broker.request.RequestChain;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.RequestListener;
+import io.lograft.broker.tier.TierResources;
 import io.lograft.dataplane.NodeDataPlane;
 import io.lograft.dataplane.ReplicaPeek;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.replica.Partition;
+import io.lograft.dataplane.tier.RemoteStorage;
 import io.lograft.kafka.KafkaFrontEnd;
 import io.lograft.kafka.source.KafkaSource;
 import io.lograft.metadata.balance.Balancer;
@@ -55,6 +57,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** A voter that is a broker too, wired as {@code server} wires it, over simulated parts; a life after the other. */
@@ -264,6 +267,8 @@ final class SimulatedNode {
                 new ControllerMailbox(session::control, replicas, intake),
                 session::lastContactMs);
         made.serveReplication(deferred);
+        RemoteStorage remote = remoteStorage();
+        made.useRemoteStorage(remote);
         incarnation = Base64.getUrlEncoder().withoutPadding().encodeToString(session.incarnation());
         disk.registeredBy(incarnation);
         DataPlaneFeed feed = new DataPlaneFeed(new BrokerId(id), incarnation, update -> {
@@ -288,11 +293,12 @@ final class SimulatedNode {
         broker.servePeers(deferred);
         if (cluster.runsLinks()) {
             SimLoop loop = node.newLoop("links");
-            boolean oldSource = LinkSimulation.hasOldSource(node.seed());
+            boolean oldSource = LinkSimulation.hasOldSource(node.seed()) && !cluster.isSourceUpgraded();
             Source.Factory sources =
                     (bootstrap, properties) -> new KafkaSource(new SimulatedWire(net, loop, oldSource), bootstrap);
             broker.links()
                     .start(new LinkResources(id, loop, made, sources, (properties, dryRun) -> Steps.done()), deferred);
+            broker.tiers().start(new TierResources(id, loop, remote, "simulated", url -> cluster.restorable()));
         }
         new GrpcFrontEnd(broker, Listener.DEFAULT).serveClients(clientPort);
         AcceptedConnection.serve(
@@ -300,6 +306,14 @@ final class SimulatedNode {
         clientPort.start();
         session.startSession();
         serving = true;
+    }
+
+    private RemoteStorage remoteStorage() {
+        if (cluster.store() == null) {
+            return RemoteStorage.ABSENT;
+        }
+        Executor workers = cluster.store().workers(node);
+        return new RemoteStorage(cluster.store(), SimulatedStore.SETTINGS, workers, workers, node.rng("objects"));
     }
 
     private BrokerApi requests(NodeDataPlane plane, BrokerSession session, SimLoop intake, Net net) {

@@ -35,6 +35,11 @@ class SimulationTest {
     }
 
     @Test
+    void tieredStorageKeepsItsInvariantsAndRepeatsExactly() {
+        assertEquals(0, SimMain.run("--tiered", "--seeds", "1..6", "--twice", "--no-shrink"));
+    }
+
+    @Test
     void aRangeOfSeedsIsReadAsItIsWritten() {
         assertEquals(new SeedRange(3, 9), SeedRange.parse("3..9"));
         assertEquals(new SeedRange(5, 5), SeedRange.parse("5"));

@@ -33,9 +33,10 @@ public record MirrorOffsets(
         GroupImage before = image.group(group);
         Set<TopicId> read = topicsRead(before);
         List<GroupOffset> changed = offsets.stream()
-                .filter(offset ->
-                        (copy == OffsetCopy.LOWER || !read.contains(offset.id().topicId()))
-                                && replaces(offset, before.offsets()))
+                .filter(offset -> (copy == OffsetCopy.LOWER
+                                || copy == OffsetCopy.RESTORE
+                                || !read.contains(offset.id().topicId()))
+                        && replaces(offset, before.offsets()))
                 .map(offset -> lowered(offset, before.offsets().get(offset.id())))
                 .toList();
         String noRoom = changed.isEmpty() ? null : GroupErrors.noRoomForGroup(image, before, group, limits);
@@ -46,7 +47,9 @@ public record MirrorOffsets(
         List<StateRecord> records = new ArrayList<>(checked.records());
         records.replaceAll(record -> GroupRecords.copied(
                 record,
-                copy == OffsetCopy.LAST ? OffsetOrigin.OFFSET_ORIGIN_PROMOTION : OffsetOrigin.OFFSET_ORIGIN_LINK));
+                copy == OffsetCopy.LAST || copy == OffsetCopy.RESTORE
+                        ? OffsetOrigin.OFFSET_ORIGIN_PROMOTION
+                        : OffsetOrigin.OFFSET_ORIGIN_LINK));
         if (!records.isEmpty()
                 && before.members().isEmpty()
                 && nowMs - before.record().getEmptySinceMs() > SetOffsets.EMPTY_SINCE_PRECISION_MS) {
@@ -64,6 +67,7 @@ public record MirrorOffsets(
         boolean followed = origin == OffsetOrigin.OFFSET_ORIGIN_LINK;
         boolean differs = known.offset() != offset.offset() || !known.metadata().equals(offset.metadata());
         return switch (copy) {
+            case RESTORE -> false;
             case LOWER -> !followed || known.offset() > offset.offset();
             case FOLLOW -> followed ? differs : offset.offset() > known.offset();
             case LAST -> origin != OffsetOrigin.OFFSET_ORIGIN_UNSPECIFIED || offset.offset() > known.offset();

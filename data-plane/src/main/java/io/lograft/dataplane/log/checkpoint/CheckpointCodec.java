@@ -26,6 +26,7 @@ final class CheckpointCodec {
     private static final byte HEALTH_NOTED = 8;
     private static final byte FLUSH_NOTED = 9;
     private static final byte CLEANED = 10;
+    private static final byte REMOTE_START = 11;
 
     private static final int MAX_TEXT_BYTES = 2000;
 
@@ -92,6 +93,9 @@ final class CheckpointCodec {
         } else if (record instanceof CheckpointRecord.Cleaned cleaned) {
             begin(target, CLEANED, record);
             target.writeLong(cleaned.offset());
+        } else if (record instanceof CheckpointRecord.RemoteStart remote) {
+            begin(target, REMOTE_START, record);
+            target.writeLong(remote.offset());
         } else {
             throw new IllegalArgumentException("no encoding for " + record);
         }
@@ -130,6 +134,9 @@ final class CheckpointCodec {
             case CLEANED:
                 need(source, Long.BYTES);
                 return new CheckpointRecord.Cleaned(id, source.getLong());
+            case REMOTE_START:
+                need(source, Long.BYTES);
+                return new CheckpointRecord.RemoteStart(id, source.getLong());
             default:
                 throw new IllegalArgumentException("record of unknown kind " + kind);
         }

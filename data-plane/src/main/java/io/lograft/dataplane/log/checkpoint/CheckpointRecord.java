@@ -37,4 +37,7 @@ public sealed interface CheckpointRecord {
 
     /** Whether records are acknowledged before they are durable. */
     record FlushNoted(TopicIdPartition id, boolean flushAsync) implements CheckpointRecord {}
+
+    /** Tiered storage has the log from this offset up to the start in {@link Positions}; -1 if it has nothing that the disk lacks. */
+    record RemoteStart(TopicIdPartition id, long offset) implements CheckpointRecord {}
 }

@@ -20,6 +20,7 @@ public final class PartitionCheckpoint {
     private long startOffset;
     private long resetOffset = NO_RESET;
     private long cleanedTo;
+    private long remoteStart = -1;
     private LogHealth health = LogHealth.GOOD;
 
     PartitionCheckpoint(CheckpointRecord.Registered registered) {
@@ -48,6 +49,7 @@ public final class PartitionCheckpoint {
             startOffset = resetOffset;
             highWatermark = resetOffset;
             cleanedTo = resetOffset;
+            remoteStart = -1;
             resetOffset = NO_RESET;
         } else if (record instanceof CheckpointRecord.HealthNoted noted) {
             health = noted.health();
@@ -55,6 +57,8 @@ public final class PartitionCheckpoint {
             flushAsync = flush.flushAsync();
         } else if (record instanceof CheckpointRecord.Cleaned cleaned) {
             cleanedTo = cleaned.offset();
+        } else if (record instanceof CheckpointRecord.RemoteStart remote) {
+            remoteStart = remote.offset();
         }
     }
 
@@ -72,6 +76,9 @@ public final class PartitionCheckpoint {
             records.add(new CheckpointRecord.EpochBegun(id, epoch.epoch(), epoch.startOffset()));
         }
         records.add(new CheckpointRecord.Positions(id, recoveryPoint, highWatermark, startOffset));
+        if (remoteStart >= 0) {
+            records.add(new CheckpointRecord.RemoteStart(id, remoteStart));
+        }
         if (cleanedTo > 0) {
             records.add(new CheckpointRecord.Cleaned(id, cleanedTo));
         }
@@ -116,6 +123,11 @@ public final class PartitionCheckpoint {
     /** Compaction has seen every key below. */
     public long cleanedTo() {
         return cleanedTo;
+    }
+
+    /** As in {@link CheckpointRecord.RemoteStart}. */
+    public long remoteStart() {
+        return remoteStart;
     }
 
     public boolean resetPending() {

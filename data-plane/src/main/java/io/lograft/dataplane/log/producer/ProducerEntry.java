@@ -104,6 +104,17 @@ public final class ProducerEntry {
         return copy;
     }
 
+    /** Outside of a transaction, and without the batches from this offset on. */
+    ProducerEntry copyBelow(long offset) {
+        ProducerEntry copy = new ProducerEntry(producerId, epoch);
+        copy.transactionNumber = transactionNumber;
+        copy.lastSeenMs = lastSeenMs;
+        for (int i = 0; i < count && offset(i) < offset; i++) {
+            copy.add(sequence(i), delta(i), offset(i));
+        }
+        return copy;
+    }
+
     /** Whether the window has room, and begins after the epoch's first batch. */
     boolean mayLackEarlier() {
         return count > 0 && count < BATCHES && sequence(0) != 0;

@@ -34,6 +34,9 @@ public final class ProducerTable implements ProducerStates {
     /** At this many, the half with the lowest rank is evicted. */
     static final int MAX_PRODUCERS = 100_000;
 
+    /** Their snapshot fits a message between nodes. */
+    private static final int TRANSFERRED_MAX = 20_000;
+
     private static final int INITIAL_SLOTS = 8;
     private static final ProducerEntry[] NO_SLOTS = {};
 
@@ -277,6 +280,25 @@ public final class ProducerTable implements ProducerStates {
                     && batch.baseOffset() >= evictedFrom
                     && ranges.stream().anyMatch(range -> range.contains(batch.producerId()));
         };
+    }
+
+    /** The state that the batches from this stable offset on cannot rebuild. Of too many producers, the least recent count as evicted. */
+    public synchronized ProducerTable below(long offset) {
+        ProducerTable older = new ProducerTable();
+        older.forgetful = true;
+        evicted.ranges().forEach(older::noteEvicted);
+        List<ProducerEntry> entries = all();
+        entries.removeIf(entry -> entry.batches() > 0 && entry.offset(0) >= offset);
+        entries.sort(Comparator.comparingLong((ProducerEntry entry) -> entry.lastSeenMs)
+                .reversed());
+        for (ProducerEntry entry : entries) {
+            if (older.size < TRANSFERRED_MAX) {
+                older.insert(entry.copyBelow(offset));
+            } else {
+                older.noteEvicted(entry);
+            }
+        }
+        return older;
     }
 
     /** Remembers a batch that is in the log. Where compaction left an empty one, there may have been producers. */

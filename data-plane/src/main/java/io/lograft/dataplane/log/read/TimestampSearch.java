@@ -82,7 +82,7 @@ public final class TimestampSearch {
     }
 
     /** For a stored batch that cannot be read the answer is its first offset, which skips no record. */
-    private Found inBatch(RecordBatch batch) {
+    public Found inBatch(RecordBatch batch) {
         List<Found> found = new ArrayList<>(1);
         try {
             scanner.scan(batch, RecordDecompressor.MAX_LIMIT_BYTES, (offset, recordMs, hasKey) -> {

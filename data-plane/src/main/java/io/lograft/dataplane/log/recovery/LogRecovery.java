@@ -563,7 +563,8 @@ public final class LogRecovery {
                 reported,
                 Math.min(checkpoint.cleanedTo(), endOffset),
                 createdMs,
-                activeWrittenMs);
+                activeWrittenMs,
+                checkpoint.resetPending() ? -1 : checkpoint.remoteStart());
     }
 
     /** Nothing is left: an empty log, in a new directory if need be. */
@@ -575,6 +576,9 @@ public final class LogRecovery {
         epochs.clear();
         changes.add(new CheckpointRecord.ResetBegun(checkpoint.id(), startOffset));
         changes.add(new CheckpointRecord.ResetDone(checkpoint.id()));
+        if (checkpoint.remoteStart() >= 0) {
+            changes.add(new CheckpointRecord.RemoteStart(checkpoint.id(), checkpoint.remoteStart()));
+        }
         return empty(startOffset, worse(health, checkpoint.health()));
     }
 

@@ -23,6 +23,7 @@ import java.util.List;
  * @param cleanedTo compaction has seen every key below
  * @param activeCreatedMs no append to the newest segment was earlier
  * @param activeWrittenMs time of the last append to it; an estimate after a restart
+ * @param remoteStart first offset if tiered storage has records before {@code startOffset}, else -1
  */
 public record RecoveredLog(
         TopicIdPartition id,
@@ -40,4 +41,5 @@ public record RecoveredLog(
         LogHealth health,
         long cleanedTo,
         long activeCreatedMs,
-        long activeWrittenMs) {}
+        long activeWrittenMs,
+        long remoteStart) {}

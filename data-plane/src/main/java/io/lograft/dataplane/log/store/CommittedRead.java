@@ -48,6 +48,11 @@ record CommittedRead(LogState state, AbortedIndex aborted, long offset, ReplicaL
     }
 
     @Override
+    public void onWaiting() {
+        reader.onWaiting();
+    }
+
+    @Override
     public void onNoMemory() {
         reader.onNoMemory();
     }

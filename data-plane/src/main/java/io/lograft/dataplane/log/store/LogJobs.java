@@ -4,10 +4,12 @@ import io.lograft.base.DiskFile;
 import io.lograft.base.EventLoop;
 import io.lograft.base.NoSpaceException;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.dataplane.log.EvictedPrefix;
 import io.lograft.dataplane.log.checkpoint.CheckpointLog;
 import io.lograft.dataplane.log.checkpoint.CheckpointRecord;
 import io.lograft.dataplane.log.disk.CorruptFileException;
 import io.lograft.dataplane.log.disk.DiskJobs;
+import io.lograft.dataplane.log.disk.WholeFile;
 import io.lograft.dataplane.log.producer.EvictedFiles;
 import io.lograft.dataplane.log.producer.ProducerTable;
 import io.lograft.dataplane.log.recovery.ProducerReplay;
@@ -77,7 +79,12 @@ final class LogJobs {
 
     /** What is left after a cut. */
     record Remainder(
-            List<Segment> sealed, ActiveSegment active, ProducerTable producers, long endOffset, boolean reset) {}
+            List<Segment> sealed,
+            ActiveSegment active,
+            ProducerTable producers,
+            long endOffset,
+            boolean reset,
+            long remoteStart) {}
 
     /**
      * What a log has before a cut.
@@ -348,7 +355,7 @@ final class LogJobs {
             ProducerTable producers = new ProducerReplay(files, context.clock().wallMs())
                     .rebuild(cut.bases().subList(0, cut.kept() + 1), cut.index(), cut.endOffset());
             active.file().force();
-            return new Remainder(sealed, active, producers, cut.endOffset(), false);
+            return new Remainder(sealed, active, producers, cut.endOffset(), false, -1);
         } catch (IOException e) {
             active.file().close();
             throw e;
@@ -411,27 +418,48 @@ final class LogJobs {
         }
     }
 
-    /** Drops everything and starts again at this offset. */
-    void reset(long offset, Runnable done) {
+    /** Drops everything and starts again at this offset. Recovery completes an interrupted reset, but without a prefix, and so at 0. */
+    void reset(long offset, EvictedPrefix prefix, Runnable done) {
+        boolean tiered = prefix.startOffset() < offset;
+        long remoteStart = tiered ? prefix.startOffset() : -1;
+        List<CheckpointRecord> completion = tiered
+                ? List.of(
+                        new CheckpointRecord.ResetBegun(id(), offset),
+                        new CheckpointRecord.ResetDone(id()),
+                        new CheckpointRecord.RemoteStart(id(), remoteStart))
+                : List.of(new CheckpointRecord.ResetDone(id()));
         context.retireProducers(id());
-        submit("recording a reset", () -> checkpoints.append(List.of(new CheckpointRecord.ResetBegun(id(), offset))));
+        submit(
+                "recording a reset",
+                () -> checkpoints.append(List.of(new CheckpointRecord.ResetBegun(id(), tiered ? 0 : offset))));
         submit("resetting a log", () -> {
             context.awaitEviction(id());
             unwritten = null;
             ActiveSegment active = files.reset(offset);
+            ProducerTable producers;
             try {
-                checkpoints.append(List.of(new CheckpointRecord.ResetDone(id())));
+                producers = producersAt(offset, prefix.producers());
+                checkpoints.append(completion);
             } catch (IOException e) {
                 active.file().close();
                 throw e;
             }
-            ProducerTable producers = files.noProducers(offset);
-            if (offset > 0) {
-                producers.markForgetful();
-            }
-            Remainder remainder = new Remainder(List.of(), active, producers, offset, true);
+            Remainder remainder = new Remainder(List.of(), active, producers, offset, true, remoteStart);
             loop.execute(() -> owner.onCut(remainder, done));
         });
+    }
+
+    private ProducerTable producersAt(long offset, ByteBuffer snapshot) throws IOException {
+        ProducerTable none = files.noProducers(offset);
+        if (snapshot.hasRemaining()) {
+            WholeFile.replace(files.disk(), files.producers(offset), snapshot.duplicate(), true);
+            files.sync();
+            return files.readSnapshot(offset).attach(none.files(), offset);
+        }
+        if (offset > 0) {
+            none.markForgetful();
+        }
+        return none;
     }
 
     /** Deletes segments below the log's start, which the checkpoint must know first. Writes the snapshot if no other is left. */

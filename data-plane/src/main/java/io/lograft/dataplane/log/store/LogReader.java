@@ -106,7 +106,7 @@ final class LogReader {
     }
 
     private String outOfRange(long offset) {
-        return "offset " + offset + " is outside of " + state.startOffset + ".." + state.endOffset + " of partition "
+        return "offset " + offset + " is outside of " + state.firstOffset() + ".." + state.endOffset + " of partition "
                 + state.id + "; seek to its start or end";
     }
 

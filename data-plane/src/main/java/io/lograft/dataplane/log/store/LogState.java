@@ -9,6 +9,7 @@ import io.lograft.dataplane.log.recovery.RecoveredLog;
 import io.lograft.dataplane.log.segment.ActiveSegment;
 import io.lograft.dataplane.log.segment.LogFiles;
 import io.lograft.dataplane.log.segment.Segment;
+import io.lograft.dataplane.log.segment.SegmentHeader;
 import io.lograft.dataplane.log.segment.SegmentIndex;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -41,8 +42,18 @@ final class LogState {
     /** Written on the loop, read from anywhere. */
     volatile LogHealth health = LogHealth.GOOD;
 
+    /** The first offset on the disk. */
     long startOffset;
+
+    /** The first offset if tiered storage has earlier ones, else -1. */
+    long remoteStart = -1;
+
+    /** See {@link TieredLog#noteUploaded}. */
+    long uploadedEnd;
+
+    /** Follows {@link #firstOffset}. */
     long durableStartOffset;
+
     long endOffset;
     long durableOffset;
     long highWatermark;
@@ -77,7 +88,8 @@ final class LogState {
         producers = recovered.producers();
         health = recovered.health();
         startOffset = recovered.startOffset();
-        durableStartOffset = startOffset;
+        remoteStart = recovered.remoteStart();
+        durableStartOffset = firstOffset();
         endOffset = recovered.endOffset();
         durableOffset = recovered.endOffset();
         highWatermark = recovered.highWatermark();
@@ -97,11 +109,13 @@ final class LogState {
         highWatermark = Math.min(highWatermark, endOffset);
         if (remainder.reset()) {
             startOffset = endOffset;
+            remoteStart = remainder.remoteStart();
+            uploadedEnd = 0;
             highWatermark = endOffset;
             epochs.clear();
             tail.clear();
         }
-        durableStartOffset = remainder.reset() ? endOffset : Math.min(durableStartOffset, startOffset);
+        durableStartOffset = remainder.reset() ? firstOffset() : Math.min(durableStartOffset, firstOffset());
         epochs.truncateTo(endOffset);
         lastEpoch = epochs.epochBefore(endOffset);
         durableOffset = endOffset;
@@ -142,7 +156,21 @@ final class LogState {
                 health,
                 cleanedTo,
                 firstAppendMs,
-                newestWrittenMs);
+                newestWrittenMs,
+                remoteStart);
+    }
+
+    /** The log start offset. */
+    long firstOffset() {
+        return remoteStart < 0 ? startOffset : Math.min(remoteStart, startOffset);
+    }
+
+    boolean hasEvicted() {
+        return firstOffset() < startOffset;
+    }
+
+    boolean isEvicted(long offset) {
+        return offset < startOffset && offset >= firstOffset();
     }
 
     long lastStableOffset(long bound) {
@@ -172,6 +200,22 @@ final class LogState {
             total += segment.sizeBytes();
         }
         return total;
+    }
+
+    /** About the bytes of the batches from this offset on. */
+    long bytesFrom(long offset) {
+        SegmentIndex newest = newestIndex();
+        if (newest == null || offset >= endOffset) {
+            return 0;
+        }
+        int block = newest.blockOf(offset);
+        long bytes = newest.endPosition() - (block < 0 ? SegmentHeader.BYTES : newest.position(block));
+        for (int i = sealed.size() - 1; i >= 0 && sealed.get(i).endOffset() > offset; i--) {
+            Segment segment = sealed.get(i);
+            double share = (double) (segment.endOffset() - offset) / (segment.endOffset() - segment.baseOffset());
+            bytes += (long) (Math.min(1, share) * segment.sizeBytes());
+        }
+        return bytes;
     }
 
     /** The sealed segment that holds the offset, null if the newest one does. */

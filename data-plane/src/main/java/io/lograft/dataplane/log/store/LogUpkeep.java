@@ -1,6 +1,7 @@
 package io.lograft.dataplane.log.store;
 
 import io.lograft.dataplane.log.LogConfig;
+import io.lograft.dataplane.log.Tiering;
 import io.lograft.dataplane.log.compaction.CompactedSegment;
 import io.lograft.dataplane.log.compaction.CompactionPlan;
 import io.lograft.dataplane.log.scrub.ScrubTask;
@@ -57,6 +58,9 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
 
         void advanceStartOffset(long offset);
 
+        /** Deletes the segments below the offset, and keeps the log start offset. */
+        void evictBelow(long offset);
+
         void onCorrupt(String detail);
     }
 
@@ -89,11 +93,18 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
                 .expire(nowMs, loops.loop().clock().monotonicMs(), expirationMs)
                 .forEach(jobs::deleteEvicted);
         aborted.trim();
+        if (host.config().tiering().mode() == Tiering.Mode.DELETE && state.uploadedEnd == 0) {
+            // The leader is deleting the store's records, and may have evicted fewer than this replica.
+            host.advanceStartOffset(state.startOffset);
+        }
         freeDeletedSegments(nowMs);
         if (host.config().delete()) {
             retain(nowMs);
         }
-        if (host.config().compact()) {
+        if (!host.config().compact()) {
+            evict(host.config().tiering(), nowMs);
+        } else if (!state.hasEvicted()) {
+            // Tombstones would expire while evicted records still have their keys.
             compact(nowMs);
         }
         scrub(nowMs);
@@ -105,14 +116,24 @@ final class LogUpkeep implements CompactionPlan.Owner, ScrubTask.Owner {
      */
     private void retain(long nowMs) {
         host.advanceStartOffset(Retention.startOf(state, host.config(), nowMs));
-        if (Retention.isNewestExpired(state, host.config(), nowMs)) {
+        if (Retention.isNewestExpired(state, host.config().retentionMs(), nowMs)) {
             rollNewest(nowMs);
+        }
+    }
+
+    private void evict(Tiering tiering, long nowMs) {
+        if (tiering.isEnabled()) {
+            host.evictBelow(Retention.localStartOf(state, tiering, nowMs));
+            if (state.uploadedEnd >= state.endOffset
+                    && Retention.isNewestExpired(state, tiering.localRetentionMs(), nowMs)) {
+                rollNewest(nowMs);
+            }
         }
     }
 
     /** A newest segment whose records were all deleted is sealed, for a later round to delete. */
     private void freeDeletedSegments(long nowMs) {
-        host.advanceStartOffset(state.startOffset);
+        host.advanceStartOffset(state.firstOffset());
         if (state.startOffset == state.endOffset && state.endOffset > state.newestBase()) {
             rollNewest(nowMs);
         }

@@ -6,12 +6,14 @@ import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.log.AppendResult;
 import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.EpochStart;
+import io.lograft.dataplane.log.EvictedPrefix;
 import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.LogHealth;
 import io.lograft.dataplane.log.LogSize;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.log.ProducerStates;
 import io.lograft.dataplane.log.ReplicaLog;
+import io.lograft.dataplane.log.TieredLog;
 import io.lograft.dataplane.log.checkpoint.CheckpointRecord;
 import io.lograft.dataplane.log.recovery.RecoveredLog;
 import io.lograft.dataplane.log.segment.ActiveSegment;
@@ -22,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -48,6 +51,7 @@ final class PartitionLog
     private final LogAppender appender;
     private final FlushMode flush;
     private final AbortedIndex aborted;
+    private final LogTier tier;
     private final ClosedHandler closed;
     private final ArrayDeque<Runnable> whenSettled = new ArrayDeque<>(0);
 
@@ -107,6 +111,7 @@ final class PartitionLog
         this.upkeep = new LogUpkeep(state, loops, jobs, roller, reader, aborted, this);
         this.appender = new LogAppender(state, loops, roller, this);
         this.flush = new FlushMode(state, jobs, config.flushAsync());
+        this.tier = new LogTier(state, aborted, this, listener);
         this.phase = Phase.IDLE;
         jobs.answerTo(this);
     }
@@ -150,7 +155,22 @@ final class PartitionLog
 
     @Override
     public long startOffset() {
+        return state.firstOffset();
+    }
+
+    @Override
+    public long localStartOffset() {
         return state.startOffset;
+    }
+
+    @Override
+    public long uploadedEndOffset() {
+        return state.hasEvicted() ? Math.max(state.startOffset, state.uploadedEnd) : state.uploadedEnd;
+    }
+
+    @Override
+    public Optional<TieredLog> tiered() {
+        return Optional.of(tier);
     }
 
     @Override
@@ -482,7 +502,7 @@ final class PartitionLog
             phase = Phase.CUTTING;
             loops.flushRecords();
             if (written < state.startOffset) {
-                jobs.reset(state.startOffset, done);
+                jobs.reset(state.startOffset, new EvictedPrefix(state.firstOffset()), done);
             } else {
                 jobs.truncate(Math.max(Math.min(endOffset, written), state.startOffset), extent(), done);
             }
@@ -500,6 +520,10 @@ final class PartitionLog
 
     @Override
     public void resetTo(long offset, Runnable done) {
+        resetTo(offset, new EvictedPrefix(offset), done);
+    }
+
+    void resetTo(long offset, EvictedPrefix prefix, Runnable done) {
         state.generation++;
         reader.forget();
         durability.forget(state.generation);
@@ -507,7 +531,7 @@ final class PartitionLog
             state.active.discardDeferred();
             phase = Phase.CUTTING;
             loops.flushRecords();
-            jobs.reset(offset, done);
+            jobs.reset(offset, prefix, done);
         });
     }
 
@@ -637,13 +661,19 @@ final class PartitionLog
 
     @Override
     public void read(long offset, long boundOffset, int maxBytes, ReadCallback callback) {
-        if (isReadable(callback::onError)) {
+        if (state.isEvicted(offset) && !callback.isLocalOnly()) {
+            tier.remote().read(offset, boundOffset, maxBytes, false, callback);
+        } else if (isReadable(callback::onError)) {
             reader.read(offset, boundOffset, maxBytes, callback);
         }
     }
 
     @Override
     public void readCommitted(long offset, long boundOffset, int maxBytes, ReadCallback callback) {
+        if (state.isEvicted(offset)) {
+            tier.remote().read(offset, boundOffset, maxBytes, true, callback);
+            return;
+        }
         read(
                 offset,
                 boundOffset,
@@ -687,36 +717,67 @@ final class PartitionLog
 
     @Override
     public void offsetForTimestamp(long timestampMs, long boundOffset, TimestampCallback callback) {
-        if (isReadable(callback::onError)) {
-            timestamps.find(timestampMs, boundOffset, callback);
-        }
+        tier.searchEvicted(timestampMs, boundOffset, callback, () -> {
+            if (isReadable(callback::onError)) {
+                timestamps.find(timestampMs, boundOffset, callback);
+            }
+        });
     }
 
     // ---------------------------------------------------------------------------------------------- retention
 
     @Override
     public void advanceStartOffset(long offset) {
-        long target = Math.max(state.startOffset, Math.min(offset, state.endOffset));
-        boolean ended = phase == Phase.FAILED || phase == Phase.CLOSED || phase == Phase.CLOSING;
-        if (ended || (target == state.startOffset && !state.hasSegmentBelowStart())) {
+        long target = Math.max(state.firstOffset(), Math.min(offset, state.endOffset));
+        if (hasEnded() || (target == state.firstOffset() && !state.hasSegmentBelowStart())) {
             return;
         }
         if (isUnsettled()) {
             whenSettled.add(() -> advanceStartOffset(offset));
             return;
         }
-        List<Segment> dropped = state.beginAt(target);
+        moveStarts(target, Math.max(target, state.startOffset));
+        listener.onStartOffset();
+    }
+
+    @Override
+    public void evictBelow(long offset) {
+        if (offset > state.startOffset && (isOpen() || isIdle())) {
+            moveStarts(state.firstOffset(), offset);
+        }
+    }
+
+    void lowerStartOffset(long offset) {
+        if (isUnsettled()) {
+            whenSettled.add(() -> lowerStartOffset(offset));
+        } else if (offset < state.firstOffset() && !hasEnded()) {
+            state.durableStartOffset = Math.min(state.durableStartOffset, offset);
+            moveStarts(offset, state.startOffset);
+            listener.onDurableStart();
+        }
+    }
+
+    private boolean hasEnded() {
+        return phase == Phase.FAILED || phase == Phase.CLOSED || phase == Phase.CLOSING;
+    }
+
+    private void moveStarts(long start, long localStart) {
+        long remoteStart = start < localStart ? start : -1;
+        if (remoteStart != state.remoteStart) {
+            state.remoteStart = remoteStart;
+            loops.note(new CheckpointRecord.RemoteStart(state.id, remoteStart));
+        }
+        List<Segment> dropped = state.beginAt(localStart);
         loops.note(positions());
         if (!dropped.isEmpty()) {
             loops.flushRecords();
             jobs.deleteSegments(dropped, roller.snapshot());
         }
-        loops.whenDurable(() -> onStartDurable(target));
-        listener.onStartOffset();
+        loops.whenDurable(() -> onStartDurable(start));
     }
 
     private void onStartDurable(long offset) {
-        long durable = Math.min(offset, state.startOffset);
+        long durable = Math.min(offset, state.firstOffset());
         if (durable > state.durableStartOffset && phase != Phase.FAILED && phase != Phase.CLOSED) {
             state.durableStartOffset = durable;
             listener.onDurableStart();

@@ -1,0 +1,56 @@
+package io.lograft.broker.link;
+
+import io.lograft.base.LograftException;
+import io.lograft.broker.request.Messages;
+import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.dataplane.api.group.GroupLimits;
+import io.lograft.metadata.image.TopicImage;
+import io.lograft.proto.Rpc;
+import io.lograft.proto.internal.v1.MirrorOffsetsRequest;
+import io.lograft.proto.v1.GroupOffset;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Sends copied offsets to their group's coordinator in this cluster. */
+record OffsetSender(LocalCluster cluster) {
+    /** {@code kind} has the flags of the requests. */
+    CompletableFuture<Void> write(String group, List<GroupOffset> offsets, MirrorOffsetsRequest.Builder kind) {
+        return Steps.each(
+                Steps.parts(offsets, GroupLimits.scaled(GroupLimits.OFFSETS, group)),
+                1,
+                part -> coordinatorOf(group)
+                        .thenCompose(broker ->
+                                send(broker, kind.clone().setGroup(group).addAllOffsets(part))));
+    }
+
+    private CompletableFuture<Integer> coordinatorOf(String group) {
+        CompletableFuture<Void> created = new CompletableFuture<>();
+        if (cluster.image().topic(GroupCoordinator.TOPIC) == null) {
+            cluster.internalTopics()
+                    .create(
+                            GroupCoordinator.TOPIC,
+                            cluster.loop(),
+                            () -> created.complete(null),
+                            (code, why) -> created.completeExceptionally(new LograftException(code, why)));
+        } else {
+            created.complete(null);
+        }
+        return created.thenApply(nothing -> {
+            TopicImage topic = cluster.image().topic(GroupCoordinator.TOPIC);
+            return topic == null
+                    ? -1
+                    : topic.partition(GroupCoordinator.partitionOf(
+                                    group, topic.partitions().size()))
+                            .leader();
+        });
+    }
+
+    CompletableFuture<Void> send(int broker, MirrorOffsetsRequest.Builder request) {
+        return cluster.ask(broker, Rpc.MIRROR_OFFSETS, request.build()).thenAccept(response -> {
+            if (response.hasError()) {
+                throw new LograftException(
+                        Messages.code(response.getError()), response.getError().getMessage());
+            }
+        });
+    }
+}

@@ -1,0 +1,283 @@
+package io.lograft.broker.tier;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
+import io.lograft.base.TopicIdPartition;
+import io.lograft.base.text.Values;
+import io.lograft.broker.link.Steps;
+import io.lograft.dataplane.tier.Bucket;
+import io.lograft.dataplane.tier.PartitionObjects;
+import io.lograft.dataplane.tier.UnusableObject;
+import io.lograft.metadata.image.PartitionImage;
+import io.lograft.metadata.image.RecordIds;
+import io.lograft.metadata.op.TierChanges;
+import io.lograft.metadata.op.TierConfigs;
+import io.lograft.proto.internal.v1.TierChange;
+import io.lograft.proto.internal.v1.TopicRestore;
+import io.lograft.proto.tier.v1.Manifest;
+import io.lograft.proto.tier.v1.MetadataBackup;
+import io.lograft.proto.tier.v1.RestoreCursor;
+import io.lograft.proto.tier.v1.RestoredPartition;
+import io.lograft.proto.tier.v1.TopicBackup;
+import io.lograft.proto.v1.RestoreRequest;
+import io.lograft.proto.v1.RestoreResponse;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Continues a restore from its cursor for a few seconds: first settings, users, ACLs and schemas, then topic by topic. Every part can be repeated, so a
+ * broker keeps no state between requests. Owned by its cluster's loop.
+ */
+final class RestoreStep {
+    private static final long STEP_MS = 3_000;
+    private static final long LEADER_POLL_MS = 100;
+    private static final int GROUPS_AT_ONCE = 32;
+
+    private final TierCluster cluster;
+    private final RestoreSource source;
+    private final MetadataBackup metadata;
+    private final boolean dryRun;
+    private final RestoreCursor.Builder cursor;
+    private final RestoreResponse.Builder response = RestoreResponse.newBuilder();
+    private final CompletableFuture<RestoreResponse> result = new CompletableFuture<>();
+    private final long deadlineMs;
+    private boolean complete;
+
+    private RestoreStep(TierCluster cluster, RestoreSource source, RestoreRequest request, RestoreCursor cursor) {
+        this.metadata = selected(source.metadata(), request);
+        this.cluster = cluster;
+        this.source = source;
+        this.dryRun = request.getDryRun();
+        this.cursor = cursor.toBuilder();
+        this.deadlineMs = cluster.loop().clock().monotonicMs() + STEP_MS;
+    }
+
+    static CompletableFuture<RestoreResponse> run(TierCluster cluster, RestoreRequest request) {
+        RestoreCursor cursor;
+        try {
+            cursor = RestoreCursor.parseFrom(request.getCursor());
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new LograftException(
+                    ErrorCode.INVALID_REQUEST,
+                    "the cursor is not one of a response; start again without it",
+                    malformed);
+        }
+        boolean first = request.getCursor().isEmpty();
+        Bucket bucket =
+                cluster.node().storage().bucket(cluster.node().stores().apply(request.getFrom()), cluster.loop());
+        return RestoreSource.read(bucket, request.getFrom(), first)
+                .thenCompose(source -> new RestoreStep(cluster, source, request, cursor).start(first));
+    }
+
+    private static MetadataBackup selected(MetadataBackup all, RestoreRequest request) {
+        Set<String> skipped = new TreeSet<>(request.getSkipTopicsList());
+        int factorMax = request.getMaxReplicationFactor() > 0 ? request.getMaxReplicationFactor() : Integer.MAX_VALUE;
+        MetadataBackup.Builder selected = all.toBuilder().clearTopics();
+        for (TopicBackup topic : all.getTopicsList()) {
+            if (!skipped.remove(topic.getName())) {
+                selected.addTopics(
+                        topic.toBuilder().setReplicationFactor(Math.min(factorMax, topic.getReplicationFactor())));
+            }
+        }
+        if (!skipped.isEmpty()) {
+            throw new LograftException(
+                    ErrorCode.INVALID_REQUEST,
+                    "the backup has no topic " + Values.shown(skipped.iterator().next())
+                            + " to skip; correct the name");
+        }
+        return selected.build();
+    }
+
+    private CompletableFuture<RestoreResponse> start(boolean first) {
+        response.setMetadataAtMs(source.metadata().getTakenAtMs());
+        then(first ? Steps.of(this::begin) : Steps.done());
+        return result;
+    }
+
+    private TierChange.Builder change() {
+        return TierChange.newBuilder().setStoreId(source.storeId());
+    }
+
+    private CompletableFuture<Void> begin() {
+        CompletableFuture<Void> valid =
+                cluster.currentImage().thenAccept(image -> TierChanges.validate(image, source.storeId(), metadata));
+        return dryRun
+                ? Steps.reporting(response::setObstacle, () -> valid)
+                : valid.thenCompose(nothing -> cluster.change(change().setBeginRestore(true)));
+    }
+
+    private void then(CompletableFuture<Void> part) {
+        var unused = part.whenCompleteAsync(
+                (nothing, failure) -> {
+                    if (failure != null) {
+                        result.completeExceptionally(failure);
+                    } else if (complete) {
+                        result.complete(response.build());
+                    } else if (cursor.getRecords() > 0 && cluster.loop().clock().monotonicMs() >= deadlineMs) {
+                        result.complete(response.setCursor(cursor.build().toByteString())
+                                .build());
+                    } else {
+                        then(Steps.of(this::next));
+                    }
+                },
+                cluster.loop());
+    }
+
+    private CompletableFuture<Void> next() {
+        int record = Math.max(0, cursor.getRecords());
+        if (record < metadata.getRecordsCount()) {
+            response.setActivity("settings, users, ACLs and schemas");
+            cursor.setRecords(record + 1);
+            return dryRun ? Steps.done() : cluster.change(change().setRestoreRecord(metadata.getRecords(record)));
+        }
+        // A backup that is newer in a later step has its records elsewhere.
+        cursor.setRecords(Integer.MAX_VALUE);
+        return metadata.getTopicsList().stream()
+                .filter(topic -> topic.getName().compareTo(cursor.getAfterTopic()) > 0)
+                .findFirst()
+                .map(this::continueTopic)
+                .orElseGet(this::end);
+    }
+
+    private CompletableFuture<Void> continueTopic(TopicBackup topic) {
+        if (!cursor.getTopicId().equals(topic.getTopicId())) {
+            cursor.setTopicId(topic.getTopicId()).clearPartitions().clearManifest();
+        }
+        boolean tiered = TierConfigs.isEnabled(topic.getConfigsMap());
+        if (tiered && cursor.getPartitionsCount() < topic.getPartitions()) {
+            response.setActivity("partition " + cursor.getPartitionsCount() + " of topic " + topic.getName());
+            return continuePartition(
+                            new TopicIdPartition(RecordIds.topicId(topic.getTopicId()), cursor.getPartitionsCount()))
+                    .exceptionally(failure -> {
+                        LograftException why = Steps.cause(failure);
+                        throw why.getCause() instanceof UnusableObject
+                                ? new LograftException(
+                                        ErrorCode.INVALID_REQUEST,
+                                        "topic '" + topic.getName() + "' cannot be restored: " + why.getMessage()
+                                                + "; run the restore again if the old cluster still runs, and otherwise with --skip-topics "
+                                                + topic.getName(),
+                                        why)
+                                : why;
+                    });
+        }
+        return (dryRun ? Steps.done() : create(topic)).thenRun(() -> {
+            report(topic, tiered);
+            cursor.setAfterTopic(topic.getName()).clearTopicId().clearPartitions();
+        });
+    }
+
+    /** The manifest is written last, so one that exists is complete. */
+    private CompletableFuture<Void> continuePartition(TopicIdPartition id) {
+        PartitionObjects from = source.objects(id);
+        PartitionObjects own = new PartitionObjects(cluster.bucket(), id);
+        if (dryRun) {
+            return manifestOf(from).thenAccept(manifest -> onCopied(id, manifest, manifest.getEndOffset()));
+        }
+        if (cursor.hasManifest() && cursor.getOffset() < cursor.getManifest().getEndOffset()) {
+            return own.copySome(from, cursor.getManifest(), cursor.getOffset()).thenAccept(cursor::setOffset);
+        }
+        return own.manifest().thenCompose(copied -> {
+            if (copied.isPresent()) {
+                onCopied(id, copied.get().value(), copied.get().value().getRestoredEnd());
+                return Steps.done();
+            }
+            Manifest manifest = cursor.getManifest();
+            return cursor.hasManifest()
+                    ? own.replace(manifest.toBuilder().clearSweptTo().setRestoredEnd(manifest.getEndOffset()), null)
+                            .thenRun(() -> onCopied(id, manifest, manifest.getEndOffset()))
+                    : manifestOf(from)
+                            .thenAccept(found -> cursor.setManifest(found).setOffset(found.getStartOffset()));
+        });
+    }
+
+    private static CompletableFuture<Manifest> manifestOf(PartitionObjects objects) {
+        return objects.manifest()
+                .thenApply(found -> found.map(Bucket.Stored::value).orElse(Manifest.getDefaultInstance()));
+    }
+
+    private void onCopied(TopicIdPartition id, Manifest manifest, long endOffset) {
+        RestoredPartition.Builder partition = RestoredPartition.newBuilder()
+                .setLeaderEpoch(manifest.getLeaderEpoch())
+                .setStartOffset(Math.min(manifest.getStartOffset(), endOffset))
+                .setEndOffset(endOffset)
+                .setCoveredAtMs(manifest.getCoveredAtMs());
+        cursor.clearManifest().addPartitions(partition.setCoveredAtMs(source.coveredAtMs(id, partition.build())));
+    }
+
+    /** A group that had read beyond the restored end continues there. */
+    private CompletableFuture<Void> create(TopicBackup topic) {
+        List<RestoredPartition> partitions = cursor.getPartitionsList();
+        TopicRestore.Builder restore = TopicRestore.newBuilder().setTopic(topic);
+        partitions.forEach(partition -> restore.addLeaderEpochs(partition.getLeaderEpoch()));
+        return cluster.change(change().setRestoreTopic(restore))
+                .thenCompose(created -> Steps.each(
+                        source.offsets(topic).entrySet(),
+                        GROUPS_AT_ONCE,
+                        group -> cluster.links()
+                                .storeOffsets(
+                                        group.getKey(),
+                                        group.getValue().stream()
+                                                .filter(offset -> offset.getPartition() < topic.getPartitions())
+                                                .map(offset -> offset.toBuilder()
+                                                        .setOffset(
+                                                                offset.getPartition() < partitions.size()
+                                                                        ? Math.min(
+                                                                                offset.getOffset(),
+                                                                                partitions
+                                                                                        .get(offset.getPartition())
+                                                                                        .getEndOffset())
+                                                                        : 0)
+                                                        .build())
+                                                .toList())
+                                .exceptionally(failure -> {
+                                    // The coordinator may be new, or not know the topic yet.
+                                    throw new LograftException(
+                                            ErrorCode.NOT_READY,
+                                            "the offsets of group " + Values.shown(group.getKey())
+                                                    + " were not stored: "
+                                                    + Steps.cause(failure).getMessage(),
+                                            failure);
+                                })));
+    }
+
+    private void report(TopicBackup topic, boolean tiered) {
+        List<RestoredPartition> partitions = cursor.getPartitionsList();
+        response.addTopicsBuilder()
+                .setName(topic.getName())
+                .setPartitions(topic.getPartitions())
+                .setReplicationFactor(topic.getReplicationFactor())
+                .setTiered(tiered)
+                .setOffsets(partitions.stream()
+                        .mapToLong(partition -> partition.getEndOffset() - partition.getStartOffset())
+                        .sum())
+                .setCompleteUntilMs(partitions.stream()
+                        .mapToLong(RestoredPartition::getCoveredAtMs)
+                        .min()
+                        .orElse(0))
+                .setGroups(source.offsets(topic).size());
+    }
+
+    private CompletableFuture<Void> end() {
+        if (dryRun) {
+            complete = true;
+            return Steps.done();
+        }
+        return cluster.currentImage().thenCompose(image -> {
+            long loading = image.topics().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .filter(PartitionImage::recovering)
+                    .count();
+            if (loading == 0) {
+                return cluster.change(change().setEndRestore(true)).thenRun(() -> complete = true);
+            }
+            response.setActivity("waiting for the leaders of " + loading
+                    + " partitions; `lograft cluster health` shows what delays them");
+            CompletableFuture<Void> later = new CompletableFuture<>();
+            cluster.loop().schedule(LEADER_POLL_MS, () -> later.complete(null));
+            return later;
+        });
+    }
+}

@@ -1,0 +1,84 @@
+package io.lograft.broker.tier;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
+import io.lograft.dataplane.tier.Bucket;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.op.TierConfigs;
+import io.lograft.proto.tier.v1.StoreMarker;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Checks that a broker's store is its cluster's, and that it allows and enforces what tiered storage needs. */
+record StoreCheck(TierCluster cluster) {
+    static final String MARKER = "cluster";
+
+    /** Returns the store's ID. */
+    CompletableFuture<String> run() {
+        Bucket bucket = cluster.node().storage().uncheckedBucket(cluster.loop());
+        return bucket.read(MARKER, StoreMarker.parser())
+                .thenCompose(found -> {
+                    ClusterImage image = cluster.image();
+                    Optional<StoreMarker> marker = found.map(Bucket.Stored::value);
+                    if (marker.isPresent() && !marker.get().getClusterId().equals(image.clusterId())) {
+                        throw refused(
+                                "it belongs to the cluster " + marker.get().getClusterId()
+                                        + "; give this cluster a new prefix, and to get the old data run `lograft restore --from "
+                                        + cluster.node().url() + "`");
+                    }
+                    if (marker.isEmpty() && !TierConfigs.storeId(image).isEmpty() && TierConfigs.isUsed(image)) {
+                        throw refused(
+                                "it is not the store of the cluster's tiered topics; give all brokers the same URL, which for a directory needs a shared mount");
+                    }
+                    return probe(bucket)
+                            .thenCompose(passed -> marker.map(CompletableFuture::completedFuture)
+                                    .orElseGet(() -> mark(bucket, image)));
+                })
+                .thenApply(StoreMarker::getStoreId);
+    }
+
+    private CompletableFuture<StoreMarker> mark(Bucket bucket, ClusterImage image) {
+        StoreMarker marker = randomMarker().setClusterId(image.clusterId()).build();
+        return bucket.replace(MARKER, marker, null)
+                .thenCompose(written -> bucket.read(MARKER, StoreMarker.parser()))
+                .thenApply(found -> found.map(Bucket.Stored::value)
+                        .filter(stored -> stored.getClusterId().equals(image.clusterId()))
+                        .orElseThrow(
+                                () -> refused("another cluster has just taken it; give this cluster a new prefix")));
+    }
+
+    private StoreMarker.Builder randomMarker() {
+        return StoreMarker.newBuilder()
+                .setStoreId(HexFormat.of().toHexDigits(cluster.node().storage().random()));
+    }
+
+    /** Some stores accept a condition and ignore it, which would let two leaders overwrite each other. */
+    private CompletableFuture<Void> probe(Bucket bucket) {
+        String key = "probes/" + cluster.node().brokerId();
+        return bucket.delete(key)
+                .thenCompose(deleted -> write(bucket, key, null, true))
+                .thenCompose(first -> write(bucket, key, null, false)
+                        .thenCompose(refused -> write(bucket, key, first.orElseThrow(), true))
+                        .thenCompose(second -> write(bucket, key, first.orElseThrow(), false)))
+                .thenCompose(refused -> bucket.list("probes/", "", 1))
+                .thenCompose(listed -> bucket.delete(key));
+    }
+
+    private CompletableFuture<Optional<String>> write(
+            Bucket bucket, String key, @Nullable String version, boolean mustSucceed) {
+        return bucket.replace(key, randomMarker().build(), version).thenApply(written -> {
+            if (written.isPresent() != mustSucceed) {
+                throw refused("it " + (mustSucceed ? "refused a valid" : "ignored the") + " condition "
+                        + (version == null ? "If-None-Match" : "If-Match")
+                        + "; use a store that supports conditional writes");
+            }
+            return written;
+        });
+    }
+
+    private static LograftException refused(String message) {
+        return new LograftException(ErrorCode.INVALID_CONFIG, message);
+    }
+}

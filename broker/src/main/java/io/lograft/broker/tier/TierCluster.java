@@ -1,0 +1,98 @@
+package io.lograft.broker.tier;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.EventLoop;
+import io.lograft.base.LograftException;
+import io.lograft.broker.link.Links;
+import io.lograft.broker.metadata.Barrier;
+import io.lograft.broker.metadata.ControllerAccess;
+import io.lograft.broker.metadata.MetadataView;
+import io.lograft.broker.request.Messages;
+import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.dataplane.api.group.GroupReply;
+import io.lograft.dataplane.tier.Bucket;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.session.ControlHandler;
+import io.lograft.proto.internal.v1.ControlRequest;
+import io.lograft.proto.internal.v1.ControlResponse;
+import io.lograft.proto.internal.v1.TierChange;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** This cluster, as tiered storage uses it. Futures complete on its loop. */
+record TierCluster(
+        TierResources node,
+        MetadataView view,
+        ControllerAccess controller,
+        Barrier barrier,
+        GroupCoordinator groups,
+        Links links) {
+    private static final long CONTROL_TIMEOUT_MS = 10_000;
+
+    EventLoop loop() {
+        return node.loop();
+    }
+
+    ClusterImage image() {
+        return view.image();
+    }
+
+    Bucket bucket() {
+        return node.storage().bucket(loop());
+    }
+
+    /** Metadata that has everything that was committed before the call. */
+    CompletableFuture<ClusterImage> currentImage() {
+        CompletableFuture<Boolean> passed = new CompletableFuture<>();
+        barrier.confirm(loop(), passed::complete);
+        return passed.thenApply(current -> {
+            if (!current) {
+                throw new LograftException(ErrorCode.NO_CONTROLLER, "the controller did not respond; retry");
+            }
+            return image();
+        });
+    }
+
+    CompletableFuture<Void> change(TierChange.Builder change) {
+        CompletableFuture<Void> result = new CompletableFuture<>();
+        controller.ask(
+                ControlRequest.newBuilder().setTierChange(change).build(),
+                CONTROL_TIMEOUT_MS,
+                loop(),
+                new ControlHandler() {
+                    @Override
+                    public void onReply(ControlResponse response) {
+                        if (response.hasError()) {
+                            onFailure(
+                                    Messages.code(response.getError()),
+                                    response.getError().getMessage());
+                        } else {
+                            barrier.await(response.getMetadataVersion(), loop(), () -> result.complete(null));
+                        }
+                    }
+
+                    @Override
+                    public void onFailure(ErrorCode code, String message) {
+                        result.completeExceptionally(new LograftException(code, message));
+                    }
+                });
+        return result;
+    }
+
+    <T> CompletableFuture<T> askCoordinator(Consumer<GroupReply<T>> question) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        question.accept(new GroupReply<>() {
+            @Override
+            public void onReply(T answered) {
+                loop().execute(() -> answer.complete(answered));
+            }
+
+            @Override
+            public void onError(ErrorCode error, String message, LeaderHint hint) {
+                loop().execute(() -> answer.completeExceptionally(new LograftException(error, message)));
+            }
+        });
+        return answer;
+    }
+}

@@ -1,0 +1,214 @@
+package io.lograft.broker.tier;
+
+import io.lograft.base.CallReply;
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
+import io.lograft.broker.link.Links;
+import io.lograft.broker.link.Steps;
+import io.lograft.broker.metadata.Barrier;
+import io.lograft.broker.metadata.ControllerAccess;
+import io.lograft.broker.metadata.MetadataView;
+import io.lograft.broker.request.Call;
+import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.RequestKind;
+import io.lograft.broker.request.Resource;
+import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.dataplane.tier.PartitionStatus;
+import io.lograft.dataplane.tier.RemoteSettings;
+import io.lograft.dataplane.tier.RemoteStorage;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.FeatureLevel;
+import io.lograft.metadata.op.TierConfigs;
+import io.lograft.proto.Rpc;
+import io.lograft.proto.internal.v1.TierChange;
+import io.lograft.proto.v1.RemoteStorageStatus;
+import io.lograft.proto.v1.RestoreRequest;
+import io.lograft.proto.v1.RestoreResponse;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+import org.jspecify.annotations.Nullable;
+
+/** A broker's tiered storage apart from its partitions: checks the store, runs the backups, and serves restores. Thread-safe. */
+public final class Tiers {
+    private static final Logger LOG = LogManager.getLogger(Tiers.class);
+    private static final int RETRY_TICKS = 5;
+
+    /** Each holds a cluster's metadata and group offsets. */
+    private static final int RESTORES_MAX = 2;
+
+    private final Function<TierResources, TierCluster> local;
+    private final Semaphore restores = new Semaphore(RESTORES_MAX);
+    private volatile @Nullable TierCluster cluster;
+    private volatile String backupProblem = "";
+
+    // Owned by the cluster's loop.
+    private String storeId = "";
+    private boolean busy;
+    private long retryAtMs = Long.MIN_VALUE;
+    private long backupDueMs = Long.MIN_VALUE;
+
+    public Tiers(
+            MetadataView view, ControllerAccess controller, Barrier barrier, GroupCoordinator groups, Links links) {
+        this.local = node -> new TierCluster(node, view, controller, barrier, groups, links);
+    }
+
+    /** After the links have started. */
+    public void start(TierResources node) {
+        TierCluster started = local.apply(node);
+        cluster = started;
+        node.loop().execute(() -> tick(started, new Backups(started)));
+    }
+
+    private void tick(TierCluster own, Backups backups) {
+        RemoteStorage storage = own.node().storage();
+        ClusterImage image = own.image();
+        int broker = own.node().brokerId();
+        boolean published = storeId.equals(TierConfigs.storeId(image, broker));
+        if (!storage.isConfigured() && published && image.broker(broker) != null) {
+            return;
+        }
+        own.loop().schedule(storage.settings().tickMs(), () -> tick(own, backups));
+        if (!storeId.isEmpty() && storeId.equals(TierConfigs.storeId(image))) {
+            storage.setObstacle("");
+        } else if (!storeId.isEmpty() && published) {
+            refuse(
+                    own,
+                    "the other brokers use another store; give all the same URL, which for a directory needs a shared mount");
+        }
+        long nowMs = own.loop().clock().monotonicMs();
+        if (busy || nowMs < retryAtMs || image.broker(broker) == null) {
+            return;
+        }
+        if (image.level().number() < FeatureLevel.TIERED_STORAGE) {
+            refuse(
+                    own,
+                    "it needs feature level " + FeatureLevel.TIERED_STORAGE
+                            + "; once all nodes are upgraded, run: lograft feature upgrade");
+        } else if (storeId.isEmpty() || !published) {
+            run(
+                    own,
+                    why -> LOG.debug("The broker's store was not published: {}", why),
+                    () -> check(own).thenCompose(checked -> publish(own)));
+        } else if (storage.obstacle().isEmpty() && (nowMs >= backupDueMs || backups.lacksTopics())) {
+            run(
+                    own,
+                    why -> backupProblem = "the last backup of metadata and group offsets failed: " + why,
+                    () -> backups.run().thenRun(() -> {
+                        backupProblem = backups.deletionProblem();
+                        backupDueMs = nowMs + storage.settings().uploadIntervalMs() / 2;
+                    }));
+        }
+    }
+
+    private CompletableFuture<Void> check(TierCluster own) {
+        if (!storeId.isEmpty() || !own.node().storage().isConfigured()) {
+            return Steps.done();
+        }
+        return Steps.reporting(
+                why -> refuse(own, why),
+                () -> new StoreCheck(own).run().thenAccept(id -> {
+                    storeId = id;
+                    LOG.info("Tiered storage is at {}.", own.node().url());
+                }));
+    }
+
+    private CompletableFuture<Void> publish(TierCluster own) {
+        int broker = own.node().brokerId();
+        return storeId.equals(TierConfigs.storeId(own.image(), broker))
+                ? Steps.done()
+                : own.change(TierChange.newBuilder().setStoreId(storeId).setBindStore(broker));
+    }
+
+    private void run(TierCluster own, Consumer<String> problems, Supplier<CompletableFuture<?>> work) {
+        busy = true;
+        var unused = Steps.reporting(problems, work).thenRun(() -> {
+            busy = false;
+            RemoteSettings settings = own.node().storage().settings();
+            retryAtMs = own.loop().clock().monotonicMs()
+                    + Math.min(RETRY_TICKS * settings.tickMs(), settings.uploadIntervalMs() / 4);
+        });
+    }
+
+    private static void refuse(TierCluster own, String why) {
+        RemoteStorage storage = own.node().storage();
+        String obstacle = "remote.storage.url=" + own.node().url() + " cannot be used: " + why;
+        if (!isRefused(storage)) {
+            LOG.error(
+                    "{}. Nothing is uploaded, and evicted records cannot be read here, until that is resolved.",
+                    obstacle);
+        }
+        storage.setObstacle(obstacle);
+    }
+
+    private static boolean isRefused(RemoteStorage storage) {
+        return storage.obstacle().startsWith("remote.storage.url=");
+    }
+
+    public RemoteStorageStatus status() {
+        TierCluster own = cluster;
+        if (own == null) {
+            return RemoteStorageStatus.getDefaultInstance();
+        }
+        RemoteStorage storage = own.node().storage();
+        boolean expected = storage.isConfigured() || TierConfigs.isUsed(own.image());
+        RemoteStorageStatus.Builder status = RemoteStorageStatus.newBuilder()
+                .setUrl(own.node().url())
+                .setChecking(storage.isConfigured()
+                        && !isRefused(storage)
+                        && !(storage.obstacle().isEmpty()
+                                && TierConfigs.hasStore(own.image(), own.node().brokerId())))
+                .setUploadIntervalMs(storage.settings().uploadIntervalMs())
+                .setProblem(expected && !storage.obstacle().isEmpty() ? storage.obstacle() : backupProblem);
+        long nowMs = own.loop().clock().wallMs();
+        storage.partitions().stream()
+                .sorted(Comparator.comparing(PartitionStatus::partition))
+                .forEach(partition -> status.addPartitionsBuilder()
+                        .setTopic(partition.partition().topic())
+                        .setPartition(partition.partition().partition())
+                        .setRemoteBytes(partition.remoteBytes())
+                        .setLagMs(partition.lagMs(nowMs))
+                        .setProblem(partition.problem()));
+        return status.build();
+    }
+
+    public List<Call<?, ?>> calls() {
+        return List.of(new Call<>(
+                Rpc.RESTORE,
+                RequestKind.RESTORE,
+                message -> Resource.cluster(),
+                RestoreResponse::getError,
+                (message, request, reply) -> restore(message, reply)));
+    }
+
+    private void restore(RestoreRequest request, CallReply<RestoreResponse> reply) {
+        TierCluster own = cluster;
+        if (own == null || !restores.tryAcquire()) {
+            reply.fail(
+                    ErrorCode.NOT_READY,
+                    own == null
+                            ? "the node is starting; retry"
+                            : "the node is serving " + RESTORES_MAX + " restores; retry");
+            return;
+        }
+        own.loop().execute(() -> {
+            var unused = Steps.of(() -> RestoreStep.run(own, request))
+                    .exceptionally(failure -> {
+                        LograftException why = Steps.cause(failure);
+                        return RestoreResponse.newBuilder()
+                                .setError(Messages.error(why.code(), String.valueOf(why.getMessage())))
+                                .build();
+                    })
+                    .thenAccept(response -> {
+                        restores.release();
+                        reply.reply(response);
+                    });
+        });
+    }
+}

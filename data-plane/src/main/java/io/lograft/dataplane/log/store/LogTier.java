@@ -1,0 +1,106 @@
+package io.lograft.dataplane.log.store;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.dataplane.log.EvictedPrefix;
+import io.lograft.dataplane.log.RemoteLog;
+import io.lograft.dataplane.log.ReplicaLog;
+import io.lograft.dataplane.log.TieredLog;
+import io.lograft.dataplane.log.producer.ProducerSnapshot;
+import io.lograft.dataplane.log.transaction.AbortedRange;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** One log's side of tiered storage. Owned by the partition's loop. */
+@NullMarked
+final class LogTier implements TieredLog {
+    private final LogState state;
+    private final AbortedIndex aborted;
+    private final PartitionLog log;
+    private final ReplicaLog.Listener listener;
+    private @Nullable RemoteLog remote;
+
+    LogTier(LogState state, AbortedIndex aborted, PartitionLog log, ReplicaLog.Listener listener) {
+        this.state = state;
+        this.aborted = aborted;
+        this.log = log;
+        this.listener = listener;
+    }
+
+    RemoteLog remote() {
+        return Objects.requireNonNull(remote);
+    }
+
+    /** Answers if an evicted record has the timestamp or a later one; otherwise the disk is to be searched. */
+    void searchEvicted(long timestampMs, long boundOffset, ReplicaLog.TimestampCallback callback, Runnable searchDisk) {
+        if (!state.hasEvicted()) {
+            searchDisk.run();
+            return;
+        }
+        long localStart = state.startOffset;
+        remote().offsetForTimestamp(timestampMs, Math.min(boundOffset, localStart), new ReplicaLog.TimestampCallback() {
+            @Override
+            public void onOffset(long offset, long foundMs, int leaderEpoch) {
+                if (offset >= state.firstOffset()) {
+                    callback.onOffset(offset, foundMs, leaderEpoch);
+                } else if (offset < 0 && localStart == state.startOffset) {
+                    searchDisk.run();
+                } else {
+                    searchEvicted(timestampMs, boundOffset, callback, searchDisk);
+                }
+            }
+
+            @Override
+            public void onError(ErrorCode code, String message) {
+                callback.onError(code, message);
+            }
+        });
+    }
+
+    @Override
+    public void readEvictedFrom(RemoteLog evicted) {
+        remote = evicted;
+    }
+
+    @Override
+    public void noteUploaded(long endOffset) {
+        if (endOffset != state.uploadedEnd) {
+            state.uploadedEnd = endOffset;
+            listener.onUploaded();
+        }
+    }
+
+    @Override
+    public void lowerStartOffset(long offset) {
+        log.lowerStartOffset(offset);
+    }
+
+    @Override
+    public long bytesFrom(long offset) {
+        return state.bytesFrom(offset);
+    }
+
+    @Override
+    public void findAborted(long startOffset, long endOffset, Consumer<Optional<AbortedRange>> then) {
+        int layout = state.layout;
+        aborted.find(
+                startOffset,
+                endOffset,
+                found ->
+                        then.accept(found.filter(range -> layout == state.layout && startOffset >= state.startOffset)));
+    }
+
+    @Override
+    public EvictedPrefix prefixBelow(long offset) {
+        return state.firstOffset() < offset
+                ? new EvictedPrefix(state.firstOffset(), ProducerSnapshot.encode(state.producers.below(offset), offset))
+                : new EvictedPrefix(offset);
+    }
+
+    @Override
+    public void resetTo(long offset, EvictedPrefix prefix, Runnable done) {
+        log.resetTo(offset, prefix, done);
+    }
+}

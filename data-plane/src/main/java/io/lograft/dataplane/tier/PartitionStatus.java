@@ -1,0 +1,25 @@
+package io.lograft.dataplane.tier;
+
+import io.lograft.base.TopicId;
+import io.lograft.base.TopicPartition;
+
+/**
+ * A tiered partition, as its leader last saw it.
+ *
+ * @param coveredAtMs wall-clock time at which the store, with its records up to {@code uploadedEnd}, had all that were committed; 0 if unknown
+ * @param remoteBytes about the size of its records in the store
+ * @param pendingSinceMs wall-clock time since which it has records to upload; {@link Long#MAX_VALUE} if it has none
+ * @param problem why the last attempt failed; empty if it did not
+ */
+public record PartitionStatus(
+        TopicId topicId,
+        TopicPartition partition,
+        long uploadedEnd,
+        long coveredAtMs,
+        long remoteBytes,
+        long pendingSinceMs,
+        String problem) {
+    public long lagMs(long nowMs) {
+        return Math.max(0, nowMs - pendingSinceMs);
+    }
+}

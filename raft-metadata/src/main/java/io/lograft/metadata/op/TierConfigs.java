@@ -1,0 +1,124 @@
+package io.lograft.metadata.op;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.metadata.image.BrokerImage;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.InheritedSettings;
+import io.lograft.metadata.image.TopicImage;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The settings of tiered storage, and which changes of them are allowed. Pure. */
+@NullMarked
+public final class TierConfigs {
+    public static final String ENABLE = "remote.storage.enable";
+    public static final String DEFAULT_ENABLE = InheritedSettings.brokerKey(ENABLE);
+    static final String LOCAL_RETENTION_MS = "local.retention.ms";
+    static final String LOCAL_RETENTION_BYTES = "local.retention.bytes";
+    static final String COPY_DISABLE = "remote.log.copy.disable";
+    static final String DELETE_ON_DISABLE = "remote.log.delete.on.disable";
+
+    /** Hidden settings: the ID of the cluster's or a broker's store, of the store that is being restored, and of the one that was. */
+    static final String STORE = "remote/store";
+
+    static final String RESTORING = "remote/restoring";
+    static final String RESTORED = "remote/restored";
+
+    private static final long AS_TOTAL = -2;
+
+    private TierConfigs() {}
+
+    public static boolean isEnabled(Map<String, String> configs) {
+        return Boolean.parseBoolean(configs.get(ENABLE));
+    }
+
+    public static boolean isCopyDisabled(Map<String, String> configs) {
+        return Boolean.parseBoolean(configs.get(COPY_DISABLE));
+    }
+
+    public static boolean deletesOnDisable(Map<String, String> configs) {
+        return Boolean.parseBoolean(configs.get(DELETE_ON_DISABLE));
+    }
+
+    public static long localRetentionMs(Map<String, String> configs) {
+        return local(configs.get(LOCAL_RETENTION_MS), TopicSettings.of(configs).retentionMs());
+    }
+
+    public static long localRetentionBytes(Map<String, String> configs) {
+        return local(
+                configs.get(LOCAL_RETENTION_BYTES), TopicSettings.of(configs).retentionBytes());
+    }
+
+    private static long local(@Nullable String value, long total) {
+        return value == null || Long.parseLong(value) == AS_TOTAL ? total : Long.parseLong(value);
+    }
+
+    /** Empty until a broker has checked its store. */
+    public static String storeId(ClusterImage image) {
+        return image.clusterConfigs().getOrDefault(STORE, "");
+    }
+
+    /** The store that the broker has checked; empty if there is none. */
+    public static String storeId(ClusterImage image, int broker) {
+        return image.brokerConfigs(broker).getOrDefault(STORE, "");
+    }
+
+    /** Whether the broker has checked the cluster's store. */
+    public static boolean hasStore(ClusterImage image, int broker) {
+        return !storeId(image).isEmpty() && storeId(image).equals(storeId(image, broker));
+    }
+
+    public static boolean isRestoring(ClusterImage image) {
+        return image.clusterConfigs().containsKey(RESTORING);
+    }
+
+    public static boolean isUsed(ClusterImage image) {
+        return isRestoring(image) || image.topics().stream().anyMatch(topic -> isEnabled(topic.configs()));
+    }
+
+    /** Checks these valid settings of a topic or the cluster. */
+    static Outcome checkStore(ClusterImage image, Map<String, String> set) {
+        boolean enables = isEnabled(set) || Boolean.parseBoolean(set.get(DEFAULT_ENABLE));
+        List<Integer> without = image.brokers().stream()
+                .filter(broker -> enables && !broker.fenced() && !hasStore(image, broker.id()))
+                .map(BrokerImage::id)
+                .toList();
+        return without.isEmpty()
+                ? Outcome.DONE
+                : refused(
+                        "the brokers " + without
+                                + " have no usable tiered storage; start them with remote.storage.url, and check it with `lograft doctor`");
+    }
+
+    /** Checks what a change of settings does to each topic. */
+    static Outcome checkChange(ClusterImage before, ClusterImage after) {
+        for (TopicImage topic : before.topics()) {
+            Map<String, String> old = topic.configs();
+            Map<String, String> changed = after.topic(topic.id()).configs();
+            if (isEnabled(changed) && InternalTopics.isInternal(topic.name())) {
+                return refused("topic '" + topic.name()
+                        + "' is internal and cannot be tiered; group offsets are backed up anyway");
+            }
+            if (isEnabled(old) && !isEnabled(changed) && !deletesOnDisable(changed)) {
+                return refused("disabling tiered storage deletes the records of topic '" + topic.name()
+                        + "' that are only there; to do so, also set " + DELETE_ON_DISABLE
+                        + "=true on the topic; to keep them, set " + COPY_DISABLE + "=true instead");
+            }
+            if (isEnabled(old)
+                    && isEnabled(changed)
+                    && !TopicSettings.of(old).compact()
+                    && TopicSettings.of(changed).compact()) {
+                return refused(
+                        "topic '" + topic.name()
+                                + "' cannot become compacted, because records in tiered storage cannot be compacted; disable tiered storage first");
+            }
+        }
+        return Outcome.DONE;
+    }
+
+    private static Outcome refused(String message) {
+        return Outcome.of(ErrorCode.INVALID_CONFIG, message);
+    }
+}

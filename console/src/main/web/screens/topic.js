@@ -9,6 +9,7 @@ import { part, usePoll } from '../common/state.js';
 import { button, card, empty, heading, loaded, tabs } from '../common/ui.js';
 import { messageBrowser } from './messages.js';
 import { topicSettings } from './topic-settings.js';
+import { topicStorage } from './topic-storage.js';
 import { replicationBadge } from './topics.js';
 
 /** @import {TopicDetail} from '../common/model.js' */
@@ -85,9 +86,10 @@ export function topicScreen() {
         button('Delete topic', () => deleteTopic(name)),
         button('Produce record', () => produce(name, () => changes.produced++), { class: 'primary' }),
       ]),
-      tabs('topic', { name }, ['Messages', 'Partitions', 'Settings'], tab()),
+      tabs('topic', { name }, ['Messages', 'Partitions', 'Storage', 'Settings'], tab()),
       tab() === 'messages' && part('messages', () => messageBrowser(name, () => changes.produced)),
       tab() === 'partitions' && card('Partitions', loaded(detail, partitions)),
+      tab() === 'storage' && part('storage', () => topicStorage(name)),
       tab() === 'settings' && part('settings', () => topicSettings(name)),
     ];
   };

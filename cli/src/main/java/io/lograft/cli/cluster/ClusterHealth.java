@@ -13,6 +13,7 @@ import io.lograft.client.TopicDescription;
 import io.lograft.diagnostics.health.Finding;
 import io.lograft.diagnostics.health.Health;
 import io.lograft.diagnostics.health.LimitCheck;
+import io.lograft.diagnostics.health.TierCheck;
 import io.lograft.diagnostics.health.TransactionCheck;
 import io.lograft.service.command.ExitCode;
 import io.lograft.service.command.Terminal;
@@ -60,7 +61,9 @@ public final class ClusterHealth implements Callable<Integer> {
                 ClusterDescription cluster = connection.describeWithQuorum();
                 List<TopicDescription> topics = admin.describeTopics().join();
                 var limits = LimitCheck.run(admin, cluster, CHECK_TIMEOUT);
+                var tiers = TierCheck.run(admin, cluster, CHECK_TIMEOUT);
                 Health health = Health.of(cluster, topics)
+                        .with(tiers.join())
                         .with(TransactionCheck.run(admin, topics, new SystemClock().wallMs(), CHECK_TIMEOUT)
                                 .join())
                         .with(limits.join());

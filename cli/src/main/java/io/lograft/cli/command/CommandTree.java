@@ -109,6 +109,8 @@ import io.lograft.cli.schema.SchemaRegister;
 import io.lograft.cli.shell.ShellCommand;
 import io.lograft.cli.sql.SqlCommand;
 import io.lograft.cli.sql.SqlServer;
+import io.lograft.cli.tier.Restore;
+import io.lograft.cli.tier.TopicSize;
 import io.lograft.cli.tls.TlsCommand;
 import io.lograft.cli.tls.TlsInit;
 import io.lograft.cli.tls.TlsIssue;
@@ -204,6 +206,7 @@ public final class CommandTree {
                         "transaction",
                         "connect",
                         "link",
+                        "restore",
                         "migrate",
                         "sql",
                         "perf",
@@ -234,6 +237,7 @@ public final class CommandTree {
                         "create",
                         "list",
                         "describe",
+                        "size",
                         "delete",
                         "delete-records",
                         "add-partitions",
@@ -331,6 +335,8 @@ public final class CommandTree {
             case "connect plugin install" -> new PluginInstall();
             case "connect plugin list" -> new PluginList();
             case "link" -> new LinkCommand();
+            case "restore" -> new Restore();
+            case "topic size" -> new TopicSize();
             case "link check" -> new LinkCheck();
             case "link create" -> new LinkCreate();
             case "link list" -> new LinkList();

@@ -12,6 +12,8 @@ import io.lograft.cli.common.HttpPortOption;
 import io.lograft.cli.common.NodeClasses;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.output.Json;
+import io.lograft.client.ClusterDescription;
+import io.lograft.diagnostics.health.TierCheck;
 import io.lograft.proto.v1.AccessReason;
 import io.lograft.proto.v1.AclOperation;
 import io.lograft.proto.v1.AclResourceType;
@@ -23,8 +25,10 @@ import io.lograft.service.command.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
@@ -35,7 +39,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "doctor",
         description = {
-            "Check advertised addresses, host names, certificates, the login, clocks, versions, limits and disks, and suggest fixes.",
+            "Check advertised addresses, host names, certificates, the login, clocks, versions, limits, disks and tiered storage, and suggest fixes.",
             "With --config, checks this machine and the file before the node starts: options, ports, host"
                     + " names, the certificate, disks and fsync latency.",
             "Exits with 1 if a check fails."
@@ -47,6 +51,8 @@ import picocli.CommandLine.Option;
             "  lograft doctor --config node.properties"
         })
 public final class Doctor implements Callable<Integer> {
+    private static final Duration STORE_CHECK_LIMIT = Duration.ofSeconds(5);
+
     private final Clock clock = new SystemClock();
 
     @Mixin
@@ -121,8 +127,22 @@ public final class Doctor implements Callable<Integer> {
             if (security.tls() != null) {
                 findings.add(login(connection));
             }
-            findings.addAll(
-                    checks.brokers(connection.admin().describeCluster().join().brokers(), addresses, http::of));
+            ClusterDescription cluster = connection.admin().describeCluster().join();
+            findings.addAll(checks.brokers(cluster.brokers(), addresses, http::of));
+            TierCheck.statuses(connection.admin(), cluster, STORE_CHECK_LIMIT)
+                    .join()
+                    .forEach((broker, status) -> {
+                        String check = "node " + broker + " tiered storage";
+                        Optional<String> problem = TierCheck.problem(status);
+                        if (problem.isPresent()) {
+                            findings.add(Finding.fail(
+                                    check,
+                                    problem.get(),
+                                    "the broker tries again by itself; restart it after changing an option"));
+                        } else if (!status.getUrl().isEmpty()) {
+                            findings.add(Finding.pass(check, status.getUrl()));
+                        }
+                    });
         }
     }
 

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Optional;
@@ -35,13 +36,16 @@ public final class LocalCluster {
     private static final String SECURE_FORMAT = "2";
 
     private static final String CURRENT = "current";
+    private static final String STORE = "tiered-storage";
 
     private final Path directory;
     private final int basePort;
     private final List<LocalNode> nodes;
     private final boolean isSecure;
+    private final boolean isTiered;
 
-    private LocalCluster(Path directory, int nodeCount, int basePort, boolean isSecure) {
+    private LocalCluster(Path directory, int nodeCount, int basePort, boolean isSecure, boolean isTiered) {
+        this.isTiered = isTiered;
         this.directory = directory;
         this.isSecure = isSecure;
         this.basePort = basePort;
@@ -99,7 +103,8 @@ public final class LocalCluster {
                     directory.toAbsolutePath().normalize(),
                     Integer.parseInt(properties.getProperty("nodes", "")),
                     Integer.parseInt(properties.getProperty("base.port", "")),
-                    SECURE_FORMAT.equals(format)));
+                    SECURE_FORMAT.equals(format),
+                    Files.isDirectory(directory.resolve(STORE))));
         } catch (NumberFormatException damaged) {
             throw new IOException(
                     file + " is damaged: " + damaged.getMessage() + "; restore it, or remove the directory", damaged);
@@ -108,12 +113,36 @@ public final class LocalCluster {
 
     /** A cluster that is not recorded yet. */
     public static LocalCluster planned(Path directory, int nodeCount, int basePort) {
-        return new LocalCluster(directory.toAbsolutePath().normalize(), nodeCount, basePort, false);
+        return new LocalCluster(directory.toAbsolutePath().normalize(), nodeCount, basePort, false, false);
     }
 
     /** The same planned cluster with TLS, logins and ACLs. */
     public LocalCluster secured() {
-        return new LocalCluster(directory, nodes.size(), basePort, true);
+        return new LocalCluster(directory, nodes.size(), basePort, true, isTiered);
+    }
+
+    /** The same cluster with tiered storage. */
+    public LocalCluster tiered() {
+        return new LocalCluster(directory, nodes.size(), basePort, isSecure, true);
+    }
+
+    public boolean isTiered() {
+        return isTiered;
+    }
+
+    public String storeUrl() {
+        return directory.resolve(STORE).toUri().toString().replaceFirst("/$", "");
+    }
+
+    /** Creates the store's directory, and names it in each node's configuration that has no store. */
+    public void addStore() throws IOException {
+        for (LocalNode node : nodes) {
+            if (Files.readString(node.configFile()).lines().noneMatch(line -> line.startsWith("remote.storage.url"))) {
+                Files.writeString(
+                        node.configFile(), "\nremote.storage.url=" + storeUrl() + "\n", StandardOpenOption.APPEND);
+            }
+        }
+        Files.createDirectories(directory.resolve(STORE));
     }
 
     public boolean isSecure() {
@@ -134,6 +163,9 @@ public final class LocalCluster {
         for (LocalNode node : nodes) {
             Files.createDirectories(node.directory());
             Files.writeString(node.configFile(), configuration(node));
+        }
+        if (isTiered) {
+            addStore();
         }
         Properties properties = new Properties();
         properties.setProperty("format", isSecure ? SECURE_FORMAT : FORMAT);
@@ -222,6 +254,7 @@ public final class LocalCluster {
         for (Service service : Service.values()) {
             new LocalService(this, service).wipe();
         }
+        deleteTree(directory.resolve(STORE));
         new PrometheusSetup(this).wipe();
         if (isSecure) {
             security().wipe();

@@ -9,16 +9,25 @@ import io.lograft.cli.local.LocalNode;
 import io.lograft.cli.local.NodeStarter;
 import io.lograft.cli.local.PartitionWait;
 import io.lograft.cli.output.Durations;
+import io.lograft.client.Admin;
+import io.lograft.client.ClusterDescription;
 import io.lograft.client.SecurityAdmin;
+import io.lograft.diagnostics.health.TierCheck;
+import io.lograft.proto.v1.RemoteStorageStatus;
 import io.lograft.service.command.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 
 /** Brings a whole local cluster up: processes first, then its partitions. */
 final class ClusterStart {
     private static final long NODES_LIMIT_MS = 120_000;
     private static final long PARTITIONS_LIMIT_MS = 120_000;
+    private static final Duration STORE_LIMIT = Duration.ofSeconds(30);
+    private static final Duration POLL = Duration.ofMillis(100);
 
     private final Clock clock;
     private final Terminal terminal;
@@ -47,11 +56,31 @@ final class ClusterStart {
         terminal.progress("nodes are ready; waiting for the partitions' leaders and replicas");
         try (Connection connection = Connection.open(Target.byCertificate(cluster), terminal)) {
             new PartitionWait(connection.admin(), clock, terminal::progress).awaitMinIsr(PARTITIONS_LIMIT_MS);
+            awaitStoreChecks(connection.admin());
             if (cluster.isSecure()) {
                 createAdmin(connection.admin().security(), cluster);
             }
         }
         terminal.say(describe(cluster, count, clock.monotonicMs() - started));
+    }
+
+    /** Until then a tiered topic would be refused. */
+    private void awaitStoreChecks(Admin admin) {
+        long deadlineMs = clock.monotonicMs() + STORE_LIMIT.toMillis();
+        ClusterDescription described = admin.describeCluster().join();
+        Map<Integer, RemoteStorageStatus> statuses =
+                TierCheck.statuses(admin, described, STORE_LIMIT).join();
+        while (statuses.values().stream().anyMatch(RemoteStorageStatus::getChecking)
+                && clock.monotonicMs() < deadlineMs) {
+            terminal.progress("checking tiered storage");
+            LockSupport.parkNanos(POLL.toNanos());
+            statuses = TierCheck.statuses(admin, described, STORE_LIMIT).join();
+        }
+        statuses.forEach((broker, status) -> {
+            if (!status.getProblem().isEmpty()) {
+                terminal.say("warning: node " + broker + ": " + status.getProblem());
+            }
+        });
     }
 
     private static void createAdmin(SecurityAdmin security, LocalCluster cluster) throws IOException {

@@ -37,6 +37,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  lograft up",
             "  lograft up --secure",
+            "  lograft up --tiered",
             "  lograft up --nodes 5",
             "  lograft up --with connect,sql",
             "  lograft up --data /tmp/lab --base-port 19092 --nodes 1"
@@ -68,6 +69,12 @@ public final class Up implements Callable<Integer> {
                             + "Other commands then log in as its user admin.")
     private boolean secure;
 
+    @Option(
+            names = "--tiered",
+            description =
+                    "Give the cluster tiered storage in its own directory; it keeps that at later starts. Running nodes must be stopped first.")
+    private boolean tiered;
+
     @Override
     public Integer call() throws Exception {
         Terminal terminal = Terminal.standard();
@@ -92,11 +99,18 @@ public final class Up implements Callable<Integer> {
         PrometheusSetup prometheus = new PrometheusSetup(cluster);
         ClusterLock lock = ClusterLock.take(cluster.directory());
         try {
+            if (tiered && cluster.isRecorded()) {
+                cluster.addStore();
+            }
             new ClusterStart(Launcher.script(), clock, terminal).bringUp(cluster);
             for (LocalService local : services) {
                 local.start(Launcher.script(), terminal::say);
             }
             prometheus.write(Launcher.home());
+            if (cluster.isTiered()) {
+                terminal.say(
+                        "tiered storage: " + cluster.storeUrl() + "; topics use it with remote.storage.enable=true");
+            }
             terminal.say("web console: " + cluster.consoleUrl());
             terminal.say("to watch it: " + prometheus.command());
         } finally {
@@ -112,6 +126,14 @@ public final class Up implements Callable<Integer> {
 
     private LocalCluster cluster() throws IOException, CommandFailure {
         LocalCluster cluster = shape.in(data.directory());
+        if (tiered && !cluster.isTiered()) {
+            if (NodeStarter.stopped(cluster.nodes()).size() < cluster.nodes().size()) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        "the local cluster runs without tiered storage; stop it with `lograft down`, and run this again");
+            }
+            cluster = cluster.tiered();
+        }
         if (!secure || cluster.isSecure()) {
             return cluster;
         }

@@ -10,6 +10,7 @@ import io.lograft.client.QuorumDescription;
 import io.lograft.client.TopicDescription;
 import io.lograft.diagnostics.health.Health;
 import io.lograft.diagnostics.health.LimitCheck;
+import io.lograft.diagnostics.health.TierCheck;
 import io.lograft.diagnostics.health.TransactionCheck;
 import io.lograft.diagnostics.lag.LogRanges;
 import java.time.Duration;
@@ -67,6 +68,7 @@ final class ClusterViews {
             var transactions = TransactionCheck.run(admin, topics, wallMs, CHECK_TIMEOUT);
             return cluster.thenCompose(described -> LimitCheck.run(admin, described, CHECK_TIMEOUT)
                     .thenApply(Health.of(described, topics)::with)
+                    .thenCombine(TierCheck.run(admin, described, CHECK_TIMEOUT), Health::with)
                     .thenCombine(
                             transactions,
                             (health, findings) -> overview(described, topics, verdict(health.with(findings)))));

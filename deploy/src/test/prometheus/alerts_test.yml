@@ -445,3 +445,21 @@ tests:
       - alertname: LograftLinkBehind
         eval_time: 6m
         exp_alerts: []
+
+  # LograftTieredStorageBehind
+  - interval: 1m
+    input_series:
+      - series: 'lograft_remote_problems{job="lograft",instance="failing"}'
+        values: '0x2 1x14'
+      - series: 'lograft_remote_upload_overdue_seconds{job="lograft",instance="recovered"}'
+        values: '30x4 0x12'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftTieredStorageBehind",alertstate="firing"}
+        eval_time: 14m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftTieredStorageBehind",alertstate="firing",severity="warning",instance="failing",job="lograft"}'
+            value: 1
+    alert_rule_test:
+      - alertname: LograftTieredStorageBehind
+        eval_time: 11m
+        exp_alerts: []

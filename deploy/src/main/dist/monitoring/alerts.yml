@@ -240,3 +240,15 @@ groups:
           summary: "The cluster link {{ $labels.link }} does not keep up with its source"
           description: "It lags, has stopped a partition, or cannot follow a topic or a group."
           runbook: docs/runbooks/LograftLinkBehind.md
+
+  - name: lograft-tiered-storage
+    rules:
+      - alert: LograftTieredStorageBehind
+        expr: lograft_remote_problems > 0 or lograft_remote_upload_overdue_seconds > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Records of {{ $labels.instance }} do not reach tiered storage"
+          description: "Its disks fill, and a restore would lose more than the upload interval."
+          runbook: docs/runbooks/LograftTieredStorageBehind.md

@@ -30,6 +30,16 @@ storage:
   size: 20Gi
   className: ""
 
+# See docs/how-to/tiered-storage.md.
+tieredStorage:
+  # s3://BUCKET/PREFIX; empty for none.
+  url: ""
+  # For a store other than Amazon S3.
+  endpoint: ""
+  region: ""
+  # A Secret with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Default: the AWS SDK's other sources.
+  credentialsSecret: ""
+
 # required: one node per machine. preferred: nodes may share a machine, and fail together.
 podAntiAffinity: required
 # The pod label that becomes a node's rack; empty for none. Kubernetes 1.35 and newer copy the zone to every pod.

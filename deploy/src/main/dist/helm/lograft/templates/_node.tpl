@@ -11,6 +11,9 @@
 {{- $_ := set $options "schema.registry.enabled" "true" }}
 {{- $_ := set $options "console.hosts" (printf "%[1]s,%[1]s.%[2]s,%[1]s.%[2]s.svc,%[1]s.%[2]s.svc.cluster.local" $name .Release.Namespace) }}
 {{- end }}
+{{- range $key, $value := pick (default dict .Values.tieredStorage) "url" "endpoint" "region" }}
+{{- if $value }}{{ $_ := set $options (print "remote.storage." $key) $value }}{{ end }}
+{{- end }}
 {{- range $key, $value := .Values.config }}{{ $_ := set $options $key $value }}{{ end }}
 {{- range $key, $value := omit $options "super.users" "tls.mode" }}
 {{- $key }}={{ include "lograft.text" $value | replace "\\" "\\\\" | replace "\n" "\\n" }}{{ "\n" }}
@@ -46,6 +49,12 @@
 {{- end }}
 {{- if ne (include "lograft.tlsMode" .) "require" }}
 - {name: LOGRAFT_ALLOW_PLAINTEXT, value: "true"}
+{{- end }}
+{{- with $secret := get (default dict .Values.tieredStorage) "credentialsSecret" }}
+{{- range list "AWS_ACCESS_KEY_ID" "AWS_SECRET_ACCESS_KEY" }}
+- name: {{ . }}
+  valueFrom: {secretKeyRef: {name: {{ quote $secret }}, key: {{ . }}}}
+{{- end }}
 {{- end }}
 {{- with .Values.env }}
 {{ toYaml . }}

@@ -1,4 +1,4 @@
-{{- if or .Values.config .Values.env .Values.connect.enabled .Values.sql.enabled }}
+{{- if or .Values.config .Values.env (get (default dict .Values.tieredStorage) "url") .Values.connect.enabled .Values.sql.enabled }}
 # Only the programs can validate their options, so they do that before anything is changed.
 apiVersion: v1
 kind: Pod

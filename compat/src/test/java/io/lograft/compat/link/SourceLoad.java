@@ -12,22 +12,27 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 
 /** Writes plain, compressed, compacted and transactional records until it is closed. Every third transaction aborts. */
-final class SourceLoad implements AutoCloseable {
-    static final List<String> TOPICS = List.of("plain", "compressed", "compacted", "transactional");
+public final class SourceLoad implements AutoCloseable {
+    public static final List<String> TOPICS = List.of("plain", "compressed", "compacted", "transactional");
 
     private final AtomicInteger rounds = new AtomicInteger();
     private final CompletableFuture<Void> writer;
     private volatile boolean closed;
 
-    SourceLoad(String servers) {
+    public SourceLoad(String servers) {
         writer = CompletableFuture.runAsync(() -> write(servers), task -> new Thread(task, "source-load").start());
     }
 
     /** Returns when so many more transactions have ended. */
-    void awaitRounds(int more) {
+    public void awaitRounds(int more) {
         int wanted = rounds.get() + more;
         Workspace.eventually().until(() -> writer.isDone() || rounds.get() >= wanted);
         writer.getNow(null);
+    }
+
+    /** Each has written 30 records to every topic. */
+    public int rounds() {
+        return rounds.get();
     }
 
     private void write(String servers) {

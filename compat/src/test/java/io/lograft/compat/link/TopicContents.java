@@ -20,18 +20,18 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Reads whole topics with Kafka's consumer. */
-final class TopicContents {
-    static final int PARTITIONS = 3;
+public final class TopicContents {
+    public static final int PARTITIONS = 3;
 
     private TopicContents() {}
 
-    static List<TopicPartition> partitions(String topic) {
+    public static List<TopicPartition> partitions(String topic) {
         return IntStream.range(0, PARTITIONS)
                 .mapToObj(index -> new TopicPartition(topic, index))
                 .toList();
     }
 
-    static KafkaConsumer<String, String> consumer(String servers, Map<String, Object> options) {
+    public static KafkaConsumer<String, String> consumer(String servers, Map<String, Object> options) {
         Map<String, Object> all = new HashMap<>(Map.of(
                 "bootstrap.servers",
                 servers,
@@ -45,14 +45,14 @@ final class TopicContents {
         return new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer());
     }
 
-    static KafkaProducer<String, String> producer(String servers, Map<String, Object> options) {
+    public static KafkaProducer<String, String> producer(String servers, Map<String, Object> options) {
         Map<String, Object> all = new HashMap<>(options);
         all.put("bootstrap.servers", servers);
         return new KafkaProducer<>(all, new StringSerializer(), new StringSerializer());
     }
 
     /** Everything about each record, by partition and offset. */
-    static SortedMap<String, String> read(String servers, String topic, String isolation) {
+    public static SortedMap<String, String> read(String servers, String topic, String isolation) {
         try (var consumer = consumer(servers, Map.of("isolation.level", isolation))) {
             consumer.assign(partitions(topic));
             return rest(consumer, topic);
@@ -60,7 +60,7 @@ final class TopicContents {
     }
 
     /** From the consumer's positions to the ends. */
-    static SortedMap<String, String> rest(KafkaConsumer<String, String> consumer, String topic) {
+    public static SortedMap<String, String> rest(KafkaConsumer<String, String> consumer, String topic) {
         SortedMap<String, String> records = new TreeMap<>();
         Map<TopicPartition, Long> ends = consumer.endOffsets(partitions(topic));
         Workspace.eventually().pollInterval(Duration.ofMillis(1)).until(() -> {
@@ -71,7 +71,7 @@ final class TopicContents {
         return records;
     }
 
-    static void poll(KafkaConsumer<String, String> consumer, Map<String, String> into) {
+    public static void poll(KafkaConsumer<String, String> consumer, Map<String, String> into) {
         for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(100))) {
             String place = "%d@%09d".formatted(record.partition(), record.offset());
             List<String> headers = Stream.of(record.headers().toArray())

@@ -13,12 +13,12 @@ import io.lograft.dataplane.log.ProducerStates;
 import io.lograft.dataplane.log.RemoteLog;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.log.TieredLog;
-import io.lograft.dataplane.log.transaction.AbortedRange;
 import io.lograft.proto.batch.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** A real log, and beside it what it must hold: begun from its files at each start, then by what is done to it. */
 public final class WitnessLog implements ReplicaLog, SimBroker.Readable {
@@ -279,8 +279,18 @@ public final class WitnessLog implements ReplicaLog, SimBroker.Readable {
         }
 
         @Override
-        public void findAborted(long startOffset, long endOffset, Consumer<Optional<AbortedRange>> then) {
+        public void findAborted(long startOffset, long endOffset, Consumer<Optional<Predicate<RecordBatch>>> then) {
             tier.findAborted(startOffset, endOffset, then);
+        }
+
+        @Override
+        public long agedFromMs(long maxTimestampMs, long nowMs) {
+            return tier.agedFromMs(maxTimestampMs, nowMs);
+        }
+
+        @Override
+        public Optional<Found> findIn(RecordBatch batch, long timestampMs, long fromOffset, long boundOffset) {
+            return tier.findIn(batch, timestampMs, fromOffset, boundOffset);
         }
 
         @Override

@@ -29,7 +29,8 @@ final class SeaweedFs {
                         + " -master.telemetry=false -master.volumeSizeLimitMB=64 -volume.max=32 -volume.minFreeSpace=0");
         int next = port;
         for (String service : new String[] {"s3", "master", "volume", "filer"}) {
-            command.append(" -%1$s.port=%2$d -%1$s.port.grpc=%3$d".formatted(service, next++, next++));
+            command.append(" -%1$s.port=%2$d -%1$s.port.grpc=%3$d".formatted(service, next, next + 1));
+            next += 2;
         }
         server = workspace.start(command.toString());
         Workspace.eventually()

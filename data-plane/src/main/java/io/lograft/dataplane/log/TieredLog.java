@@ -1,8 +1,9 @@
 package io.lograft.dataplane.log;
 
-import io.lograft.dataplane.log.transaction.AbortedRange;
+import io.lograft.proto.batch.RecordBatch;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /** A log whose oldest records may be only in tiered storage. Owned by the partition's loop. */
@@ -20,8 +21,17 @@ public interface TieredLog {
     /** About the size of the local batches from this offset on. */
     long bytesFrom(long offset);
 
-    /** The aborted transactions among these local offsets; empty if they could not be loaded. */
-    void findAborted(long startOffset, long endOffset, Consumer<Optional<AbortedRange>> then);
+    /** Which batches among these local offsets are aborted; empty if that could not be loaded. */
+    void findAborted(long startOffset, long endOffset, Consumer<Optional<Predicate<RecordBatch>>> then);
+
+    /** From when retention counts the age of records with this largest timestamp, which are uploaded now. */
+    long agedFromMs(long maxTimestampMs, long nowMs);
+
+    /** A record's offset and timestamp. */
+    record Found(long offset, long timestampMs) {}
+
+    /** The batch's first record within these offsets that has the timestamp or a later one. On any thread. */
+    Optional<Found> findIn(RecordBatch batch, long timestampMs, long fromOffset, long boundOffset);
 
     /** For a replica that begins to copy at this offset. */
     EvictedPrefix prefixBelow(long offset);

@@ -132,8 +132,9 @@ public record PartitionObjects(Bucket bucket, TopicIdPartition id) {
                             // An object that begins earlier has been copied. No block may be skipped, because a page
                             // can lie within one object.
                             path.stream()
+                                    .filter(extent ->
+                                            offset == manifest.getStartOffset() || objectStart(extent) >= offset)
                                     .map(Extent::getObject)
-                                    .filter(name -> offset == manifest.getStartOffset() || startOf(name) >= offset)
                                     .forEach(names::add);
                             next.set(
                                     path.isEmpty()
@@ -147,9 +148,11 @@ public record PartitionObjects(Bucket bucket, TopicIdPartition id) {
                 .thenApply(copied -> next.get());
     }
 
-    private long startOf(String object) {
-        return ObjectName.parse(object)
-                .orElseThrow(() -> Async.notReady("the manifest of " + id + " is malformed"))
-                .startOffset();
+    private long objectStart(Extent extent) {
+        return extent.getLevel() > 0
+                ? extent.getStartOffset()
+                : ObjectName.parse(extent.getObject())
+                        .orElseThrow(() -> Async.notReady("the manifest of " + id + " is malformed"))
+                        .startOffset();
     }
 }

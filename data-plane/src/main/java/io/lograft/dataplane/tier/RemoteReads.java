@@ -5,7 +5,7 @@ import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
 import io.lograft.dataplane.log.RemoteLog;
 import io.lograft.dataplane.log.ReplicaLog;
-import io.lograft.dataplane.log.read.TimestampSearch;
+import io.lograft.dataplane.log.TieredLog;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.tier.v1.Extent;
 import io.lograft.proto.tier.v1.Manifest;
@@ -151,7 +151,7 @@ final class RemoteReads implements RemoteLog {
                         return CompletableFuture.completedFuture(() -> callback.onOffset(-1, -1, -1));
                     }
                     Extent extent = found.get();
-                    TimestampSearch search = new TimestampSearch(null, timestampMs, from, boundOffset);
+
                     return Async.onLoop(
                                     loop,
                                     objects.fetch(extent)
@@ -160,7 +160,7 @@ final class RemoteReads implements RemoteLog {
                                                             Block.of(extent, content),
                                                             timestampMs,
                                                             from,
-                                                            search,
+                                                            boundOffset,
                                                             callback),
                                                     storage.readers()))
                             .thenCompose(answer -> answer.map(CompletableFuture::completedFuture)
@@ -170,14 +170,17 @@ final class RemoteReads implements RemoteLog {
     }
 
     /** On a reader, because it decompresses. */
-    private static Optional<Runnable> scan(
-            Block block, long timestampMs, long from, TimestampSearch search, ReplicaLog.TimestampCallback callback) {
+    private Optional<Runnable> scan(
+            Block block, long timestampMs, long from, long boundOffset, ReplicaLog.TimestampCallback callback) {
+        TieredLog tiered = log.tiered().orElseThrow();
         for (RecordBatch batch : Block.split(List.of(block.batches()))) {
-            TimestampSearch.Found found =
-                    batch.maxTimestamp() >= timestampMs && batch.nextOffset() > from ? search.inBatch(batch) : null;
-            if (found != null) {
+            Optional<TieredLog.Found> found = batch.maxTimestamp() >= timestampMs && batch.nextOffset() > from
+                    ? tiered.findIn(batch, timestampMs, from, boundOffset)
+                    : Optional.empty();
+            if (found.isPresent()) {
                 int epoch = batch.leaderEpoch();
-                return Optional.of(() -> callback.onOffset(found.offset(), found.timestampMs(), epoch));
+                return Optional.of(() ->
+                        callback.onOffset(found.get().offset(), found.get().timestampMs(), epoch));
             }
         }
         return Optional.empty();

@@ -5,8 +5,6 @@ import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.log.TieredLog;
-import io.lograft.dataplane.log.segment.Segment;
-import io.lograft.dataplane.log.transaction.AbortedRange;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.tier.v1.Extent;
 import io.lograft.proto.tier.v1.Manifest;
@@ -18,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Appends a log's stable records to a draft of its manifest, and stores the objects that the draft names. Used once, on the partition's loop. */
@@ -83,7 +81,7 @@ final class Upload {
         return tiered.bytesFrom(draft.getEndOffset());
     }
 
-    /** Completes when the object is read, and its upload has begun. */
+    /** Completes when the object is read and in the draft. */
     private CompletableFuture<Void> uploadObject() {
         RemoteSettings settings = storage.settings();
         long wantedBytes = Math.min(settings.objectBytes(), pendingBytes() + settings.blockBytes());
@@ -93,20 +91,26 @@ final class Upload {
                 .thenCompose(admitted -> Async.repeat(
                         loop,
                         () -> readBlock(object).thenApply(added -> reachedAtMs == 0 && object.bytes < wantedBytes)));
-        CompletableFuture<CompletableFuture<Void>> started = read.thenApply(nothing -> store(object));
-        stored.add(started.thenCompose(Function.identity())
+        CompletableFuture<Void> named = read.thenRun(() -> name(object));
+        stored.add(named.thenCompose(nothing -> store(object))
                 .whenComplete((nothing, failure) -> storage.uploadMemory().release(heldBytes)));
-        return started.thenRun(() -> {});
+        return named;
+    }
+
+    private void name(ObjectDraft object) {
+        if (!object.blocks.isEmpty()) {
+            String name = objects.newName(
+                    object.blocks.get(0).getStartOffset(), draft.getEndOffset(), draft.getLeaderEpoch());
+            object.blocks.forEach(block -> draft.addExtents(block.setObject(name)));
+        }
     }
 
     private CompletableFuture<Void> store(ObjectDraft object) {
         if (object.blocks.isEmpty()) {
             return Async.done();
         }
-        String name =
-                objects.newName(object.blocks.get(0).getStartOffset(), draft.getEndOffset(), draft.getLeaderEpoch());
-        object.blocks.forEach(block -> draft.addExtents(block.setObject(name)));
-        return objects.bucket().put(objects.key(name), object.parts);
+        String key = objects.key(object.blocks.get(0).getObject());
+        return objects.bucket().put(key, object.parts);
     }
 
     private CompletableFuture<Void> readBlock(ObjectDraft object) {
@@ -161,13 +165,13 @@ final class Upload {
         if (draft.getCompacted() || batches.stream().noneMatch(RecordBatch::hasTransactionalRecords)) {
             return CompletableFuture.completedFuture(aborted);
         }
-        CompletableFuture<Optional<AbortedRange>> found = new CompletableFuture<>();
+        CompletableFuture<Optional<Predicate<RecordBatch>>> found = new CompletableFuture<>();
         tiered.findAborted(offset, end, found::complete);
         return found.thenApply(loaded -> {
-            AbortedRange range =
+            Predicate<RecordBatch> isAborted =
                     loaded.orElseThrow(() -> Async.notReady("its aborted transactions could not be loaded"));
             IntStream.range(0, batches.size())
-                    .filter(index -> range.contains(batches.get(index)))
+                    .filter(index -> isAborted.test(batches.get(index)))
                     .forEach(aborted::set);
             return aborted;
         });
@@ -188,7 +192,7 @@ final class Upload {
                 .setEndOffset(last.nextOffset())
                 .setEndPosition(draft.getEndPosition() + batchBytes)
                 .setMaxTimestampMs(maxTimestampMs)
-                .setAgedFromMs(Segment.agedFromMs(maxTimestampMs, nowMs, nowMs))
+                .setAgedFromMs(tiered.agedFromMs(maxTimestampMs, nowMs))
                 .setPosition(object.bytes)
                 .setLength(batchBytes + bitmap.length)
                 .setBatchBytes(batchBytes)
@@ -237,7 +241,8 @@ final class Upload {
         Extent last = run.get(run.size() - 1);
         List<ByteBuffer> content = List.of(
                 ByteBuffer.wrap(Page.newBuilder().addAllExtents(run).build().toByteArray()));
-        String name = objects.newName(first.getStartOffset(), last.getEndOffset(), draft.getLeaderEpoch());
+        // By its last offset, because the search for orphans skips the names below what it has covered.
+        String name = objects.newName(last.getEndOffset() - 1, last.getEndOffset(), draft.getLeaderEpoch());
         stored.add(objects.bucket().put(objects.key(name), content));
         return Extent.newBuilder()
                 .setStartOffset(first.getStartOffset())

@@ -84,7 +84,9 @@ final class SimulatedStore implements ObjectStore {
     private <T> T change(Supplier<T> request) throws IOException {
         mayFail();
         if (rng.chance(faultsPerMille)) {
-            scheduler.schedule(rng.chance(500) ? 0 : rng.between(0, LATE_MS_MAX), "late request", request::get);
+            scheduler.schedule(rng.chance(500) ? 0 : rng.between(0, LATE_MS_MAX), "late request", () -> {
+                var unused = request.get();
+            });
             throw new IOException("timed out (injected)");
         }
         return request.get();

@@ -6,10 +6,13 @@ import io.lograft.dataplane.log.RemoteLog;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.log.TieredLog;
 import io.lograft.dataplane.log.producer.ProducerSnapshot;
-import io.lograft.dataplane.log.transaction.AbortedRange;
+import io.lograft.dataplane.log.read.TimestampSearch;
+import io.lograft.dataplane.log.segment.Segment;
+import io.lograft.proto.batch.RecordBatch;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -83,13 +86,24 @@ final class LogTier implements TieredLog {
     }
 
     @Override
-    public void findAborted(long startOffset, long endOffset, Consumer<Optional<AbortedRange>> then) {
+    public void findAborted(long startOffset, long endOffset, Consumer<Optional<Predicate<RecordBatch>>> then) {
         int layout = state.layout;
         aborted.find(
                 startOffset,
                 endOffset,
-                found ->
-                        then.accept(found.filter(range -> layout == state.layout && startOffset >= state.startOffset)));
+                found -> then.accept(found.filter(range -> layout == state.layout && startOffset >= state.startOffset)
+                        .map(range -> range::contains)));
+    }
+
+    @Override
+    public long agedFromMs(long maxTimestampMs, long nowMs) {
+        return Segment.agedFromMs(maxTimestampMs, nowMs, nowMs);
+    }
+
+    @Override
+    public Optional<Found> findIn(RecordBatch batch, long timestampMs, long fromOffset, long boundOffset) {
+        return Optional.ofNullable(new TimestampSearch(null, timestampMs, fromOffset, boundOffset).inBatch(batch))
+                .map(found -> new Found(found.offset(), found.timestampMs()));
     }
 
     @Override

@@ -26,6 +26,10 @@ final class TierSimulation {
     private static final long PHASE_MS = 12_000;
     private static final long RESTORE_MS_MAX = 120_000;
     private static final long FAULT_MS_MAX = 3_000;
+
+    /** After a lost reply of the quorum, which is injected at all times. A backup waits for the controller. */
+    private static final long CONTROLLER_STALL_MS = 6_000;
+
     private static final String READERS = "readers";
     private static final long INTERVAL_MS = SimulatedStore.SETTINGS.uploadIntervalMs();
 
@@ -190,8 +194,9 @@ final class TierSimulation {
 
     private void restore() {
         long offset = rng.between(0, region.ends().get(0));
+        awaitStore(region);
         region.commit(READERS, offset);
-        scheduler.runFor(INTERVAL_MS + SimulatedStore.LATE_MS_MAX);
+        scheduler.runFor(INTERVAL_MS + SimulatedStore.LATE_MS_MAX + CONTROLLER_STALL_MS);
         List<Long> uploaded = lose();
         long changes = store.changes();
         SimulatedStore fresh = new SimulatedStore(scheduler, "new");

@@ -98,9 +98,10 @@ public final class MetadataWatch {
         }
         CompletableFuture<TopicView> result = new CompletableFuture<>();
         loop.run(() -> {
-            waiters.awaitTopic(view, name, timeoutMs, result);
             start();
+            // Before the result can complete, because its holder may release the topic at once.
             want(name);
+            waiters.awaitTopic(view, name, timeoutMs, result);
         });
         return result;
     }

@@ -241,6 +241,20 @@ class MetadataWatchTest {
     }
 
     @Test
+    void aUseThatEndsAtOnceLeavesTheTopicToItsOtherUsers() {
+        cluster.createTopic("flights", 3);
+        TopicView held = topic("flights");
+        CompletableFuture<TopicView> afterRelease = client.metadata()
+                .topic("flights", 5_000)
+                .thenApply(known -> {
+                    client.metadata().release("flights");
+                    return client.metadata().view().topic("flights");
+                });
+        scheduler.runUntil("released", afterRelease::isDone, 1_000);
+        assertEquals(held, afterRelease.join());
+    }
+
+    @Test
     void refusesANodeOfAnotherCluster() {
         connect();
         cluster.pretendToBe("YW5vdGhlci1jbHVzdGVyLWlk");

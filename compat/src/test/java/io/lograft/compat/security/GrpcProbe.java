@@ -17,6 +17,7 @@ import io.grpc.TlsChannelCredentials;
 import io.lograft.base.CallType;
 import io.lograft.base.StreamType;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.security.ClientSecurity;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -66,11 +67,11 @@ final class GrpcProbe implements AutoCloseable {
         Message prototype = (Message) Class.forName("io.lograft.proto.v1." + name[1] + "Request")
                 .getMethod("getDefaultInstance")
                 .invoke(null);
-        Descriptors.MethodDescriptor described = prototype
-                .getDescriptorForType()
-                .getFile()
-                .findServiceByName(name[0])
-                .findMethodByName(name[1]);
+        // Some requests of AdminService are declared in other files.
+        Descriptors.Descriptor neighbour =
+                name[0].equals("AdminService") ? CreateTopicRequest.getDescriptor() : prototype.getDescriptorForType();
+        Descriptors.MethodDescriptor described =
+                neighbour.getFile().findServiceByName(name[0]).findMethodByName(name[1]);
         Message.Builder message = prototype.newBuilderForType();
         TextFormat.merge(request, message);
         Call call = new Call(channel.newCall(

@@ -368,7 +368,25 @@ public enum ErrorCode {
             false,
             false,
             "the cluster link or its source does not allow the change now",
-            "the message names the cause; `lograft link status` shows more");
+            "the message names the cause; `lograft link status` shows more"),
+    LOCK_LOST(
+            73,
+            false,
+            false,
+            "the worker's lock on the record has expired, or ended with a change of leader",
+            "the record is delivered again; renew locks, or raise share.record.lock.duration.ms"),
+    RECORD_FINISHED(
+            74,
+            false,
+            false,
+            "the record was already accepted, rejected or discarded",
+            "acknowledge each delivery once"),
+    RECORD_LOCKED(
+            75,
+            false,
+            false,
+            "another worker holds the record",
+            "acknowledge a record on the stream that delivered it, before its lock expires");
 
     private static final ErrorCode[] BY_NUMBER = values();
 

@@ -2,6 +2,7 @@ package io.lograft.base;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -21,6 +22,21 @@ public interface ObjectStore {
 
     /** Exactly these bytes, array-backed; empty if there is no such object. */
     Optional<ByteBuffer> get(String key, long position, int length) throws IOException;
+
+    /** Adjacent ranges of an object that never changes, each in a buffer of its own. A store whose requests are costly makes only one. */
+    default Optional<List<ByteBuffer>> get(String key, long position, List<Integer> lengths) throws IOException {
+        List<ByteBuffer> parts = new ArrayList<>();
+        long next = position;
+        for (int length : lengths) {
+            Optional<ByteBuffer> part = get(key, next, length);
+            if (part.isEmpty()) {
+                return Optional.empty();
+            }
+            parts.add(part.get());
+            next += length;
+        }
+        return Optional.of(parts);
+    }
 
     /** Durably stores the parts' remaining bytes, all or none. The parts are array-backed, and keep their positions. */
     void put(String key, List<ByteBuffer> parts) throws IOException;

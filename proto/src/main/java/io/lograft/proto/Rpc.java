@@ -124,6 +124,8 @@ import io.lograft.proto.v1.InitTransactionsRequest;
 import io.lograft.proto.v1.InitTransactionsResponse;
 import io.lograft.proto.v1.JoinRequest;
 import io.lograft.proto.v1.JoinResponse;
+import io.lograft.proto.v1.LeaseRequest;
+import io.lograft.proto.v1.LeaseResponse;
 import io.lograft.proto.v1.ListAclsRequest;
 import io.lograft.proto.v1.ListAclsResponse;
 import io.lograft.proto.v1.ListGroupsRequest;
@@ -160,6 +162,8 @@ import io.lograft.proto.v1.PublishStreamRequest;
 import io.lograft.proto.v1.PublishStreamResponse;
 import io.lograft.proto.v1.PublishTransactionRequest;
 import io.lograft.proto.v1.PublishTransactionResponse;
+import io.lograft.proto.v1.ReceiveRequest;
+import io.lograft.proto.v1.ReceiveResponse;
 import io.lograft.proto.v1.RegisterSchemaRequest;
 import io.lograft.proto.v1.RegisterSchemaResponse;
 import io.lograft.proto.v1.RestoreRequest;
@@ -335,6 +339,11 @@ public final class Rpc {
             new CallType<>("lograft.v1.LinkService/PromoteLink");
     public static final CallType<DeleteLinkRequest, DeleteLinkResponse> DELETE_LINK =
             new CallType<>("lograft.v1.LinkService/DeleteLink");
+
+    public static final StreamType<ReceiveRequest, ReceiveResponse> RECEIVE =
+            new StreamType<>("lograft.v1.QueueService/Receive");
+    public static final StreamType<LeaseRequest, LeaseResponse> LEASE =
+            new StreamType<>("lograft.v1.QueueService/Lease");
 
     // lograft.internal.v1, on the node port.
     public static final StreamType<LivenessRequest, LivenessResponse> LIVENESS =

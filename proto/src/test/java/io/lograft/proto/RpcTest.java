@@ -18,6 +18,7 @@ import io.lograft.proto.v1.ClusterServiceGrpc;
 import io.lograft.proto.v1.GroupServiceGrpc;
 import io.lograft.proto.v1.LinkServiceGrpc;
 import io.lograft.proto.v1.MessagingServiceGrpc;
+import io.lograft.proto.v1.QueueServiceGrpc;
 import io.lograft.proto.v1.SchemaServiceGrpc;
 import io.lograft.proto.v1.SecurityServiceGrpc;
 import io.lograft.proto.v1.TransactionServiceGrpc;
@@ -46,6 +47,7 @@ class RpcTest {
             TransactionServiceGrpc.getServiceDescriptor(),
             TransactionPeerServiceGrpc.getServiceDescriptor(),
             MessagingServiceGrpc.getServiceDescriptor(),
+            QueueServiceGrpc.getServiceDescriptor(),
             ControllerServiceGrpc.getServiceDescriptor(),
             NodeServiceGrpc.getServiceDescriptor(),
             ReplicationServiceGrpc.getServiceDescriptor());

@@ -68,6 +68,9 @@ public record FeatureLevel(int number, String release) {
     /** From here on every broker knows that a log may begin in tiered storage. */
     public static final int TIERED_STORAGE = 9;
 
+    /** From here on every broker knows share groups. */
+    public static final int QUEUES = 9;
+
     /** Whether every node of a cluster at this level can read the message; its definition says since when it exists. */
     public boolean allows(Message message) {
         return SinceLevel.of(message) <= number && (number >= TIMESTAMP_SETTINGS || !setsTimestampSetting(message));

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The settings of single consumer groups. They are stored among the cluster's settings, under a prefix. Pure. */
@@ -13,6 +14,10 @@ public final class GroupSettings {
     public static final String HEARTBEAT_INTERVAL = "consumer.heartbeat.interval.ms";
 
     public static final String PREFIX = "group/";
+
+    private static final List<String> KEYS = Stream.concat(
+                    Stream.of(SESSION_TIMEOUT, HEARTBEAT_INTERVAL), QueueSettings.DEFAULTS.keySet().stream())
+            .toList();
 
     private GroupSettings() {}
 
@@ -37,8 +42,12 @@ public final class GroupSettings {
     /** What is set for the group. */
     public static Map<String, String> of(ClusterImage image, String group) {
         Map<String, String> set = new TreeMap<>();
-        for (String key : List.of(SESSION_TIMEOUT, HEARTBEAT_INTERVAL)) {
-            number(image, group, key).ifPresent(value -> set.put(key, Integer.toString(value)));
+        String prefix = prefix(group);
+        for (String key : KEYS) {
+            String value = image.clusterConfigs().get(prefix + key);
+            if (value != null) {
+                set.put(key, value);
+            }
         }
         return set;
     }

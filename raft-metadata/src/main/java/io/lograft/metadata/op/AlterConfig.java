@@ -46,7 +46,8 @@ public final class AlterConfig {
             outcome = MaintenanceChange.check(image, request.getResource().getBroker(), request.getSetMap());
         }
         if (outcome.done() && request.getResource().hasGroup() && request.getSetCount() > 0) {
-            outcome = GroupConfigs.check(image, request.getResource().getGroup());
+            outcome = GroupConfigs.check(
+                    image, request.getResource().getGroup(), request.getSetMap().keySet());
         }
         if (outcome.done()) {
             outcome = KafkaConfigs.checkLevel(image, resource.table(), request.getSetMap());

@@ -92,6 +92,7 @@ final class ClusterConfigs {
             .with(NodeConfigs.ALL)
             .with(KafkaConfigs.BROKER)
             .with(DefaultConfigs.OF_TOPICS)
+            .with(QueueConfigs.CLUSTER)
             .with(SchemaConfigs.CLUSTER);
 
     static final ConfigTable BROKER = new ConfigTable(

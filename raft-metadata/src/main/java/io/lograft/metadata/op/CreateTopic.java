@@ -5,6 +5,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicId;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FeatureLevel;
+import io.lograft.metadata.image.InheritedSettings;
 import io.lograft.metadata.image.RecordIds;
 import io.lograft.proto.metadata.v1.ConfigRecord;
 import io.lograft.proto.metadata.v1.MetadataRecord;
@@ -14,6 +15,7 @@ import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.CreateTopicResponse;
 import io.lograft.proto.v1.ReplicaAssignment;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -118,7 +120,14 @@ public final class CreateTopic {
         Outcome valid = numbers.done() ? TopicConfigs.TABLE.check(configs, List.of()) : numbers;
         Outcome known = valid.done() ? KafkaConfigs.checkLevel(image, TopicConfigs.TABLE, configs) : valid;
         Outcome fits = known.done() ? HeapLimits.checkBatches(image, configs) : known;
-        return fits.done() ? TierConfigs.checkStore(image, configs) : fits;
+        Outcome stored = fits.done() ? TierConfigs.checkStore(image, configs) : fits;
+        return stored.done() ? TierConfigs.checkRetentions(configs, withInherited(image, configs)) : stored;
+    }
+
+    private static Map<String, String> withInherited(ClusterImage image, Map<String, String> own) {
+        Map<String, String> all = new HashMap<>(own);
+        InheritedSettings.of(image).forEach((key, inherited) -> all.putIfAbsent(key, inherited.value()));
+        return all;
     }
 
     private static MetadataRecord settings(TopicId topic, Map<String, String> configs) {

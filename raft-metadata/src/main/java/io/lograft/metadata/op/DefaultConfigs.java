@@ -39,14 +39,16 @@ public final class DefaultConfigs {
 
     /** The cluster settings that are also options of a node. */
     public static List<ConfigKey> ofFiles() {
-        return Stream.concat(
+        return Stream.of(
                         OF_TOPICS.stream().filter(key -> !KafkaConfigs.isWithoutEffect(key)),
                         Stream.of(
                                         ClusterConfigs.DELETE_TOPICS,
                                         ClusterConfigs.LEADER_REBALANCE,
                                         ClusterConfigs.LEADER_CHECK_INTERVAL,
                                         ClusterConfigs.LEADER_IMBALANCE)
-                                .map(ClusterConfigs.CLUSTER::key))
+                                .map(ClusterConfigs.CLUSTER::key),
+                        QueueConfigs.CLUSTER.stream())
+                .flatMap(keys -> keys)
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package io.lograft.metadata.op;
 
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.InheritedSettings;
+import io.lograft.metadata.image.QueueSettings;
 import io.lograft.proto.v1.ConfigEntry;
 import io.lograft.proto.v1.ConfigResource.ResourceCase;
 import io.lograft.proto.v1.ConfigSource;
@@ -36,11 +37,7 @@ public final class DescribeConfig {
                         resource.topic().partition(0).replicationFactor());
             case BROKER -> ofBroker(image, resource.configs());
             case CLUSTER -> ofCluster(image);
-            default ->
-                resource.table().keys().stream()
-                        .map(key -> entry(key, resource.configs(), ResourceCase.GROUP, 0)
-                                .build())
-                        .toList();
+            default -> ofGroup(image, request.getResource().getGroup(), resource.configs());
         };
         for (ConfigEntry entry : entries) {
             ConfigKey key = Objects.requireNonNullElseGet(
@@ -62,6 +59,22 @@ public final class DescribeConfig {
             if (inherited.containsKey(key.name())) {
                 InheritedSettings.Default origin = defaults.get(key.name());
                 inherit(entry, inherited.get(key.name()), origin != null && origin.fromFile());
+            }
+            entries.add(entry.build());
+        }
+        return entries;
+    }
+
+    private static List<ConfigEntry> ofGroup(ClusterImage image, String group, Map<String, String> own) {
+        Map<String, String> inForce = QueueSettings.inForce(image, group);
+        List<ConfigEntry> entries = new ArrayList<>();
+        for (ConfigKey key : GroupConfigs.TABLE.keys()) {
+            ConfigEntry.Builder entry = entry(key, own, ResourceCase.GROUP, 0);
+            if (!entry.getIsSet() && inForce.containsKey(key.name())) {
+                inherit(
+                        entry,
+                        inForce.get(key.name()),
+                        !image.clusterConfigs().containsKey(QueueSettings.CLUSTER_PREFIX + key.name()));
             }
             entries.add(entry.build());
         }

@@ -148,6 +148,9 @@ final class KafkaConfigs {
                     ? FeatureLevel.KAFKA_PROTOCOL
                     : FeatureLevel.KAFKA_SETTINGS;
         }
+        if (QueueConfigs.has(name)) {
+            return FeatureLevel.QUEUES;
+        }
         if (SchemaConfigs.has(name)) {
             return FeatureLevel.SCHEMAS;
         }

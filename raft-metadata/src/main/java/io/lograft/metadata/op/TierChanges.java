@@ -39,6 +39,9 @@ public final class TierChanges {
         if (image.level().number() < FeatureLevel.TIERED_STORAGE) {
             LinkChanges.require(KafkaConfigs.needsLevel(image, "tiered storage", FeatureLevel.TIERED_STORAGE));
         }
+        if (change.hasRaiseGeneration()) {
+            return List.of(record(setting(TierConfigs.GENERATION, Long.toString(TierConfigs.generation(image) + 1))));
+        }
         String store = change.getStoreId();
         boolean restoring = store.equals(image.clusterConfigs().get(TierConfigs.RESTORING));
         if (!change.hasBindStore()
@@ -56,7 +59,7 @@ public final class TierChanges {
             case RESTORE_TOPIC -> restore(image, change.getRestoreTopic(), fullBrokers);
             case END_RESTORE ->
                 List.of(record(setting(TierConfigs.RESTORED, store).addRemove(TierConfigs.RESTORING)));
-            case CHANGE_NOT_SET ->
+            case RAISE_GENERATION, CHANGE_NOT_SET ->
                 throw refused("the change is of a kind that this version does not support; upgrade the controller");
         };
     }
@@ -86,7 +89,7 @@ public final class TierChanges {
         }
         if (store.equals(image.clusterConfigs().get(TierConfigs.RESTORED))) {
             throw refused(
-                    "this cluster has been restored from that store already; to restore it again, start a new cluster");
+                    "the restore from that store has copied everything already, and `lograft cluster health` shows whether partitions are still loading; to restore it again, start a new cluster");
         }
         List<String> topics = image.topics().stream()
                 .map(TopicImage::name)
@@ -205,6 +208,9 @@ public final class TierChanges {
                 settings.put(key.name(), former);
             }
         }
+        // A change of the cluster's defaults can have left them so.
+        TierConfigs.excessiveRetentions(saved.getConfigsMap())
+                .forEach(key -> settings.put(key, Long.toString(TierConfigs.AS_TOTAL)));
         settings.keySet().removeIf(key -> key.endsWith(".throttled.replicas"));
         return settings;
     }

@@ -7,6 +7,7 @@ import io.lograft.metadata.image.InheritedSettings;
 import io.lograft.metadata.image.TopicImage;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,10 @@ public final class TierConfigs {
     static final String RESTORING = "remote/restoring";
     static final String RESTORED = "remote/restored";
 
-    private static final long AS_TOTAL = -2;
+    /** Hidden setting: grows before each backup of the metadata. */
+    static final String GENERATION = "remote/generation";
+
+    static final long AS_TOTAL = -2;
 
     private TierConfigs() {}
 
@@ -70,6 +74,10 @@ public final class TierConfigs {
         return !storeId(image).isEmpty() && storeId(image).equals(storeId(image, broker));
     }
 
+    public static long generation(ClusterImage image) {
+        return Long.parseLong(image.clusterConfigs().getOrDefault(GENERATION, "0"));
+    }
+
     public static boolean isRestoring(ClusterImage image) {
         return image.clusterConfigs().containsKey(RESTORING);
     }
@@ -92,6 +100,29 @@ public final class TierConfigs {
                                 + " have no usable tiered storage; start them with remote.storage.url, and check it with `lograft doctor`");
     }
 
+    /** Of a topic's settings with those that it inherits, the local retentions that exceed the total. */
+    static List<String> excessiveRetentions(Map<String, String> configs) {
+        TopicSettings total = TopicSettings.of(configs);
+        return Stream.of(LOCAL_RETENTION_MS, LOCAL_RETENTION_BYTES)
+                .filter(key -> {
+                    long limit = key.equals(LOCAL_RETENTION_MS) ? total.retentionMs() : total.retentionBytes();
+                    long local = local(configs.get(key), limit);
+                    return isEnabled(configs) && limit >= 0 && (local < 0 || local > limit);
+                })
+                .toList();
+    }
+
+    /** Where a topic only inherits its local retention, the total applies, so that a default refuses no topic. */
+    static Outcome checkRetentions(Map<String, String> own, Map<String, String> configs) {
+        return excessiveRetentions(configs).stream()
+                .filter(own::containsKey)
+                .findFirst()
+                .map(key ->
+                        refused(key + "=" + configs.get(key) + " keeps more than " + key.substring("local.".length())
+                                + " allows; lower it, or set it to " + AS_TOTAL + " to keep as much as that"))
+                .orElse(Outcome.DONE);
+    }
+
     /** Checks what a change of settings does to each topic. */
     static Outcome checkChange(ClusterImage before, ClusterImage after) {
         for (TopicImage topic : before.topics()) {
@@ -100,6 +131,14 @@ public final class TierConfigs {
             if (isEnabled(changed) && InternalTopics.isInternal(topic.name())) {
                 return refused("topic '" + topic.name()
                         + "' is internal and cannot be tiered; group offsets are backed up anyway");
+            }
+            Map<String, String> own = after.topic(topic.id()).overrides();
+            // A mirror's total retention follows its source.
+            boolean exempt = topic.overrides().equals(own)
+                    || !after.links().ownerOf(topic.id()).isEmpty();
+            Outcome retentions = exempt ? Outcome.DONE : checkRetentions(own, changed);
+            if (!retentions.done()) {
+                return retentions;
             }
             if (isEnabled(old) && !isEnabled(changed) && !deletesOnDisable(changed)) {
                 return refused("disabling tiered storage deletes the records of topic '" + topic.name()

@@ -121,6 +121,7 @@ public final class TopicConfigs {
                                     "ack: a replica acknowledges a record after fsync; async: it acknowledges after the write and"
                                             + " flushes in the background.")))
             .with(SchemaConfigs.TOPIC)
+            .with(QueueConfigs.TOPIC)
             .with(KafkaConfigs.TOPIC);
 
     private TopicConfigs() {}

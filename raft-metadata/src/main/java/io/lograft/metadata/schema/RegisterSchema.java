@@ -139,11 +139,15 @@ public final class RegisterSchema {
                     + " is being imported, so a new version must name its ID; or leave the mode IMPORT");
         }
         StoredSchema known = image.schemas().get(id);
-        if (known != null && !known.getFingerprint().equals(registration.getFingerprint())) {
+        // A restore reserves an ID without a fingerprint.
+        if (known == null || known.getFingerprint().isEmpty()) {
+            return identity(image, id, registration);
+        }
+        if (!known.getFingerprint().equals(registration.getFingerprint())) {
             throw Subjects.refused("the ID " + id
                     + " has been given to another schema, and records may carry it; import into an empty registry");
         }
-        return known != null ? known : identity(image, id, registration);
+        return known;
     }
 
     private static StoredSchema identity(SchemaImage image, int id, SchemaRegistration registration) {

@@ -10,7 +10,7 @@ class ConfigReferenceTest {
     private static final Path PAGE = Path.of("../docs/reference/settings.md");
 
     private final StringBuilder page = new StringBuilder("""
-            # Topic, cluster and broker settings
+            # Topic, cluster, broker and group settings
 
             These settings are stored in the cluster metadata. Change them at run time with `lograft config set` or `lograft topic config set`.
             For the configuration file, see [node options](options.md). Generated from the tables; `ConfigReferenceTest` fails when this page is stale.
@@ -18,14 +18,15 @@ class ConfigReferenceTest {
 
     @Test
     void thePageMatchesTheTables() throws IOException {
-        add("Topics", "--topic NAME", TopicConfigs.TABLE);
-        add("The cluster", "--cluster", ClusterConfigs.CLUSTER);
-        add("One broker", "--broker ID", ClusterConfigs.BROKER);
+        add("Topics", "lograft config get --topic NAME", TopicConfigs.TABLE);
+        add("The cluster", "lograft config get --cluster", ClusterConfigs.CLUSTER);
+        add("One broker", "lograft config get --broker ID", ClusterConfigs.BROKER);
+        add("Groups and queues", "lograft queue config NAME", GroupConfigs.TABLE);
         GeneratedFile.assertUpToDate(PAGE, page.toString());
     }
 
-    private void add(String title, String owner, ConfigTable table) {
-        page.append("\n## %s\n\n`lograft config get %s` shows the effective values.\n\n".formatted(title, owner));
+    private void add(String title, String command, ConfigTable table) {
+        page.append("\n## %s\n\n`%s` shows the effective values.\n\n".formatted(title, command));
         page.append("| setting | default | allowed | meaning |\n|---|---|---|---|\n");
         for (ConfigKey key : table.keys()) {
             page.append("| `%s` | `%s` | %s | %s |\n"

@@ -19,6 +19,7 @@ import io.lograft.proto.internal.v1.LinkChange;
 import io.lograft.proto.internal.v1.Promotions;
 import io.lograft.proto.internal.v1.SourceAcls;
 import io.lograft.proto.internal.v1.SourceTopic;
+import io.lograft.proto.internal.v1.TierChange;
 import io.lograft.proto.v1.Acl;
 import io.lograft.proto.v1.AclOperation;
 import io.lograft.proto.v1.AclResourceType;
@@ -26,6 +27,7 @@ import io.lograft.proto.v1.AlterLinkRequest;
 import io.lograft.proto.v1.ClusterLink;
 import io.lograft.proto.v1.CreateLinkRequest;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -112,6 +114,30 @@ class LinkChangesTest {
         follow();
         assertTrue(cluster.image().security().acls().contains(orders));
         assertEquals(List.of(), cluster.image().links().require("old").getAclsList());
+    }
+
+    @Test
+    void aMirrorFollowsARetentionBelowItsLocalOne() {
+        for (int broker = 1; broker <= 3; broker++) {
+            cluster.apply(TierChanges.records(
+                    cluster.image(),
+                    TierChange.newBuilder()
+                            .setStoreId("store")
+                            .setBindStore(broker)
+                            .build(),
+                    Set.of()));
+        }
+        cluster.run(
+                AlterConfig::decide,
+                AlterConfigTest.set("orders", Map.of(TierConfigs.ENABLE, "true", "local.retention.ms", "2000")));
+        run(LinkChange.newBuilder()
+                .setFollow(SourceTopic.newBuilder()
+                        .setName("orders")
+                        .setPartitions(1)
+                        .putConfigs("retention.ms", "1000")));
+        Map<String, String> settings = cluster.image().topic("orders").configs();
+        assertEquals(
+                List.of("1000", "2000"), List.of(settings.get("retention.ms"), settings.get("local.retention.ms")));
     }
 
     private static Acl read(String topic) {

@@ -5,18 +5,59 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import io.lograft.base.LograftException;
+import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.sim.TestCluster;
 import io.lograft.proto.internal.v1.TierChange;
 import io.lograft.proto.internal.v1.TopicRestore;
+import io.lograft.proto.metadata.v1.MetadataRecord;
+import io.lograft.proto.metadata.v1.SchemaRecord;
+import io.lograft.proto.metadata.v1.ScramVerifier;
+import io.lograft.proto.metadata.v1.SecurityRecord;
+import io.lograft.proto.metadata.v1.StoredSchema;
+import io.lograft.proto.metadata.v1.StoredVersion;
+import io.lograft.proto.metadata.v1.UserRecord;
 import io.lograft.proto.tier.v1.MetadataBackup;
+import io.lograft.proto.v1.Acl;
+import io.lograft.proto.v1.AclOperation;
+import io.lograft.proto.v1.AclPatternType;
+import io.lograft.proto.v1.AclPermission;
+import io.lograft.proto.v1.AclResourceType;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class TierChangesTest {
     private static final Map<String, String> TIERED = Map.of(TierConfigs.ENABLE, "true");
+
+    private static final MetadataRecord SECURITY = MetadataRecord.newBuilder()
+            .setSecurity(SecurityRecord.newBuilder()
+                    .addUsers(UserRecord.newBuilder()
+                            .setName("alice")
+                            .addVerifiers(ScramVerifier.newBuilder().setIterations(4_096)))
+                    .addAddedAcls(Acl.newBuilder()
+                            .setPrincipal("User:alice")
+                            .setHost("*")
+                            .setResourceType(AclResourceType.ACL_RESOURCE_TYPE_TOPIC)
+                            .setResourceName("t")
+                            .setPatternType(AclPatternType.ACL_PATTERN_TYPE_LITERAL)
+                            .setOperation(AclOperation.ACL_OPERATION_READ)
+                            .setPermission(AclPermission.ACL_PERMISSION_ALLOW)))
+            .build();
+    private static final MetadataRecord SCHEMAS = MetadataRecord.newBuilder()
+            .setSchemas(SchemaRecord.newBuilder()
+                    .addSchemas(StoredSchema.newBuilder()
+                            .setId(7)
+                            .setGuid("guid")
+                            .setFingerprint(ByteString.copyFromUtf8("print")))
+                    .addVersions(StoredVersion.newBuilder()
+                            .setSubject("s")
+                            .setVersion(1)
+                            .setId(7)))
+            .build();
 
     private static TestCluster withStore(String store) {
         TestCluster cluster = TestCluster.ofBrokers(3);
@@ -92,5 +133,87 @@ class TierChangesTest {
         assertTrue(assertThrows(LograftException.class, () -> TierChanges.validate(cluster.image(), "old", backup))
                 .getMessage()
                 .contains("not empty"));
+    }
+
+    @Test
+    void localRetentionMayNotExceedTheTotal() {
+        TestCluster cluster = withStore("shared");
+        cluster.createTopic("t", 1, 3, TIERED);
+        assertTrue(refusal(cluster, Map.of("local.retention.ms", "-1")).contains("keeps more than retention.ms"));
+        assertEquals("", refusal(cluster, Map.of("local.retention.bytes", "2000")));
+        assertTrue(refusal(cluster, Map.of("retention.bytes", "1999")).contains("local.retention.bytes=2000"));
+        assertEquals("", refusal(cluster, Map.of("retention.bytes", "2000")));
+        assertTrue(assertThrows(
+                        Throwable.class,
+                        () -> cluster.createTopic(
+                                "u", 1, 3, Map.of(TierConfigs.ENABLE, "true", "local.retention.ms", "604800001")))
+                .getMessage()
+                .contains("keeps more than retention.ms"));
+    }
+
+    @Test
+    void aDefaultLocalRetentionRefusesNoTopic() {
+        TestCluster cluster = withStore("shared");
+        cluster.run(AlterConfig::decide, AlterConfigTest.ofCluster("log.local.retention.ms", "86400000"));
+        cluster.createTopic("t", 1, 3, Map.of(TierConfigs.ENABLE, "true", "retention.ms", "3600000"));
+        assertEquals("86400000", cluster.image().topic("t").configs().get("local.retention.ms"));
+        assertEquals("", refusal(cluster, Map.of("retention.ms", "1000")));
+    }
+
+    @Test
+    void aRestoredTopicMayHaveHadMoreLocalRetentionThanTheDefaultTotal() {
+        TestCluster lost = withStore("old");
+        lost.createTopic("t", 1, 3, Map.of(TierConfigs.ENABLE, "true", "local.retention.ms", "2000"));
+        lost.run(AlterConfig::decide, AlterConfigTest.ofCluster("log.retention.ms", "1000"));
+        assertEquals(
+                1_000,
+                TierConfigs.localRetentionMs(restored(lost).image().topic("t").configs()));
+    }
+
+    @Test
+    void usersAclsAndSchemasComeBackAndLaterSchemaIdsAreSkipped() {
+        TestCluster lost = withStore("old");
+        lost.apply(List.of(SECURITY, SCHEMAS));
+        ClusterImage image = restored(lost).image();
+        assertEquals(lost.image().security().records(), image.security().records());
+        assertEquals(lost.image().schemas().subjects(), image.schemas().subjects());
+        assertEquals(
+                lost.image().schemas().schemas().get(7),
+                image.schemas().schemas().get(7));
+        assertEquals(1_007, image.schemas().highestId());
+    }
+
+    @Test
+    void everyChangeThatARestoreNeedsCallsForABackup() {
+        TestCluster cluster = withStore("shared");
+        List<Runnable> changes = List.of(
+                () -> cluster.createTopic("t", 1, 3),
+                () -> refusal(cluster, TIERED),
+                () -> cluster.run(AlterConfig::decide, AlterConfigTest.ofCluster("num.partitions", "5")),
+                () -> cluster.apply(List.of(SECURITY)),
+                () -> cluster.apply(List.of(SCHEMAS)));
+        for (Runnable change : changes) {
+            ClusterImage before = cluster.image();
+            change.run();
+            assertTrue(MetadataBackups.differ(before, cluster.image()), "change " + changes.indexOf(change));
+        }
+        ClusterImage before = cluster.image();
+        cluster.fence(1);
+        apply(cluster, TierChange.newBuilder().setRaiseGeneration(true));
+        assertFalse(MetadataBackups.differ(before, cluster.image()));
+        assertEquals(1, MetadataBackups.of(cluster.image(), 1).getGeneration());
+    }
+
+    private static TestCluster restored(TestCluster lost) {
+        MetadataBackup backup = MetadataBackups.of(lost.image(), 1);
+        TestCluster fresh = withStore("new");
+        TierChange.Builder change = TierChange.newBuilder().setStoreId("old");
+        apply(fresh, change.setBeginRestore(true));
+        backup.getRecordsList().forEach(record -> apply(fresh, change.setRestoreRecord(record)));
+        backup.getTopicsList()
+                .forEach(topic -> apply(
+                        fresh, change.setRestoreTopic(TopicRestore.newBuilder().setTopic(topic))));
+        apply(fresh, change.setEndRestore(true));
+        return fresh;
     }
 }

@@ -1,5 +1,6 @@
 package io.lograft.dataplane;
 
+import io.lograft.base.EventLoop;
 import io.lograft.base.NetServer;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.Acks;
@@ -66,6 +67,9 @@ public interface DataPlane {
             TopicIdPartition id, int leaderEpoch, long offset, int lastEpoch, boolean readCommitted);
 
     int brokerId();
+
+    /** The loop that owns the partition, whether it has a replica here or not. */
+    EventLoop loopOf(TopicIdPartition id);
 
     /** Ends a transaction in a partition that this node leads, and answers when the marker is committed. Idempotent. */
     void writeMarker(TopicIdPartition id, Marker marker, ProduceReply reply);

@@ -124,8 +124,7 @@ public final class NodeDataPlane implements DataPlane, MirrorLogs {
             perLoop.add(new LoopReplicas(context, net, hosts, found.get(i)));
         }
         this.replicas = List.copyOf(perLoop);
-        this.groups =
-                new NodeGroups(options.brokerId(), groupLimits, id -> this.loops.get(indexOf(id)), this::leaderOf);
+        this.groups = new NodeGroups(options.brokerId(), groupLimits, this::loopOf, this::leaderOf);
         host(GroupCoordinator.TOPIC, groups);
         this.transactions = new NodeTransactions(options.brokerId());
         host(TransactionCoordinator.TOPIC, transactions);
@@ -332,6 +331,11 @@ public final class NodeDataPlane implements DataPlane, MirrorLogs {
                 }
             }));
         }
+    }
+
+    @Override
+    public EventLoop loopOf(TopicIdPartition id) {
+        return loops.get(indexOf(id));
     }
 
     private int indexOf(TopicIdPartition id) {

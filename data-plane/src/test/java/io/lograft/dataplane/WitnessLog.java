@@ -274,6 +274,11 @@ public final class WitnessLog implements ReplicaLog, SimBroker.Readable {
         }
 
         @Override
+        public long endOfEvictedEpoch(int epoch) {
+            return tier.endOfEvictedEpoch(epoch);
+        }
+
+        @Override
         public long bytesFrom(long offset) {
             return tier.bytesFrom(offset);
         }

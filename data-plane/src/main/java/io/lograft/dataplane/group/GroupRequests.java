@@ -27,14 +27,20 @@ import io.lograft.dataplane.group.op.CommitReply;
 import io.lograft.dataplane.group.op.DeleteGroup;
 import io.lograft.dataplane.group.op.DeleteOffsets;
 import io.lograft.dataplane.group.op.GroupErrors;
+import io.lograft.dataplane.group.op.GroupKinds;
 import io.lograft.dataplane.group.op.MirrorOffsets;
 import io.lograft.dataplane.group.op.Outcome;
 import io.lograft.dataplane.group.op.SetOffsets;
+import io.lograft.dataplane.group.op.StoreShareState;
 import io.lograft.proto.batch.BatchLayout;
+import io.lograft.proto.internal.v1.ShareState;
+import io.lograft.proto.internal.v1.TransactionResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** What is asked of the groups of one partition, and changed in them from outside. Owned by the partition's loop. */
 final class GroupRequests {
@@ -90,7 +96,12 @@ final class GroupRequests {
                 group.members().all().stream()
                         .map(member -> describe(group, member))
                         .toList(),
-                withOffsets ? offsets(name, List.of()) : List.of()));
+                withOffsets ? offsets(name, List.of()) : List.of(),
+                withOffsets && group.isShare()
+                        ? group.offsets().all().stream()
+                                .map(GroupOffset::id)
+                                .collect(Collectors.toMap(id -> id, group.offsets()::claim))
+                        : Map.of()));
     }
 
     /** The image holds a shared subscription once, but a response repeats it for every member. */
@@ -214,16 +225,56 @@ final class GroupRequests {
                 group,
                 offsets,
                 reply,
-                topics -> owner.budget().externalCommit(new SetOffsets(group, offsets, topics, owner.limits(), reset)));
+                topics -> GroupKinds.only(
+                        reset && shard.speculative().group(group).isShare(),
+                        group,
+                        topics,
+                        owner.budget().externalCommit(new SetOffsets(group, offsets, topics, owner.limits(), reset))));
     }
 
-    void mirrorOffsets(
-            String group, List<GroupOffset> offsets, OffsetCopy copy, GroupReply<List<RefusedOffset>> reply) {
+    void resetQueue(String group, List<GroupOffset> offsets, GroupReply<List<RefusedOffset>> reply) {
         commit(
                 group,
                 offsets,
                 reply,
-                topics -> owner.budget().mirror(new MirrorOffsets(group, offsets, copy, topics, owner.limits())));
+                topics -> GroupKinds.only(
+                        true,
+                        group,
+                        topics,
+                        owner.budget().externalCommit(new SetOffsets(group, offsets, topics, owner.limits(), true))));
+    }
+
+    void storeShareState(ShareState state, GroupReply<TransactionResponse> reply) {
+        // The clock keeps tokens apart across coordinators, resets and deletions.
+        long token = (owner.loop().clock().wallMs() << Short.SIZE) + (owner.nextNumber() & Short.MAX_VALUE);
+        shard.submit(
+                owner.budget()
+                        .shareState(new StoreShareState(
+                                state, owner.subscribedTopics().catalog(), token)),
+                reply);
+        owner.recount();
+    }
+
+    void mirrorOffsets(
+            String group, List<GroupOffset> offsets, OffsetCopy copy, GroupReply<List<RefusedOffset>> reply) {
+        boolean restoresQueue = copy == OffsetCopy.RESTORE_QUEUE;
+        boolean asQueue = restoresQueue
+                || (copy == OffsetCopy.LOWER && shard.speculative().group(group).isShare());
+        commit(
+                group,
+                offsets,
+                reply,
+                topics -> GroupKinds.only(
+                        asQueue,
+                        group,
+                        topics,
+                        owner.budget()
+                                .mirror(new MirrorOffsets(
+                                        group,
+                                        offsets,
+                                        restoresQueue ? OffsetCopy.RESTORE : copy,
+                                        topics,
+                                        owner.limits()))));
     }
 
     /** Commits as the operation says that is made for the topics of now. */

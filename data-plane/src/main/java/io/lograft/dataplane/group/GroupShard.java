@@ -7,6 +7,8 @@ import io.lograft.base.TopicId;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.GroupReply;
+import io.lograft.dataplane.api.group.GroupType;
+import io.lograft.dataplane.api.group.MemberError;
 import io.lograft.dataplane.api.group.MemberRequest;
 import io.lograft.dataplane.api.group.MemberResult;
 import io.lograft.dataplane.api.group.TopicCatalog;
@@ -19,6 +21,7 @@ import io.lograft.dataplane.group.op.ExpireFences;
 import io.lograft.dataplane.group.op.ExpireGroups;
 import io.lograft.dataplane.group.op.ExpireOffsets;
 import io.lograft.dataplane.group.op.ForgetTopic;
+import io.lograft.dataplane.group.op.GroupKinds;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -206,13 +209,34 @@ final class GroupShard implements ShardHost.Tenant {
     // -- what happens
 
     void join(MemberConnection connection) {
-        group(connection.start().group()).join(connection);
+        String name = connection.start().group();
+        boolean asQueue = connection.start().assignor().equals(GroupType.QUEUE_ASSIGNOR);
+        String conflict = conflict(name, asQueue);
+        if (conflict != null) {
+            connection.end(ErrorCode.INVALID_REQUEST, conflict, LeaderHint.UNKNOWN);
+        } else if (asQueue && !subscribedTopics.catalog().hasQueues()) {
+            connection.end(ErrorCode.UNSUPPORTED_VERSION, GroupKinds.NEEDS_LEVEL, LeaderHint.UNKNOWN);
+        } else {
+            group(name).join(connection);
+        }
+    }
+
+    /** As {@link GroupKinds#conflict}. */
+    String conflict(String name, boolean asQueue) {
+        return GroupKinds.conflict(name, shard.speculative().group(name), asQueue);
     }
 
     <T> void serve(MemberRequest<T> request, GroupReply<MemberResult<T>> reply) {
         MemberResult<T> checked = KafkaChecks.check(request, limits().kafka());
+        String conflict = conflict(request.group(), request instanceof MemberRequest.ShareHeartbeat);
         if (checked.failed()) {
             reply.onReply(checked);
+        } else if (conflict != null) {
+            reply.onReply(MemberResult.refused(
+                    request instanceof MemberRequest.Join
+                            ? MemberError.INCONSISTENT_GROUP_PROTOCOL
+                            : MemberError.GROUP_ID_NOT_FOUND,
+                    conflict));
         } else if (subscribedTopics.catalog() == null) {
             reply.onError(ErrorCode.NOT_READY, "the node has no metadata yet; retry", LeaderHint.UNKNOWN);
         } else {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Validates Kafka's requests, independently of the group's state. Pure. */
 @NullMarked
@@ -36,6 +37,12 @@ final class KafkaChecks {
         }
         if (request instanceof Join join) {
             return MemberResult.status(join(join, timeouts));
+        }
+        if (request instanceof MemberRequest.ShareHeartbeat share) {
+            return member(
+                    share.memberId(),
+                    share.topics(),
+                    Stream.of(share.clientId(), Objects.requireNonNullElse(share.rack(), "")));
         }
         return request instanceof ConsumerHeartbeat heartbeat
                 ? heartbeat(heartbeat)
@@ -57,35 +64,37 @@ final class KafkaChecks {
 
     private static <T> MemberResult<T> heartbeat(ConsumerHeartbeat request) {
         Settings settings = request.settings();
-        if (!Stream.of(
-                        request.member().memberId(),
+        MemberResult<T> member = member(
+                request.member().memberId(),
+                settings.topics(),
+                Stream.of(
                         request.member().instanceId(),
                         request.clientId(),
-                        Objects.requireNonNullElse(settings.rack(), ""))
-                .allMatch(KafkaChecks::fitsResponse)) {
+                        Objects.requireNonNullElse(settings.rack(), "")));
+        String pattern = settings.pattern();
+        String problem = member.failed() || pattern == null || pattern.isEmpty()
+                ? null
+                : MemberChecks.subscription(new GroupSubscription(List.of(), pattern));
+        return problem == null ? member : MemberResult.refused(MemberError.INVALID_REGULAR_EXPRESSION, problem);
+    }
+
+    private static <T> MemberResult<T> member(String memberId, @Nullable List<String> topics, Stream<String> otherIds) {
+        if (!fitsResponse(memberId) || !otherIds.allMatch(KafkaChecks::fitsResponse)) {
             return MemberResult.refused(
                     MemberError.INVALID_REQUEST, "member, instance, client and rack IDs must be valid UTF-8");
         }
-        if (request.member().memberId().length() > MEMBER_ID_CHARACTERS_MAX) {
+        if (memberId.length() > MEMBER_ID_CHARACTERS_MAX) {
             return MemberResult.refused(
                     MemberError.INVALID_REQUEST,
-                    "the member ID has " + request.member().memberId().length() + " characters; use at most "
-                            + MEMBER_ID_CHARACTERS_MAX);
+                    "the member ID has " + memberId.length() + " characters; use at most " + MEMBER_ID_CHARACTERS_MAX);
         }
-        List<String> topics = settings.topics();
+
         String problem = topics == null || topics.isEmpty()
                 ? null
                 : MemberChecks.subscription(new GroupSubscription(topics, ""));
-        if (problem != null) {
-            return MemberResult.refused(MemberError.INVALID_REQUEST, problem);
-        }
-        String pattern = settings.pattern();
-        problem = pattern == null || pattern.isEmpty()
-                ? null
-                : MemberChecks.subscription(new GroupSubscription(List.of(), pattern));
         return problem == null
                 ? MemberResult.status(MemberError.NONE)
-                : MemberResult.refused(MemberError.INVALID_REGULAR_EXPRESSION, problem);
+                : MemberResult.refused(MemberError.INVALID_REQUEST, problem);
     }
 
     /** Invalid UTF-8 grows when it is decoded. Once stored, it would break the responses to other clients. */

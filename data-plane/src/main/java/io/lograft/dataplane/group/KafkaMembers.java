@@ -18,6 +18,7 @@ import io.lograft.dataplane.api.group.MemberRequest.Identity;
 import io.lograft.dataplane.api.group.MemberRequest.Join;
 import io.lograft.dataplane.api.group.MemberRequest.Leave;
 import io.lograft.dataplane.api.group.MemberRequest.Reconciled;
+import io.lograft.dataplane.api.group.MemberRequest.ShareHeartbeat;
 import io.lograft.dataplane.api.group.MemberRequest.Sync;
 import io.lograft.dataplane.api.group.MemberRequest.Synced;
 import io.lograft.dataplane.api.group.MemberResult;
@@ -33,6 +34,7 @@ import io.lograft.dataplane.group.kafka.ConsumerHeartbeats;
 import io.lograft.dataplane.group.kafka.Fencing;
 import io.lograft.dataplane.group.kafka.GroupDraft;
 import io.lograft.dataplane.group.kafka.KafkaOffsets;
+import io.lograft.dataplane.group.kafka.ShareHeartbeats;
 import io.lograft.dataplane.group.op.Outcome;
 import java.util.List;
 import java.util.UUID;
@@ -209,6 +211,29 @@ final class KafkaMembers implements MemberRequest.Handler {
             }
             session.owesRelease(!after.isEmpty(), nowMs);
         });
+    }
+
+    @Override
+    public void shareHeartbeat(ShareHeartbeat request, GroupReply<MemberResult<Reconciled>> reply) {
+        decisions.submit(
+                StateBudget.Priority.ADMISSION,
+                draft -> ShareHeartbeats.update(draft, request),
+                reply::onError,
+                result -> {
+                    if (result.failed()) {
+                        reply.onReply(result.withoutValue());
+                    } else if (request.epoch() < 0) {
+                        reply.onReply(MemberResult.of(new Reconciled(request.memberId(), request.epoch(), 0, null)));
+                    } else {
+                        // The targets may have been made meanwhile.
+                        decisions.submit(
+                                StateBudget.Priority.ASSIGNMENT,
+                                draft -> ShareHeartbeats.tell(draft.group(), request),
+                                reply::onError,
+                                reply::onReply);
+                    }
+                });
+        renew(new Identity(request.memberId(), ""), MemberProtocol.CONSUMER);
     }
 
     private PartitionSet revoking(String id) {

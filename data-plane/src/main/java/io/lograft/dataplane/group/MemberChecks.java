@@ -4,6 +4,7 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.GroupSubscription;
+import io.lograft.dataplane.api.group.GroupType;
 import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.dataplane.group.assign.Assignors;
 import java.nio.charset.StandardCharsets;
@@ -117,7 +118,9 @@ public final class MemberChecks {
     }
 
     private static String assignor(String name) {
-        return name.isEmpty() || Assignors.names().contains(name)
+        return name.isEmpty()
+                        || name.equals(GroupType.QUEUE_ASSIGNOR)
+                        || Assignors.names().contains(name)
                 ? null
                 : "there is no assignor '" + brief(name) + "'; choose one of " + Assignors.names();
     }

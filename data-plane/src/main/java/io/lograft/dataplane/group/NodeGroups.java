@@ -28,6 +28,8 @@ import io.lograft.dataplane.coordinator.ShardHost;
 import io.lograft.dataplane.coordinator.StateMachine;
 import io.lograft.dataplane.group.image.GroupStateMachine;
 import io.lograft.dataplane.group.image.GroupsImage;
+import io.lograft.proto.internal.v1.ShareState;
+import io.lograft.proto.internal.v1.TransactionResponse;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -305,6 +307,20 @@ public final class NodeGroups implements GroupCoordinator, ShardHost<GroupsImage
     }
 
     @Override
+    public void resetQueue(String group, List<GroupOffset> offsets, GroupReply<List<RefusedOffset>> reply) {
+        ask(group, reply, shard -> shard.requests().resetQueue(group, offsets, reply));
+    }
+
+    @Override
+    public void storeShareState(ShareState state, GroupReply<TransactionResponse> reply) {
+        on(
+                partitionOf(state.getGroup()),
+                state.getGroup(),
+                shard -> shard.requests().storeShareState(state, reply),
+                reply::onError);
+    }
+
+    @Override
     public KafkaTimeouts kafkaTimeouts() {
         return limits.get().kafka();
     }
@@ -327,10 +343,14 @@ public final class NodeGroups implements GroupCoordinator, ShardHost<GroupsImage
             List<GroupOffset> offsets,
             TransactionRef transaction,
             GroupReply<Boolean> reply) {
-        ask(
-                group,
-                reply,
-                shard -> shard.withTransactions(group, pending -> pending.add(member, offsets, transaction, reply)));
+        ask(group, reply, shard -> {
+            String conflict = shard.conflict(group, false);
+            if (conflict == null) {
+                shard.withTransactions(group, pending -> pending.add(member, offsets, transaction, reply));
+            } else {
+                reply.onError(ErrorCode.INVALID_REQUEST, conflict, LeaderHint.UNKNOWN);
+            }
+        });
     }
 
     @Override

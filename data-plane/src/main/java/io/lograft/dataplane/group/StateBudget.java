@@ -4,6 +4,7 @@ import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.RefusedOffset;
+import io.lograft.dataplane.api.transaction.TransactionResponses;
 import io.lograft.dataplane.coordinator.Operation;
 import io.lograft.dataplane.coordinator.StateRecord;
 import io.lograft.dataplane.group.image.GroupStateMachine;
@@ -15,6 +16,8 @@ import io.lograft.dataplane.group.op.MirrorOffsets;
 import io.lograft.dataplane.group.op.Outcome;
 import io.lograft.dataplane.group.op.Rebalance;
 import io.lograft.dataplane.group.op.SetOffsets;
+import io.lograft.dataplane.group.op.StoreShareState;
+import io.lograft.proto.internal.v1.TransactionResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -69,6 +72,17 @@ record StateBudget(long usedBytes, long limitBytes) {
                     ? operation.decide(image, nowMs)
                     : bounded(operation.group(), operation, why -> new CommitReply(ErrorCode.THROTTLED, why, List.of()))
                             .decide(image, nowMs);
+        };
+    }
+
+    /** Bounds a share group's state. Writes may use the whole limit, like assignments. */
+    Operation<GroupsImage, TransactionResponse> shareState(StoreShareState operation) {
+        double share = operation.state().getClaim().getToken() == 0 ? EXISTING_GROUP_SHARE : ASSIGNMENT_SHARE;
+        return (image, nowMs) -> {
+            Decision<StateRecord, TransactionResponse> decision = operation.decide(image, nowMs);
+            return fits(growth(image, decision), share)
+                    ? decision
+                    : Decision.noChange(TransactionResponses.refused(ErrorCode.THROTTLED, refusal(share)));
         };
     }
 

@@ -7,6 +7,9 @@ import org.jspecify.annotations.NullMarked;
 public interface RemoteLog {
     void read(long offset, long boundOffset, int maxBytes, boolean committed, ReplicaLog.ReadCallback callback);
 
+    /** Where the first later epoch begins, by what is known without a request; {@link Long#MAX_VALUE} if nothing is. */
+    long endOfEpoch(int epoch);
+
     /** The bound is at most the local start offset. */
     void offsetForTimestamp(long timestampMs, long boundOffset, ReplicaLog.TimestampCallback callback);
 }

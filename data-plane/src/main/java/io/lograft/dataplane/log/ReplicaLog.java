@@ -126,6 +126,11 @@ public interface ReplicaLog {
      */
     EpochEnd endOffsetFor(int epoch);
 
+    /** For a consumer, the end of an epoch for which {@link #endOffsetFor} knows none. */
+    default long endOfOlderEpoch(int epoch) {
+        return tiered().map(tiered -> tiered.endOfEvictedEpoch(epoch)).orElseGet(this::localStartOffset);
+    }
+
     /** The newest epoch starts, at most {@code max}, in ascending order. */
     List<EpochStart> epochTail(int max);
 

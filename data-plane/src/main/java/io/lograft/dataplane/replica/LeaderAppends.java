@@ -14,7 +14,6 @@ import io.lograft.proto.batch.BatchCheck;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.TransactionMarker;
 import io.lograft.proto.internal.v1.Marker;
-import io.lograft.proto.v1.ActiveProducer;
 import java.nio.ByteBuffer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -140,12 +139,12 @@ final class LeaderAppends {
     }
 
     /** Whether the log has taken the marker. */
-    boolean appendAbort(ActiveProducer open) {
+    boolean appendEnd(long producerId, int producerEpoch, boolean commit) {
         long oldEnd = log.endOffset();
         ByteBuffer marker = TransactionMarker.of(
-                open.getProducerId(),
-                (short) open.getProducerEpoch(),
-                false,
+                producerId,
+                (short) producerEpoch,
+                commit,
                 TransactionMarker.NO_NUMBER,
                 context.loop().clock().wallMs());
         boolean appended = log.appendAsLeader(marker, leaderEpoch).error() == ErrorCode.NONE;

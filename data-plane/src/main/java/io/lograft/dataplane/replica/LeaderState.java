@@ -195,7 +195,7 @@ final class LeaderState {
             return new EpochEnd(-1, -1);
         }
         EpochEnd known = epoch == leaderEpoch ? new EpochEnd(epoch, log.endOffset()) : log.endOffsetFor(epoch);
-        return known.epoch() < 0 ? new EpochEnd(epoch, log.localStartOffset()) : known;
+        return known.epoch() < 0 ? new EpochEnd(epoch, log.endOfOlderEpoch(epoch)) : known;
     }
 
     private ReplicaLog.TimestampCallback callbackOf(OffsetReply reply) {

@@ -13,6 +13,7 @@ import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.TransactionMarker;
 import io.lograft.proto.internal.v1.Marker;
+import io.lograft.proto.tier.v1.SpanningTransaction;
 import io.lograft.proto.v1.ActiveProducer;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -114,13 +115,25 @@ public final class MirrorLeader {
         for (ActiveProducer open : openTransactions()) {
             boolean leftOver = (open.getProducerId() & Mirroring.PRODUCER_BIT) != 0
                     || (before.epoch() >= 0 && open.getTransactionStartOffset() < before.endOffset());
-            if (leftOver && !appends.appendAbort(open)) {
+            if (leftOver && !appends.appendEnd(open.getProducerId(), open.getProducerEpoch(), false)) {
                 log.prepare();
                 return false;
             }
         }
         admitsProducers = true;
         return true;
+    }
+
+    /**
+     * A mirror that started over at its manifest's end has forgotten the transactions that span it, and may have been promoted before it copied their
+     * markers. A second marker does no harm. False if the log cannot take one yet.
+     */
+    boolean endIfForgotten(SpanningTransaction uploaded) {
+        if (mirroring.mode() != Mirroring.Mode.PROMOTED || log.producers().stateOf(uploaded.getProducerId()) != null) {
+            return true;
+        }
+        log.prepare();
+        return appends.appendEnd(uploaded.getProducerId(), uploaded.getProducerEpoch(), !uploaded.getAborted());
     }
 
     private List<ActiveProducer> openTransactions() {
@@ -136,7 +149,7 @@ public final class MirrorLeader {
         long end = log.endOffset();
         boolean writable = log.isWritable();
         List<ActiveProducer> open = openTransactions();
-        if (!forAppends || log.localStartOffset() == end) {
+        if (!forAppends || start == end) {
             return CompletableFuture.completedFuture(
                     new MirrorLogs.Position(start, committed, end, writable, open, null));
         }
@@ -150,7 +163,12 @@ public final class MirrorLeader {
 
             @Override
             public void onError(ErrorCode code, String message) {
-                result.completeExceptionally(new LograftException(code, message));
+                // Only an adopted log, whose batches are all that can be compared, waits for tiered storage.
+                if (log.localStartOffset() == end && mirroring.sinceEpoch() == 0) {
+                    onBatches(List.of(), end);
+                } else {
+                    result.completeExceptionally(new LograftException(code, message));
+                }
             }
         });
         return result;

@@ -433,7 +433,7 @@ public final class Partition implements ReplicaLog.Listener {
         if (same) {
             if (role == ReplicaState.LEADING) {
                 leader.onMetadata(metadata);
-                tier.lead(metadata, leader::isReady);
+                tier.lead(metadata, leader::isReady, leader.mirror()::endIfForgotten);
             } else if (role == ReplicaState.FOLLOWING) {
                 follower.reads().onInSync(metadata.isr().contains(context.brokerId()));
             }
@@ -517,7 +517,7 @@ public final class Partition implements ReplicaLog.Listener {
             onCaughtUp();
         }
         listener.onLeading();
-        tier.lead(metadata, leader::isReady);
+        tier.lead(metadata, leader::isReady, leader.mirror()::endIfForgotten);
     }
 
     private void follow() {

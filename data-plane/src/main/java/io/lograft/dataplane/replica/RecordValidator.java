@@ -6,9 +6,11 @@ import io.lograft.dataplane.api.InvalidRecords;
 import io.lograft.dataplane.log.LogConfig;
 import io.lograft.proto.batch.BatchCheck;
 import io.lograft.proto.batch.Compression;
+import io.lograft.proto.batch.DeliveryDelay;
 import io.lograft.proto.batch.Recompression;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordDecompressor;
+import io.lograft.proto.batch.RecordPart;
 import io.lograft.proto.batch.RecordScanner;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -34,6 +36,7 @@ final class RecordValidator {
 
     private final RecordBatch view = new RecordBatch();
     private final RecordScanner scanner = new RecordScanner();
+    private final RecordPart delay = new RecordPart(0, DeliveryDelay.HEADER);
     private final List<Integer> invalidIndexes = new ArrayList<>();
     private String firstProblem = "";
     private boolean badTimestamp;
@@ -52,7 +55,7 @@ final class RecordValidator {
             RecordScanner used = config.maxMessageBytes() > RecordScanner.BLOCK_BYTES_MAX
                     ? new RecordScanner(config.maxMessageBytes())
                     : scanner;
-            used.scan(view, DECOMPRESSED_BYTES_MAX, (offset, timestampMs, hasKey) -> {
+            used.scan(view, DECOMPRESSED_BYTES_MAX, delay, null, (offset, timestampMs, hasKey) -> {
                 checkRecord(offset, timestampMs, hasKey, config, nowMs);
                 return invalidIndexes.size() <= InvalidRecords.INDEXES_MAX;
             });
@@ -119,9 +122,13 @@ final class RecordValidator {
                 ? "record " + index + " of the batch has no key, and the topic is compacted (cleanup.policy): the"
                         + " last record of each key is kept; give every record a key"
                 : config.timestamps().problem(timestampMs, nowMs);
+        badTimestamp |= problem != null && !keyMissing;
+        ByteBuffer delayMs = delay.header();
+        if (problem == null && delayMs != null) {
+            problem = DeliveryDelay.problem(delayMs, config.delete() ? config.retentionMs() : -1);
+        }
         if (problem != null) {
             firstProblem = invalidIndexes.isEmpty() ? problem : firstProblem;
-            badTimestamp |= !keyMissing;
             invalidIndexes.add(index);
         }
         largestTimestampMs = Math.max(largestTimestampMs, timestampMs);

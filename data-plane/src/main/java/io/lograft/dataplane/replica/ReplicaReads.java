@@ -174,7 +174,7 @@ final class ReplicaReads {
         }
         EpochEnd known = log.endOffsetFor(subscription.lastEpoch());
         boolean belowStart = known.epoch() < 0;
-        long agreedEnd = belowStart ? log.localStartOffset() : known.endOffset();
+        long agreedEnd = belowStart ? log.endOfOlderEpoch(subscription.lastEpoch()) : known.endOffset();
         if (subscription.offset() <= agreedEnd) {
             return false;
         }

@@ -69,6 +69,15 @@ public final class Bucket {
         }));
     }
 
+    /** Also empty for a damaged object. */
+    public <T> CompletableFuture<Optional<T>> readIfUsable(String key, Parser<T> parser) {
+        return read(key, parser)
+                .thenApply(found -> found.map(Stored::value))
+                .exceptionallyCompose(failure -> UnusableObject.caused(failure)
+                        ? CompletableFuture.completedFuture(Optional.empty())
+                        : CompletableFuture.failedFuture(failure));
+    }
+
     public CompletableFuture<Void> write(String key, MessageLite message) {
         return change(RemoteRequests.Kind.PUT, key, target -> {
                     target.put(key, List.of(Envelope.wrap(message)));
@@ -136,15 +145,42 @@ public final class Bucket {
                         cacheKey(key, extent),
                         extent.getLength(),
                         loop,
-                        () -> send(storage.readers(), RemoteRequests.Kind.GET, key, target -> {
-                            ByteBuffer content = target.get(key, extent.getPosition(), extent.getLength())
-                                    .orElseThrow(() -> new UnusableObject("the object is missing"));
-                            if (Envelope.crc(List.of(content)) != extent.getCrc()) {
-                                throw new UnusableObject("the object is damaged: the checksum of the "
-                                        + extent.getLength() + " bytes at " + extent.getPosition() + " differs");
-                            }
-                            return content;
-                        })));
+                        () -> download(key, List.of(extent)).thenApply(parts -> parts.get(0))));
+    }
+
+    /** Brings adjacent blocks of one object into the cache, with one request. */
+    void prefetch(String key, List<Extent> blocks) {
+        CompletableFuture<Void> admitted = new CompletableFuture<>();
+        CompletableFuture<List<ByteBuffer>> all = admitted.thenCompose(nothing -> download(key, blocks));
+        for (Extent block : blocks) {
+            var unused = storage.cacheOf(block).get(cacheKey(key, block), block.getLength(), loop, () -> {
+                admitted.complete(null);
+                return all.thenApply(parts -> parts.get(blocks.indexOf(block)));
+            });
+        }
+    }
+
+    private CompletableFuture<List<ByteBuffer>> download(String key, List<Extent> extents) {
+        return send(storage.readers(), RemoteRequests.Kind.GET, key, target -> {
+            List<ByteBuffer> parts = target.get(
+                            key,
+                            extents.get(0).getPosition(),
+                            extents.stream().map(Extent::getLength).toList())
+                    .orElseThrow(() -> new UnusableObject("the object is missing"));
+            for (int index = 0; index < extents.size(); index++) {
+                Extent extent = extents.get(index);
+                if (Envelope.crc(List.of(parts.get(index))) != extent.getCrc()) {
+                    throw new UnusableObject("the object is damaged: the checksum of the " + extent.getLength()
+                            + " bytes at " + extent.getPosition() + " differs");
+                }
+            }
+            return parts;
+        });
+    }
+
+    /** As {@link ExtentCache#keep}. */
+    boolean keepCached(String key, Extent extent) {
+        return storage.cacheOf(extent).keep(cacheKey(key, extent), loop.clock().monotonicMs());
     }
 
     void uncache(String key, Extent extent) {

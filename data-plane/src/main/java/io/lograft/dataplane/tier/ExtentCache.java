@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -28,7 +29,10 @@ final class ExtentCache {
     private static final class Download {
         final String key;
         final long bytes;
-        final Supplier<CompletableFuture<ByteBuffer>> request;
+        /** Null once it has started, because it may refer to the buffers of other blocks. */
+        @Nullable
+        Supplier<CompletableFuture<ByteBuffer>> request;
+
         final CompletableFuture<ByteBuffer> content = new CompletableFuture<>();
         long usedAtMs;
 
@@ -38,6 +42,12 @@ final class ExtentCache {
             this.key = key;
             this.bytes = bytes + ENTRY_BYTES;
             this.request = request;
+        }
+
+        CompletableFuture<ByteBuffer> start() {
+            var started = Objects.requireNonNull(request);
+            request = null;
+            return started.get();
         }
 
         boolean isCached() {
@@ -90,6 +100,15 @@ final class ExtentCache {
         start();
     }
 
+    /** False unless it is cached or being downloaded. Otherwise it counts as used. */
+    synchronized boolean keep(String key, long nowMs) {
+        Download download = downloads.get(key);
+        if (download != null) {
+            download.usedAtMs = nowMs;
+        }
+        return download != null;
+    }
+
     /** Whether reading ahead would displace nothing that is in use. */
     synchronized boolean hasRoom(int bytes, long nowMs) {
         evictWhile(download -> nowMs - download.usedAtMs > IDLE_MS);
@@ -116,7 +135,7 @@ final class ExtentCache {
     private void start() {
         for (Download next = admit(); next != null; next = admit()) {
             Download download = next;
-            var unused = download.request.get().whenComplete((content, failure) -> {
+            var unused = download.start().whenComplete((content, failure) -> {
                 if (failure == null) {
                     download.content.complete(content);
                 } else {

@@ -2,10 +2,16 @@ package io.lograft.dataplane.tier;
 
 import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.ReplicaLog;
+import io.lograft.proto.batch.EmptyBatch;
+import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.tier.v1.Manifest;
+import io.lograft.proto.tier.v1.UploadedEpoch;
+import java.util.stream.IntStream;
 
 /** Questions about a manifest, and changes that need no request. Pure. */
 final class Manifests {
+    private static final int EPOCHS_MAX = 1_000;
+
     private Manifests() {}
 
     /** Whether the log has the manifest's last batch, or has deleted or evicted it. Logs that share a batch's epoch are equal up to it. */
@@ -16,6 +22,41 @@ final class Manifests {
         }
         EpochEnd own = log.endOffsetFor(manifest.getLastEpoch());
         return own.epoch() == manifest.getLastEpoch() && own.endOffset() >= end;
+    }
+
+    /** Notes the epoch and the transaction of the next batch that the draft gets. */
+    static void note(Manifest.Builder draft, RecordBatch batch, boolean aborted) {
+        int epochs = draft.getEpochsCount();
+        if (epochs == 0 || draft.getEpochs(epochs - 1).getEpoch() < batch.leaderEpoch()) {
+            draft.addEpochsBuilder().setEpoch(batch.leaderEpoch()).setStartOffset(batch.baseOffset());
+        }
+        while (draft.getEpochsCount() > EPOCHS_MAX
+                || (draft.getEpochsCount() > 1 && draft.getEpochs(1).getStartOffset() <= draft.getStartOffset())) {
+            draft.removeEpochs(0);
+        }
+        if (EmptyBatch.endsTransactions(batch)) {
+            draft.clearTransactions();
+        } else if (batch.isControl() || batch.hasTransactionalRecords()) {
+            IntStream.range(0, draft.getTransactionsCount())
+                    .filter(index -> draft.getTransactions(index).getProducerId() == batch.producerId())
+                    .findFirst()
+                    .ifPresent(draft::removeTransactions);
+            if (!batch.isControl()) {
+                draft.addTransactionsBuilder()
+                        .setProducerId(batch.producerId())
+                        .setProducerEpoch(batch.producerEpoch())
+                        .setAborted(aborted);
+            }
+        }
+    }
+
+    /** Where the first later epoch begins; {@link Long#MAX_VALUE} if the manifest has none. */
+    static long endOfEpoch(Manifest manifest, int epoch) {
+        return manifest.getEpochsList().stream()
+                .filter(later -> later.getEpoch() > epoch)
+                .mapToLong(UploadedEpoch::getStartOffset)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
     }
 
     /** Without the extents below this offset. */
@@ -38,6 +79,8 @@ final class Manifests {
                 .setEndOffset(offset)
                 .clearExtents()
                 .clearEndPosition()
+                .clearTransactions()
+                .clearEpochs()
                 .setBegunAtMs(manifest.getExtentsCount() == 0 ? manifest.getBegunAtMs() : nowMs)
                 .setSweptTo(Math.min(offset, manifest.getSweptTo()));
     }

@@ -4,6 +4,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
+import io.lograft.dataplane.api.Mirroring;
 import io.lograft.dataplane.api.PartitionState;
 import io.lograft.dataplane.log.AppendResult;
 import io.lograft.dataplane.log.EvictedPrefix;
@@ -11,12 +12,18 @@ import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.log.TieredLog;
 import io.lograft.proto.batch.RecordBatch;
+import io.lograft.proto.batch.TransactionMarker;
 import io.lograft.proto.tier.v1.Extent;
 import io.lograft.proto.tier.v1.Manifest;
+import io.lograft.proto.tier.v1.SpanningTransaction;
+import io.lograft.proto.v1.ActiveProducer;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Precedes a leadership that may lack committed records, after an unclean election or a restore. If the log is not a continuation of the manifest, it
@@ -24,6 +31,9 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class Reconciliation {
     private static final long POLL_MS = 5;
+
+    /** For each request of a load, which otherwise starts over. */
+    private static final int ATTEMPTS = 5;
 
     /** The replica, which changes no role between the first two calls. */
     record Owner(Runnable onCutBegins, Runnable onCutDone, Runnable onDone) {}
@@ -109,9 +119,46 @@ final class Reconciliation {
             if (!backup && manifest.getExtentsCount() > 0 && log.localStartOffset() <= manifest.getEndOffset()) {
                 tiered.lowerStartOffset(start);
             }
+            return endTransactions(manifest);
+        }
+        return backup
+                ? load(claimed, start)
+                : reset(manifest.getEndOffset(), start).thenCompose(nothing -> endTransactions(manifest));
+    }
+
+    /** Replaces the markers that were lost with the log's end. A cluster link needs them, and a mirror gets them from its source. */
+    private CompletableFuture<Void> endTransactions(Manifest manifest) {
+        List<SpanningTransaction> unended = manifest.getTransactionsList().stream()
+                .filter(transaction -> lacksMarker(transaction, manifest.getEndOffset()))
+                .toList();
+        if (unended.isEmpty() || state.mirroring().mode() == Mirroring.Mode.MIRRORED) {
             return Async.done();
         }
-        return backup ? load(claimed, start) : reset(manifest.getEndOffset(), start);
+        List<ByteBuffer> markers = new ArrayList<>();
+        for (SpanningTransaction transaction : unended) {
+            ByteBuffer marker = TransactionMarker.of(
+                    transaction.getProducerId(),
+                    (short) transaction.getProducerEpoch(),
+                    !transaction.getAborted(),
+                    TransactionMarker.NO_NUMBER,
+                    loop.clock().wallMs());
+            RecordBatch.of(marker).stamp(log.endOffset() + markers.size(), leaderEpoch());
+            markers.add(marker);
+        }
+        ByteBuffer all = ByteBuffer.allocate(
+                markers.stream().mapToInt(ByteBuffer::remaining).sum());
+        markers.forEach(all::put);
+        return await(() -> {
+                    log.prepare();
+                    return log.isWritableInReserve();
+                })
+                .thenCompose(nothing -> append(all.flip()));
+    }
+
+    private boolean lacksMarker(SpanningTransaction transaction, long manifestEnd) {
+        ActiveProducer producer = log.producers().stateOf(transaction.getProducerId());
+        long openSince = producer == null ? -1 : producer.getTransactionStartOffset();
+        return log.endOffset() == manifestEnd || (openSince >= 0 && openSince < manifestEnd);
     }
 
     /** The batches get this leader's epoch. They lack their transactions, so no follower may take its own for the same. */
@@ -120,24 +167,27 @@ final class Reconciliation {
         AtomicLong next = new AtomicLong(manifest.getStartOffset());
         return Async.repeat(
                         loop,
-                        () -> objects.blockAt(manifest, next.get()).thenCompose(found -> {
-                            Extent extent =
-                                    found.orElseThrow(() -> Async.notReady("its manifest lacks offset " + next));
-                            return objects.fetch(extent)
-                                    .thenCompose(content -> {
-                                        objects.bucket().uncache(objects.key(extent.getObject()), extent);
-                                        ByteBuffer batches = Block.copyOf(
-                                                Block.of(extent, content).batches());
-                                        Block.split(List.of(batches))
-                                                .forEach(batch -> batch.stamp(batch.baseOffset(), leaderEpoch()));
-                                        long base = RecordBatch.of(batches).baseOffset();
-                                        boolean first =
-                                                next.getAndSet(extent.getEndOffset()) == manifest.getStartOffset();
-                                        return (first ? reset(base, base) : Async.done())
-                                                .thenCompose(nothing -> append(batches));
-                                    })
-                                    .thenApply(nothing -> next.get() < manifest.getEndOffset());
-                        }))
+                        () -> retrying(ATTEMPTS, () -> objects.blockAt(manifest, next.get()))
+                                .thenCompose(found -> {
+                                    Extent extent = found.orElseThrow(
+                                            () -> Async.notReady("its manifest lacks offset " + next));
+                                    return retrying(ATTEMPTS, () -> objects.fetch(extent))
+                                            .thenCompose(content -> {
+                                                objects.bucket().uncache(objects.key(extent.getObject()), extent);
+                                                ByteBuffer batches = Block.copyOf(Block.of(extent, content)
+                                                        .batches());
+                                                Block.split(List.of(batches))
+                                                        .forEach(batch ->
+                                                                batch.stamp(batch.baseOffset(), leaderEpoch()));
+                                                long base =
+                                                        RecordBatch.of(batches).baseOffset();
+                                                boolean first = next.getAndSet(extent.getEndOffset())
+                                                        == manifest.getStartOffset();
+                                                return (first ? reset(base, base) : Async.done())
+                                                        .thenCompose(nothing -> append(batches));
+                                            })
+                                            .thenApply(nothing -> next.get() < manifest.getEndOffset());
+                                }))
                 .thenCompose(nothing -> {
                     requireOpen();
                     log.noteHighWatermark(log.endOffset());
@@ -145,6 +195,16 @@ final class Reconciliation {
                     return objects.replace(manifest.toBuilder().setLastEpoch(leaderEpoch()), claimed.version());
                 })
                 .thenRun(() -> {});
+    }
+
+    private <T> CompletableFuture<T> retrying(int attempts, Supplier<CompletableFuture<T>> request) {
+        return request.get()
+                .exceptionallyCompose(failure -> attempts == 1 || closed || UnusableObject.caused(failure)
+                        ? CompletableFuture.failedFuture(failure)
+                        : Async.pause(
+                                        loop,
+                                        objects.bucket().storage().settings().tickMs())
+                                .thenCompose(nothing -> retrying(attempts - 1, request)));
     }
 
     private CompletableFuture<Void> reset(long offset, long startOffset) {
@@ -164,9 +224,13 @@ final class Reconciliation {
         if (result.error() != ErrorCode.NONE) {
             throw new LograftException(result.error(), result.message());
         }
+        return await(() -> log.positionOffset() >= log.endOffset());
+    }
+
+    private CompletableFuture<Void> await(BooleanSupplier condition) {
         return Async.repeat(loop, () -> {
             requireOpen();
-            return log.positionOffset() >= log.endOffset()
+            return condition.getAsBoolean()
                     ? CompletableFuture.completedFuture(false)
                     : Async.pause(loop, POLL_MS).thenApply(nothing -> true);
         });

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads one replica's evicted records, in any role. Owned by the partition's loop. */
 final class RemoteReads implements RemoteLog {
-    private static final int BLOCKS_AHEAD = 6;
 
     /** Clients retry at once. */
     private static final long FAILURE_DELAY_MS = 500;
@@ -72,7 +71,7 @@ final class RemoteReads implements RemoteLog {
                             .orElseThrow(() -> lacks(offset));
                     CompletableFuture<ByteBuffer> content = objects.fetch(extent);
                     if (offset == extent.getStartOffset()) {
-                        readAhead(extent.getEndOffset(), BLOCKS_AHEAD);
+                        new ReadAhead(objects, manifest, log.localStartOffset()).from(extent.getEndOffset());
                     }
                     return content.thenApply(bytes -> () -> deliver(
                             extent,
@@ -112,20 +111,9 @@ final class RemoteReads implements RemoteLog {
         }
     }
 
-    /** A failure is left for the read that needs the block. */
-    private void readAhead(long offset, int blocks) {
-        if (blocks > 0 && offset < log.localStartOffset()) {
-            Async.finish(
-                    loop,
-                    objects.blockAt(manifest, offset),
-                    found -> found.filter(block -> storage.cacheOf(block)
-                                    .hasRoom(block.getLength(), loop.clock().monotonicMs()))
-                            .ifPresent(block -> {
-                                var unused = objects.fetch(block);
-                                readAhead(block.getEndOffset(), blocks - 1);
-                            }),
-                    failure -> {});
-        }
+    @Override
+    public long endOfEpoch(int epoch) {
+        return Manifests.endOfEpoch(manifest, epoch);
     }
 
     @Override

@@ -5,7 +5,9 @@ import io.lograft.dataplane.api.PartitionState;
 import io.lograft.dataplane.log.RemoteLog;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.log.Tiering;
+import io.lograft.proto.tier.v1.SpanningTransaction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One replica's use of tiered storage. It costs an untiered one nothing. Owned by the partition's loop. */
@@ -52,13 +54,13 @@ public final class ReplicaTier implements RemoteLog {
     }
 
     /** The replica has begun to lead, or its metadata has changed within the leader epoch. */
-    public void lead(PartitionState state, BooleanSupplier ready) {
+    public void lead(PartitionState state, BooleanSupplier ready, Predicate<SpanningTransaction> endIfForgotten) {
         Tiering tiering = state.config().tiering();
         boolean deletes = tiering.mode() == Tiering.Mode.DELETE && storage.isConfigured();
         if (leader != null) {
             leader.onConfig(state.config());
         } else if (tiering.isEnabled() || deletes || log.hasEvicted()) {
-            leader = new TierLeader(objects(), log, reads(), state, ready);
+            leader = new TierLeader(objects(), log, reads(), state, ready, endIfForgotten);
             leader.start();
         } else {
             log.tiered().ifPresent(tiered -> tiered.noteUploaded(0));
@@ -80,6 +82,11 @@ public final class ReplicaTier implements RemoteLog {
     @Override
     public void read(long offset, long boundOffset, int maxBytes, boolean committed, ReplicaLog.ReadCallback callback) {
         reads().read(offset, boundOffset, maxBytes, committed, callback);
+    }
+
+    @Override
+    public long endOfEpoch(int epoch) {
+        return reads().endOfEpoch(epoch);
     }
 
     @Override

@@ -9,10 +9,12 @@ import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.log.TieredLog;
 import io.lograft.dataplane.log.Tiering;
 import io.lograft.proto.tier.v1.Manifest;
+import io.lograft.proto.tier.v1.SpanningTransaction;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,7 @@ final class TierLeader {
     private final TopicPartition name;
     private final int leaderEpoch;
     private final BooleanSupplier ready;
+    private final Predicate<SpanningTransaction> endIfForgotten;
     private final EventLoop loop;
     private final RemoteSettings settings;
     private final RemoteRetention retention;
@@ -43,6 +46,7 @@ final class TierLeader {
 
     private @Nullable String version;
     private boolean agrees;
+    private boolean transactionsEnded;
     private boolean nothingToDelete;
     private boolean running;
     private long retryAtMs = Long.MIN_VALUE;
@@ -54,9 +58,14 @@ final class TierLeader {
 
     private long completeAtMs;
 
-    /** {@code ready} says whether the high watermark includes all that earlier leaders committed. */
+    /** {@code ready} says whether the high watermark includes all that earlier leaders committed. {@code endIfForgotten} returns false to be called again. */
     TierLeader(
-            PartitionObjects objects, ReplicaLog log, RemoteReads reads, PartitionState state, BooleanSupplier ready) {
+            PartitionObjects objects,
+            ReplicaLog log,
+            RemoteReads reads,
+            PartitionState state,
+            BooleanSupplier ready,
+            Predicate<SpanningTransaction> endIfForgotten) {
         this.objects = new PartitionObjects(objects.bucket().until(() -> closed), objects.id());
         this.log = log;
         this.tiered = log.tiered().orElseThrow();
@@ -65,6 +74,7 @@ final class TierLeader {
         this.leaderEpoch = state.leaderEpoch();
         this.config = state.config();
         this.ready = ready;
+        this.endIfForgotten = endIfForgotten;
         this.loop = objects.bucket().loop();
         this.settings = objects.bucket().storage().settings();
         this.retention = new RemoteRetention(this.objects, log);
@@ -108,6 +118,8 @@ final class TierLeader {
         dropEvictedIfDisabled();
         if (agrees && mode() != Tiering.Mode.OFF) {
             retention.applyWithoutPages(manifest, config);
+            transactionsEnded =
+                    transactionsEnded || manifest.getTransactionsList().stream().allMatch(endIfForgotten);
         }
         if (mode() != Tiering.Mode.UPLOAD || !hasPending()) {
             pendingSinceMs = NOTHING_PENDING;
@@ -126,7 +138,9 @@ final class TierLeader {
     private void report() {
         Map<TopicIdPartition, PartitionStatus> statuses =
                 objects.bucket().storage().statuses();
-        if (mode() == Tiering.Mode.UPLOAD || mode() == Tiering.Mode.KEEP) {
+        if (mode() == Tiering.Mode.UPLOAD
+                || mode() == Tiering.Mode.KEEP
+                || (mode() == Tiering.Mode.DELETE && !problem.isEmpty())) {
             String shown = config.compact() && log.hasEvicted()
                     ? "it is not compacted while it has evicted records; set cleanup.policy=delete"
                     : problem;
@@ -160,6 +174,7 @@ final class TierLeader {
                 Async.done().thenCompose(nothing -> version == null ? claim() : step()),
                 more -> {
                     running = false;
+                    problem = mode() == Tiering.Mode.DELETE ? "" : problem;
                     if (more) {
                         loop.execute(this::run);
                     }

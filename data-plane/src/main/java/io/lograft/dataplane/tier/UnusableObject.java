@@ -1,12 +1,19 @@
 package io.lograft.dataplane.tier;
 
 import java.io.IOException;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** An object is missing or damaged, which no retry changes. */
 public final class UnusableObject extends IOException {
     private static final long serialVersionUID = 1L;
 
-    UnusableObject(String message) {
+    public UnusableObject(String message) {
         super(message);
+    }
+
+    public static boolean caused(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(UnusableObject.class::isInstance);
     }
 }

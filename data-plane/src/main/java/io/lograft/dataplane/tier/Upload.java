@@ -197,6 +197,11 @@ final class Upload {
                 .setLength(batchBytes + bitmap.length)
                 .setBatchBytes(batchBytes)
                 .setCrc(Envelope.crc(parts)));
+        if (!draft.getCompacted()) {
+            for (int index = 0; index < batches.size(); index++) {
+                Manifests.note(draft, batches.get(index), aborted.get(index));
+            }
+        }
         object.parts.addAll(parts);
         object.bytes += batchBytes + bitmap.length;
         draft.setEndOffset(last.nextOffset())

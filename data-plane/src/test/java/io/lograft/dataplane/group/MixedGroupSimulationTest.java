@@ -44,7 +44,7 @@ class MixedGroupSimulationTest {
                 throw new AssertionError("seed " + seed + ": " + run, failure);
             }
         }
-        assertEquals(EnumSet.allOf(GroupType.class), migratedTo);
+        assertEquals(Set.of(GroupType.CONSUMER, GroupType.CLASSIC), migratedTo);
     }
 
     private static final class Run {

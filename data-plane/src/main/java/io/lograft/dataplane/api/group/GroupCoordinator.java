@@ -4,6 +4,8 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.Murmur2;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.proto.internal.v1.ShareState;
+import io.lograft.proto.internal.v1.TransactionResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -70,6 +72,16 @@ public interface GroupCoordinator {
     /** As {@link #commitOffsets}, for an operator rather than a consumer. */
     default void resetOffsets(String group, List<GroupOffset> offsets, GroupReply<List<RefusedOffset>> reply) {
         commitOffsets(group, offsets, reply);
+    }
+
+    /** As {@link #resetOffsets}, for a share group only. */
+    default void resetQueue(String group, List<GroupOffset> offsets, GroupReply<List<RefusedOffset>> reply) {
+        reply.onError(ErrorCode.UNSUPPORTED_VERSION, "this coordinator does not support queues", LeaderHint.UNKNOWN);
+    }
+
+    /** Claims or replaces a share group's state of one partition. {@code FENCED_LEADER_EPOCH} if another leader, or a reset, came later. */
+    default void storeShareState(ShareState state, GroupReply<TransactionResponse> reply) {
+        reply.onError(ErrorCode.UNSUPPORTED_VERSION, "this coordinator does not support queues", LeaderHint.UNKNOWN);
     }
 
     /** Stores what a cluster link has copied, and makes the group if need be. */

@@ -2,7 +2,9 @@ package io.lograft.dataplane.api.group;
 
 import com.google.protobuf.ByteString;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.proto.group.v1.ShareClaim;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A group as it is committed.
@@ -14,6 +16,7 @@ import java.util.List;
  * @param assignor name of its assignor, or of a classic group's protocol
  * @param members by member id
  * @param offsets all committed offsets
+ * @param claims in a share group, what is stored with the offsets
  */
 public record GroupDescription(
         String group,
@@ -24,7 +27,22 @@ public record GroupDescription(
         int targetEpoch,
         String assignor,
         List<Member> members,
-        List<GroupOffset> offsets) {
+        List<GroupOffset> offsets,
+        Map<TopicIdPartition, ShareClaim> claims) {
+    /** Of a group that is no share group. */
+    public GroupDescription(
+            String group,
+            GroupPhase phase,
+            GroupType type,
+            String protocolType,
+            int groupEpoch,
+            int targetEpoch,
+            String assignor,
+            List<Member> members,
+            List<GroupOffset> offsets) {
+        this(group, phase, type, protocolType, groupEpoch, targetEpoch, assignor, members, offsets, Map.of());
+    }
+
     public GroupState state() {
         return phase.state();
     }

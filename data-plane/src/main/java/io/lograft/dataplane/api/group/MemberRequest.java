@@ -28,6 +28,8 @@ public sealed interface MemberRequest<T> {
 
         void consumerHeartbeat(ConsumerHeartbeat request, GroupReply<MemberResult<Reconciled>> reply);
 
+        void shareHeartbeat(ShareHeartbeat request, GroupReply<MemberResult<Reconciled>> reply);
+
         void commit(Commit request, GroupReply<MemberResult<List<RefusedOffset>>> reply);
 
         void fetchOffsets(FetchOffsets request, GroupReply<MemberResult<List<GroupOffset>>> reply);
@@ -101,6 +103,24 @@ public sealed interface MemberRequest<T> {
         @Override
         public void dispatch(Handler handler, GroupReply<MemberResult<Reconciled>> reply) {
             handler.consumerHeartbeat(this, reply);
+        }
+    }
+
+    /** ShareGroupHeartbeat. The epoch is 0 to join and -1 to leave. Null means unchanged. */
+    record ShareHeartbeat(
+            String group,
+            String memberId,
+            int epoch,
+            String clientId,
+            String clientHost,
+            @Nullable String rack,
+            @Nullable List<String> topics,
+            int sessionTimeoutMs,
+            int heartbeatIntervalMs)
+            implements MemberRequest<Reconciled> {
+        @Override
+        public void dispatch(Handler handler, GroupReply<MemberResult<Reconciled>> reply) {
+            handler.shareHeartbeat(this, reply);
         }
     }
 

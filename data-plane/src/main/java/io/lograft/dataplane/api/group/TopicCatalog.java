@@ -22,6 +22,11 @@ public interface TopicCatalog {
         return true;
     }
 
+    /** Whether the cluster's feature level allows share groups. */
+    default boolean hasQueues() {
+        return true;
+    }
+
     /** One topic. */
     record Entry(TopicId id, String name, int partitions) {}
 }

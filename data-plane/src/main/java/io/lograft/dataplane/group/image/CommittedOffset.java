@@ -3,14 +3,25 @@ package io.lograft.dataplane.group.image;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.proto.group.v1.OffsetOrigin;
+import io.lograft.proto.group.v1.ShareClaim;
 
 /** How far a group has come in one partition; the fields are those of {@code OffsetRecord}. */
 public record CommittedOffset(
-        long offset, int leaderEpoch, String metadata, long committedAtMs, int knownPartitions, OffsetOrigin origin) {
+        long offset,
+        int leaderEpoch,
+        String metadata,
+        long committedAtMs,
+        int knownPartitions,
+        OffsetOrigin origin,
+        ShareClaim share) {
     private static final int OVERHEAD_BYTES = 104;
 
     long bytes() {
-        return OVERHEAD_BYTES + HeapBytes.of(metadata);
+        return OVERHEAD_BYTES
+                + HeapBytes.of(metadata)
+                + (share.getToken() == 0
+                        ? 0
+                        : OVERHEAD_BYTES + share.getWindow().size());
     }
 
     GroupOffset of(TopicIdPartition id) {

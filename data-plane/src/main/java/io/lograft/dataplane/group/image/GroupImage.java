@@ -34,9 +34,15 @@ public record GroupImage(
 
     /** Who makes its assignments. */
     public GroupType type() {
-        return record.getType() == io.lograft.proto.group.v1.GroupType.GROUP_TYPE_CLASSIC
-                ? GroupType.CLASSIC
-                : GroupType.CONSUMER;
+        return switch (record.getType()) {
+            case GROUP_TYPE_CLASSIC -> GroupType.CLASSIC;
+            case GROUP_TYPE_SHARE -> GroupType.SHARE;
+            default -> GroupType.CONSUMER;
+        };
+    }
+
+    public boolean isShare() {
+        return type() == GroupType.SHARE;
     }
 
     /** How it stands. */
@@ -47,6 +53,9 @@ public record GroupImage(
     public GroupPhase phase() {
         if (members.isEmpty()) {
             return GroupPhase.EMPTY;
+        }
+        if (isShare()) {
+            return GroupPhase.STABLE;
         }
         if (needsTargets()) {
             return isClassic() ? GroupPhase.PREPARING_REBALANCE : GroupPhase.ASSIGNING;
@@ -84,13 +93,16 @@ public record GroupImage(
 
     /** The generation or member epoch that the member's requests must carry. */
     public int epochOf(Member member) {
-        return isClassic() || member.protocol() == MemberProtocol.GRPC
+        return isClassic() || isShare() || member.protocol() == MemberProtocol.GRPC
                 ? generation()
                 : assignments.of(member.id()).reconciliation().epoch();
     }
 
     /** Empty for a classic group that has only been used to store offsets. */
     public String protocolType() {
+        if (isShare()) {
+            return "share";
+        }
         return isClassic() ? record.getClassic().getProtocolType() : CONSUMER_TYPE;
     }
 

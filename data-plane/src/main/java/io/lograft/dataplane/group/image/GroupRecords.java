@@ -20,6 +20,7 @@ import io.lograft.proto.group.v1.OffsetOrigin;
 import io.lograft.proto.group.v1.OffsetRecord;
 import io.lograft.proto.group.v1.PendingOffset;
 import io.lograft.proto.group.v1.ReconciliationRecord;
+import io.lograft.proto.group.v1.ShareClaim;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -108,6 +109,20 @@ public final class GroupRecords {
                 .setKnownPartitions(knownPartitions)
                 .build();
         return new StateRecord(offsetKey(group, offset.id()), value.toByteArray());
+    }
+
+    /** A share group's state of one partition. */
+    public static StateRecord share(
+            String group, TopicIdPartition id, long startOffset, int knownPartitions, ShareClaim claim) {
+        return new StateRecord(
+                offsetKey(group, id),
+                OffsetRecord.newBuilder()
+                        .setOffset(startOffset)
+                        .setLeaderEpoch(-1)
+                        .setKnownPartitions(knownPartitions)
+                        .setShare(claim)
+                        .build()
+                        .toByteArray());
     }
 
     /** The same committed offset, as one that a cluster link has copied. */

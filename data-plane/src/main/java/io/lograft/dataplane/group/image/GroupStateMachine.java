@@ -160,6 +160,7 @@ public final class GroupStateMachine implements StateMachine<GroupsImage> {
                                 record.getMetadata(),
                                 timestampMs,
                                 record.getKnownPartitions(),
-                                record.getOrigin()));
+                                record.getOrigin(),
+                                record.getShare()));
     }
 }

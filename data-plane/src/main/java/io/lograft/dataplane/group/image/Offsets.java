@@ -4,6 +4,7 @@ import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.proto.group.v1.OffsetOrigin;
+import io.lograft.proto.group.v1.ShareClaim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -36,6 +37,12 @@ public final class Offsets {
     public OffsetOrigin origin(TopicIdPartition id) {
         CommittedOffset offset = committed(id);
         return offset == null ? OffsetOrigin.OFFSET_ORIGIN_UNSPECIFIED : offset.origin();
+    }
+
+    /** Without a token unless a leader has claimed the partition for a share group. */
+    public ShareClaim claim(TopicIdPartition id) {
+        CommittedOffset offset = committed(id);
+        return offset == null ? ShareClaim.getDefaultInstance() : offset.share();
     }
 
     /** By topic and index. */

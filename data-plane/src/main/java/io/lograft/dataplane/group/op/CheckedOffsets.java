@@ -58,8 +58,7 @@ public record CheckedOffsets(List<StateRecord> records, List<RefusedOffset> refu
     }
 
     /** The count stays as it was at the first commit until every partition has an offset of its own. */
-    private static int knownPartitions(
-            TopicCatalog.Entry topic, Offsets before, Map<TopicId, Integer> firstPartitionCounts) {
+    static int knownPartitions(TopicCatalog.Entry topic, Offsets before, Map<TopicId, Integer> firstPartitionCounts) {
         int committed = before.size(topic.id());
         if (committed == 0) {
             return firstPartitionCounts.getOrDefault(topic.id(), topic.partitions());

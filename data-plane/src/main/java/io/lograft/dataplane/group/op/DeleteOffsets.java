@@ -25,6 +25,11 @@ public record DeleteOffsets(String group, PartitionSet partitions, TopicCatalog 
         if (!before.exists()) {
             return Outcome.refused(ErrorCode.UNKNOWN_GROUP, GroupErrors.unknownGroup(group));
         }
+        if (before.isShare() && !before.members().isEmpty()) {
+            return Outcome.refused(
+                    ErrorCode.GROUP_NOT_EMPTY,
+                    GroupErrors.notEmpty(group, before.members().size()));
+        }
         for (String member : before.members().ids()) {
             Assignment assignment = before.assignments().of(member);
             PartitionSet read = before.isClassic()

@@ -6,6 +6,7 @@ import io.lograft.dataplane.coordinator.Operation;
 import io.lograft.dataplane.coordinator.StateRecord;
 import io.lograft.dataplane.group.image.GroupImage;
 import io.lograft.dataplane.group.image.GroupsImage;
+import io.lograft.proto.batch.DeadLetterHeaders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,8 @@ public record ExpireGroups(long retentionMs) implements Operation<GroupsImage, B
         List<StateRecord> records = new ArrayList<>();
         int recordsMax = ForgetTopic.OFFSETS_MAX;
         for (Map.Entry<String, GroupImage> entry : image.groups().entrySet()) {
-            if (isExpired(entry.getValue(), nowMs)) {
+            if (isExpired(entry.getValue(), nowMs)
+                    && !entry.getKey().startsWith(DeadLetterHeaders.REDRIVE_GROUP_PREFIX)) {
                 records.addAll(DeleteGroup.everything(entry.getKey(), entry.getValue()));
                 recordsMax = Math.min(recordsMax, GroupLimits.scaled(ForgetTopic.OFFSETS_MAX, entry.getKey()));
                 if (records.size() >= recordsMax) {
@@ -32,6 +34,8 @@ public record ExpireGroups(long retentionMs) implements Operation<GroupsImage, B
 
     private boolean isExpired(GroupImage group, long nowMs) {
         long since = group.record().getEmptySinceMs();
-        return group.members().isEmpty() && since > 0 && nowMs - since > retentionMs;
+        // A queue that started over would skip its waiting records, or repeat its finished ones.
+        boolean kept = group.isShare() && group.offsets().size() > 0;
+        return !kept && group.members().isEmpty() && since > 0 && nowMs - since > retentionMs;
     }
 }

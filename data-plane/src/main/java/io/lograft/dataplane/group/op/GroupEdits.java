@@ -21,6 +21,17 @@ public final class GroupEdits {
         return next.build();
     }
 
+    /** As {@link #joined}, for a share group. Its members' epoch is that of the targets, and 0 would mean a join. */
+    public static GroupRecord joinedQueue(GroupImage group) {
+        return group.record().toBuilder()
+                .setType(GroupType.GROUP_TYPE_SHARE)
+                .setAssignor(ShareTargets.ASSIGNOR)
+                .setEmptySinceMs(0)
+                .setTargetEpoch(Math.max(1, group.generation()))
+                .setEpoch(Math.max(1, group.record().getEpoch()) + 1)
+                .build();
+    }
+
     /** One epoch on, with members: targets are to be made again. */
     public static GroupRecord next(GroupImage group) {
         return group.record().toBuilder().setEpoch(nextEpoch(group)).build();

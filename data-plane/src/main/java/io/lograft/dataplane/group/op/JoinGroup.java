@@ -45,7 +45,13 @@ public record JoinGroup(MemberStart start, GroupLimits limits) implements Operat
         }
         Member member = new Member(start, ClassicMember.getDefaultInstance());
         return new Decision<>(
-                List.of(GroupRecords.group(start.group(), GroupEdits.joined(group)), GroupRecords.member(member)),
+                List.of(
+                        GroupRecords.group(
+                                start.group(),
+                                start.assignor().equals(GroupType.QUEUE_ASSIGNOR)
+                                        ? GroupEdits.joinedQueue(group)
+                                        : GroupEdits.joined(group)),
+                        GroupRecords.member(member)),
                 Outcome.DONE);
     }
 }

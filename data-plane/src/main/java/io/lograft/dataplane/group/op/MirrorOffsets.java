@@ -36,7 +36,8 @@ public record MirrorOffsets(
                 .filter(offset -> (copy == OffsetCopy.LOWER
                                 || copy == OffsetCopy.RESTORE
                                 || !read.contains(offset.id().topicId()))
-                        && replaces(offset, before.offsets()))
+                        && replaces(offset, before.offsets())
+                        && !keepsWindow(before, offset))
                 .map(offset -> lowered(offset, before.offsets().get(offset.id())))
                 .toList();
         String noRoom = changed.isEmpty() ? null : GroupErrors.noRoomForGroup(image, before, group, limits);
@@ -58,6 +59,12 @@ public record MirrorOffsets(
         return new Decision<>(records, CommitReply.of(checked.refused()));
     }
 
+    /** A queue's next leader truncates its window by itself, and a new record would forget which records are finished. */
+    private static boolean keepsWindow(GroupImage group, GroupOffset limit) {
+        GroupOffset known = group.offsets().get(limit.id());
+        return group.isShare() && known != null && known.offset() <= limit.offset();
+    }
+
     private boolean replaces(GroupOffset offset, Offsets stored) {
         GroupOffset known = stored.get(offset.id());
         if (known == null) {
@@ -67,7 +74,7 @@ public record MirrorOffsets(
         boolean followed = origin == OffsetOrigin.OFFSET_ORIGIN_LINK;
         boolean differs = known.offset() != offset.offset() || !known.metadata().equals(offset.metadata());
         return switch (copy) {
-            case RESTORE -> false;
+            case RESTORE, RESTORE_QUEUE -> false;
             case LOWER -> !followed || known.offset() > offset.offset();
             case FOLLOW -> followed ? differs : offset.offset() > known.offset();
             case LAST -> origin != OffsetOrigin.OFFSET_ORIGIN_UNSPECIFIED || offset.offset() > known.offset();

@@ -38,6 +38,9 @@ public record Rebalance(String group, Map<GroupSubscription, List<TopicCatalog.E
         if (before.members().isEmpty() || before.type() == GroupType.CLASSIC) {
             return Decision.noChange(Outcome.DONE);
         }
+        if (before.isShare()) {
+            return ShareTargets.decide(group, before, topics);
+        }
         Assignor assignor = Assignors.preferred(before.members().all().stream()
                 .map(member -> member.start().assignor())
                 .toList());

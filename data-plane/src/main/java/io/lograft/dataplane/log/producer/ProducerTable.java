@@ -313,6 +313,12 @@ public final class ProducerTable implements ProducerStates {
             return;
         }
         ProducerEntry entry = find(batch.producerId());
+        if (entry == null
+                && TransactionMarker.is(batch)
+                && TransactionMarker.number(batch) == TransactionMarker.NO_NUMBER) {
+            // It ends evicted records. An entry would expect the sequence number 0 from their producer.
+            return;
+        }
         if (entry == null) {
             entry = new ProducerEntry(batch.producerId(), batch.producerEpoch());
             entry.lastSeenMs = Math.max(newestMs, nowMs);

@@ -81,6 +81,13 @@ final class LogTier implements TieredLog {
     }
 
     @Override
+    public long endOfEvictedEpoch(int epoch) {
+        return state.hasEvicted()
+                ? Math.max(state.firstOffset(), Math.min(state.startOffset, remote().endOfEpoch(epoch)))
+                : state.startOffset;
+    }
+
+    @Override
     public long bytesFrom(long offset) {
         return state.bytesFrom(offset);
     }

@@ -20,6 +20,7 @@ import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.metadata.TopicCreation;
 import io.lograft.broker.partition.InitProducerService;
 import io.lograft.broker.partition.PartitionApi;
+import io.lograft.broker.queue.Queues;
 import io.lograft.broker.request.Call;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Quotas;
@@ -51,6 +52,7 @@ public final class BrokerApi {
     private final TransactionApi transactions;
     private final Links links;
     private final Tiers tiers;
+    private final Queues queues;
     private final Barrier barrier;
     private final TopicCreation topicCreation;
     private final AccessChanges accessChanges;
@@ -102,6 +104,7 @@ public final class BrokerApi {
                 new PlanCalls(barrier, view, cluster.disks(), planner),
                 cluster.voters(),
                 () -> dataPlane.groups().kafkaTimeouts());
+        this.queues = new Queues(chain, dataPlane, view, transactions.traffic(), cluster.asNode());
         this.links = new Links(view, cluster.net(), internalTopics, dataPlane.groups(), chain.memory());
         this.tiers = new Tiers(view, cluster.controller(), barrier, dataPlane.groups(), links);
         Stream.of(
@@ -111,7 +114,7 @@ public final class BrokerApi {
                         new SecurityCalls(cluster.controller(), view, barrier, chain.authorizer(), planner).calls(),
                         schemas.calls(),
                         partitions.calls(producerIds),
-                        groups.calls(internalTopics),
+                        groups.calls(internalTopics, cluster.asNode()),
                         transactions.calls(planner))
                 .flatMap(List::stream)
                 .forEach(call -> calls.put(call.type(), call));
@@ -147,6 +150,10 @@ public final class BrokerApi {
 
     public Tiers tiers() {
         return tiers;
+    }
+
+    public Queues queues() {
+        return queues;
     }
 
     public GroupApi groups() {

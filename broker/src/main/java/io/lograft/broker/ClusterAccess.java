@@ -13,6 +13,7 @@ import java.util.function.Supplier;
  * How a broker reaches the rest of the cluster.
  *
  * @param net dials other brokers' node ports
+ * @param asNode as {@code net}, for the calls of the public API that a node makes for itself
  * @param disks asks brokers for their disk use
  * @param voters the node IDs of the quorum's voters
  * @param expectedBrokers the IDs of brokers that belong to the cluster, even if they have never registered
@@ -26,7 +27,8 @@ public record ClusterAccess(
         Supplier<List<Integer>> voters,
         Supplier<List<Integer>> expectedBrokers,
         TopicDefaults topicDefaults,
-        TransactionLimits transactionLimits) {
+        TransactionLimits transactionLimits,
+        Net asNode) {
     /** With the default options. */
     public ClusterAccess(
             MetadataView view,
@@ -35,6 +37,15 @@ public record ClusterAccess(
             DiskSurvey disks,
             Supplier<List<Integer>> voters,
             Supplier<List<Integer>> expectedBrokers) {
-        this(view, controller, net, disks, voters, expectedBrokers, TopicDefaults.STANDARD, TransactionLimits.DEFAULTS);
+        this(
+                view,
+                controller,
+                net,
+                disks,
+                voters,
+                expectedBrokers,
+                TopicDefaults.STANDARD,
+                TransactionLimits.DEFAULTS,
+                net);
     }
 }

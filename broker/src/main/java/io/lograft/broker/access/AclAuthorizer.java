@@ -12,6 +12,8 @@ import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.metadata.image.AclTable;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.QueueSettings;
+import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.v1.AclOperation;
 import io.lograft.proto.v1.AclResourceType;
 import java.util.Collections;
@@ -85,9 +87,8 @@ public final class AclAuthorizer implements Authorizer {
                 resource instanceof Resource.Cluster
                         && allows(caller, AclOperation.ACL_OPERATION_CLUSTER_ACTION, resource);
             // A coordinator reads end offsets for its lag metrics.
-            case LIST_OFFSETS ->
-                caller.listener().equals(Listener.NODE)
-                        && caller.peer().principal().equals(Peer.NODE);
+            case LIST_OFFSETS -> isNode(caller);
+            case PRODUCE -> isNode(caller) && resource instanceof Resource.TopicById topic && takesDeadLetters(topic);
             case INIT_PRODUCER -> mayWriteSomeTopic(caller.peer());
             default -> false;
         };
@@ -173,5 +174,15 @@ public final class AclAuthorizer implements Authorizer {
                 ErrorCode.NOT_ALLOWED,
                 user + " is not authorized to " + operation + " " + what
                         + "; grant that with `lograft acl grant`, or see which rule decides with `lograft acl check`");
+    }
+
+    private static boolean isNode(Caller caller) {
+        return caller.listener().equals(Listener.NODE)
+                && caller.peer().principal().equals(Peer.NODE);
+    }
+
+    private boolean takesDeadLetters(Resource.TopicById resource) {
+        TopicImage topic = images.get().topic(resource.id());
+        return topic != null && QueueSettings.takesDeadLetters(topic);
     }
 }

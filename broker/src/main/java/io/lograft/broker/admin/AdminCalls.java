@@ -1,16 +1,19 @@
 package io.lograft.broker.admin;
 
 import io.lograft.base.ErrorCode;
+import io.lograft.base.text.Values;
 import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.ControllerAccess;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Call;
 import io.lograft.broker.request.Handler;
 import io.lograft.broker.request.Messages;
+import io.lograft.broker.request.Request;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.api.group.KafkaTimeouts;
 import io.lograft.metadata.image.FeatureLevel;
+import io.lograft.metadata.image.QueueSettings;
 import io.lograft.metadata.op.ListPartitionReassignments;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.internal.v1.ControlRequest;
@@ -132,12 +135,12 @@ public final class AdminCalls {
                         RequestKind.ALTER_CONFIG,
                         request -> resource(request.getResource()),
                         AlterConfigResponse::getError,
-                        forward(
+                        checkingDeadLetters(forward(
                                 ControlRequest.Builder::setAlterConfig,
                                 ControlResponse::getAlterConfig,
                                 error -> AlterConfigResponse.newBuilder()
                                         .setError(error)
-                                        .build())),
+                                        .build()))),
                 new Call<>(
                         Rpc.DESCRIBE_CONFIG,
                         RequestKind.DESCRIBE_CONFIG,
@@ -166,6 +169,48 @@ public final class AdminCalls {
                                 error -> AlterLogLevelsResponse.newBuilder()
                                         .setError(error)
                                         .build())));
+    }
+
+    /** Brokers write dead letters with their own rights, so whoever names the topic needs Write on it. */
+    private Handler<AlterConfigRequest, AlterConfigResponse> checkingDeadLetters(
+            Handler<AlterConfigRequest, AlterConfigResponse> alter) {
+        return (message, request, reply) -> {
+            String topic = Values.strip(message.getSetOrDefault(QueueSettings.DEAD_LETTER_TOPIC, ""));
+            if (copiesRecords(message) && !request.allows(RequestKind.ELECT_LEADERS, new Resource.Cluster())) {
+                reply.fail(
+                        ErrorCode.NOT_ALLOWED,
+                        "dead letters with copies reveal the records of every topic that the queue reads, so setting them up needs Alter on the cluster; ask an administrator, or set "
+                                + QueueSettings.DEAD_LETTER_COPY + "=false");
+            } else if (topic.isEmpty() || request.allows(RequestKind.PRODUCE, new Resource.Topic(topic))) {
+                alter.handle(topic.isEmpty() ? message : withoutLateCopies(message, request), request, reply);
+            } else {
+                reply.fail(
+                        ErrorCode.NOT_ALLOWED,
+                        "naming " + Values.shown(topic)
+                                + " as a dead-letter topic needs Write on it; ask for that right, or choose another topic");
+            }
+        };
+    }
+
+    /** Copies may have been turned on by a change that this node has not seen yet. */
+    private static AlterConfigRequest withoutLateCopies(AlterConfigRequest change, Request request) {
+        return change.getRemoveList().contains(QueueSettings.DEAD_LETTER_COPY)
+                        || request.allows(RequestKind.ELECT_LEADERS, new Resource.Cluster())
+                ? change
+                : change.toBuilder()
+                        .putSet(QueueSettings.DEAD_LETTER_COPY, "false")
+                        .build();
+    }
+
+    /** Whether the change turns copies on, or sends them to another topic. */
+    private boolean copiesRecords(AlterConfigRequest change) {
+        if (change.containsSet(QueueSettings.DEAD_LETTER_COPY)) {
+            return Boolean.parseBoolean(Values.strip(change.getSetOrThrow(QueueSettings.DEAD_LETTER_COPY)));
+        }
+        return !Values.strip(change.getSetOrDefault(QueueSettings.DEAD_LETTER_TOPIC, ""))
+                        .isEmpty()
+                && QueueSettings.of(view.image(), change.getResource().getGroup())
+                        .copiesDeadLetters();
     }
 
     private List<Call<?, ?>> replicas() {

@@ -19,6 +19,7 @@ import io.lograft.dataplane.api.group.GroupDescription;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.GroupReply;
 import io.lograft.dataplane.api.group.GroupSummary;
+import io.lograft.dataplane.api.group.GroupType;
 import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.CommitOffsetsRequest;
@@ -46,8 +47,15 @@ final class GroupCalls {
     private final GroupMessages messages;
     private final CoordinatorHints hints;
     private final Authorizer authorizer;
+    private final QueueFigures queues;
 
-    GroupCalls(GroupCoordinator coordinator, GroupMessages messages, CoordinatorHints hints, Authorizer authorizer) {
+    GroupCalls(
+            GroupCoordinator coordinator,
+            GroupMessages messages,
+            CoordinatorHints hints,
+            Authorizer authorizer,
+            QueueFigures queues) {
+        this.queues = queues;
         this.authorizer = authorizer;
         this.coordinator = coordinator;
         this.messages = messages;
@@ -85,7 +93,7 @@ final class GroupCalls {
                 DescribeGroupResponse::getError,
                 DescribeGroupRequest::getGroup,
                 this::describe,
-                (group, caller) -> messages.description(group, new VisibleTopics(authorizer, caller)),
+                (response, caller) -> response,
                 (error, hint) -> DescribeGroupResponse.newBuilder()
                         .setError(error)
                         .setCoordinator(hint)
@@ -149,8 +157,30 @@ final class GroupCalls {
         coordinator.list(reply);
     }
 
-    private void describe(DescribeGroupRequest request, Request context, GroupReply<GroupDescription> reply) {
-        coordinator.describe(request.getGroup(), reply);
+    private void describe(DescribeGroupRequest request, Request context, GroupReply<DescribeGroupResponse> reply) {
+        coordinator.describe(request.getGroup(), new GroupReply<>() {
+            @Override
+            public void onReply(GroupDescription group) {
+                VisibleTopics visible = new VisibleTopics(authorizer, context.caller());
+                DescribeGroupResponse response = messages.description(group, visible);
+                if (group.type() == GroupType.SHARE) {
+                    queues.describe(
+                            group,
+                            visible.offsets(group.offsets()),
+                            context.loop(),
+                            partitions -> reply.onReply(response.toBuilder()
+                                    .addAllQueuePartitions(partitions)
+                                    .build()));
+                } else {
+                    reply.onReply(response);
+                }
+            }
+
+            @Override
+            public void onError(ErrorCode error, String message, LeaderHint coordinator) {
+                reply.onError(error, message, coordinator);
+            }
+        });
     }
 
     private void delete(DeleteGroupRequest request, Request context, GroupReply<Void> reply) {
@@ -170,7 +200,9 @@ final class GroupCalls {
         AuthorizedOffsets.of(GroupMessages.offsets(request.getOffsetsList()), context)
                 .commit(
                         (allowed, answer) -> {
-                            if (request.getAdministrative()) {
+                            if (request.getQueue()) {
+                                coordinator.resetQueue(request.getGroup(), allowed, answer);
+                            } else if (request.getAdministrative()) {
                                 coordinator.resetOffsets(request.getGroup(), allowed, answer);
                             } else {
                                 coordinator.commitOffsets(request.getGroup(), allowed, answer);

@@ -190,6 +190,7 @@ public final class GroupMessages {
         return switch (type) {
             case CONSUMER -> GroupType.GROUP_TYPE_CONSUMER;
             case CLASSIC -> GroupType.GROUP_TYPE_CLASSIC;
+            case SHARE -> GroupType.GROUP_TYPE_SHARE;
         };
     }
 

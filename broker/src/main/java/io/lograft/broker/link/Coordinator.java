@@ -1,6 +1,7 @@
 package io.lograft.broker.link;
 
 import io.lograft.base.text.Values;
+import io.lograft.broker.background.Steps;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.LinkChanges;
 import io.lograft.metadata.op.MirroredAcls;
@@ -76,28 +77,32 @@ final class Coordinator {
 
     private CompletableFuture<Void> follow(Consumer<String> report) {
         Source source = link.source();
-        Predicate<String> wanted = Definition.topics(link.stored().getLink().getTopics());
-        return source.describe(null)
-                .thenCompose(found -> {
-                    Set<String> owned = mirrored();
-                    List<Source.Topic> topics = found.topics().values().stream()
-                            .filter(topic -> wanted.test(topic.name()) || owned.contains(topic.name()))
-                            .toList();
-                    return new TopicFollower(cluster, source, link.name()).follow(topics, report);
-                })
+        return followTopics(cluster, link, report)
                 .thenCompose(nothing ->
                         Steps.reporting(problem -> report.accept("ACLs: " + problem), () -> followAcls(cluster, link)))
                 .thenCompose(nothing -> Steps.reporting(
                         problem -> report.accept("group offsets: " + problem), () -> followOffsets(source, report)));
     }
 
-    private Set<String> mirrored() {
+    static CompletableFuture<Void> followTopics(LocalCluster cluster, LinkFetcher link, Consumer<String> report) {
+        Source source = link.source();
+        Predicate<String> wanted = Definition.topics(link.stored().getLink().getTopics());
+        return source.describe(null).thenCompose(found -> {
+            Set<String> owned = mirrored(cluster, link);
+            List<Source.Topic> topics = found.topics().values().stream()
+                    .filter(topic -> wanted.test(topic.name()) || owned.contains(topic.name()))
+                    .toList();
+            return new TopicFollower(cluster, source, link.name()).follow(topics, report);
+        });
+    }
+
+    private static Set<String> mirrored(LocalCluster cluster, LinkFetcher link) {
         return cluster.topicsOf(link.name()).stream().map(TopicImage::name).collect(Collectors.toSet());
     }
 
     private CompletableFuture<Void> followOffsets(Source source, Consumer<String> report) {
         GroupOffsets offsets = new GroupOffsets(cluster, source);
-        Set<String> topics = mirrored();
+        Set<String> topics = mirrored(cluster, link);
         return topics.isEmpty()
                 ? Steps.done()
                 : Progress.gather(cluster, link.name())
@@ -126,7 +131,7 @@ final class Coordinator {
     /** Ends with the link's last promotion, after which this cluster's registry is on its own. */
     private void schemaRound() {
         List<String> found = new ArrayList<>();
-        boolean due = isActive() && !mirrored().isEmpty();
+        boolean due = isActive() && !mirrored(cluster, link).isEmpty();
         var unused = Steps.reporting(
                         problem -> found.add("schemas: " + problem),
                         () -> due ? followSchemas(cluster, link) : Steps.done())

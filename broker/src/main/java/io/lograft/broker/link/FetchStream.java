@@ -1,5 +1,6 @@
 package io.lograft.broker.link;
 
+import io.lograft.broker.background.Steps;
 import io.lograft.proto.batch.RecordBatch;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,6 +1,7 @@
 package io.lograft.broker.link;
 
 import io.lograft.base.TopicPartition;
+import io.lograft.broker.background.Steps;
 import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.metadata.image.PartitionImage;

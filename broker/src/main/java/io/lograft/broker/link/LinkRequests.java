@@ -1,5 +1,6 @@
 package io.lograft.broker.link;
 
+import io.lograft.broker.background.Steps;
 import io.lograft.metadata.image.LinksImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.LinkChanges;
@@ -30,13 +31,27 @@ import java.util.function.Function;
 
 /** Carries out clients' requests about links, on the links' loop and with current metadata. */
 record LinkRequests(RunningLinks links, LocalCluster cluster) {
+    private static final long TOPICS_WAIT_MS = 10_000;
+
     CompletableFuture<CreateLinkResponse> create(CreateLinkRequest request) {
         LinkChange.Builder change = LinkChange.newBuilder().setCreate(request);
         var unused = LinkChanges.hasEffect(cluster.image(), change.build());
         return withSource(
                         request.getLink(), request.getSourceConfigMap(), source -> SourceCheck.connect(cluster, source))
                 .thenCompose(found -> cluster.change(change.setSourceClusterId(found.id())))
+                .thenCompose(done -> request.getValidateOnly()
+                        ? Steps.done()
+                        : createTopics(request.getLink().getName()))
                 .thenApply(done -> CreateLinkResponse.getDefaultInstance());
+    }
+
+    /** A client that starts right after the link would otherwise create an ordinary topic in a mirror's place. The coordinator reports what fails here. */
+    private CompletableFuture<Void> createTopics(String name) {
+        return CompletableFuture.anyOf(cluster.pause(TOPICS_WAIT_MS), Steps.reporting(problem -> {}, () -> {
+                    LinkFetcher link = links.require(name);
+                    return link.isRunning() ? Coordinator.followTopics(cluster, link, problem -> {}) : Steps.done();
+                }))
+                .thenRun(() -> {});
     }
 
     CompletableFuture<CheckLinkResponse> check(CheckLinkRequest request) {

@@ -8,6 +8,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.Net;
 import io.lograft.base.NetServer;
+import io.lograft.broker.background.Steps;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.metadata.InternalTopicCreation;
 import io.lograft.broker.metadata.MetadataView;
@@ -107,9 +108,12 @@ public final class Links {
     }
 
     /** Stores the offsets of a backup where the group has none. On the links' loop, after {@link #start}. */
-    public CompletableFuture<Void> storeOffsets(String group, List<GroupOffset> offsets) {
+    public CompletableFuture<Void> storeOffsets(String group, boolean queue, List<GroupOffset> offsets) {
         return new OffsetSender(Objects.requireNonNull(running).cluster())
-                .write(group, offsets, MirrorOffsetsRequest.newBuilder().setRestored(true));
+                .write(
+                        group,
+                        offsets,
+                        MirrorOffsetsRequest.newBuilder().setRestored(true).setQueue(queue));
     }
 
     /** At most a second old. */

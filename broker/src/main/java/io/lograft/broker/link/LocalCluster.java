@@ -7,17 +7,17 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
 import io.lograft.base.Net;
+import io.lograft.broker.background.ControllerChanges;
+import io.lograft.broker.background.Steps;
 import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.ControllerAccess;
 import io.lograft.broker.metadata.InternalTopicCreation;
 import io.lograft.broker.metadata.MetadataView;
-import io.lograft.broker.request.Messages;
 import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.LinkChanges;
-import io.lograft.metadata.session.ControlHandler;
 import io.lograft.proto.internal.v1.ControlRequest;
 import io.lograft.proto.internal.v1.ControlResponse;
 import io.lograft.proto.internal.v1.LinkChange;
@@ -34,7 +34,7 @@ record LocalCluster(
         InternalTopicCreation internalTopics,
         MemoryPool memory,
         int batchBytesMax) {
-    private static final long CONTROL_TIMEOUT_MS = 10_000;
+
     private static final long PEER_TIMEOUT_MS = 5_000;
 
     EventLoop loop() {
@@ -77,29 +77,8 @@ record LocalCluster(
 
     /** Completes once this node's metadata has the change. */
     CompletableFuture<ControlResponse> change(LinkChange.Builder change) {
-        CompletableFuture<ControlResponse> result = new CompletableFuture<>();
-        controller.ask(
-                ControlRequest.newBuilder().setLinkChange(change).build(),
-                CONTROL_TIMEOUT_MS,
-                loop(),
-                new ControlHandler() {
-                    @Override
-                    public void onReply(ControlResponse response) {
-                        if (response.hasError()) {
-                            onFailure(
-                                    Messages.code(response.getError()),
-                                    response.getError().getMessage());
-                        } else {
-                            barrier.await(response.getMetadataVersion(), loop(), () -> result.complete(response));
-                        }
-                    }
-
-                    @Override
-                    public void onFailure(ErrorCode code, String message) {
-                        result.completeExceptionally(new LograftException(code, message));
-                    }
-                });
-        return result;
+        return new ControllerChanges(controller, barrier, loop())
+                .change(ControlRequest.newBuilder().setLinkChange(change));
     }
 
     /** Repeats the change until it has no effect on this node's metadata, but at most twice. */

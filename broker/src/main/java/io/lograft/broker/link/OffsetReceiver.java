@@ -5,6 +5,7 @@ import io.lograft.base.LograftException;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.text.Values;
+import io.lograft.broker.background.Steps;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.group.GroupLimits;
@@ -32,7 +33,8 @@ record OffsetReceiver(LocalCluster cluster, GroupCoordinator coordinator) {
                         0))
                 .toList();
         if (request.getRestored()) {
-            return store(request.getGroup(), offsets, OffsetCopy.RESTORE);
+            return store(
+                    request.getGroup(), offsets, request.getQueue() ? OffsetCopy.RESTORE_QUEUE : OffsetCopy.RESTORE);
         }
         if (!request.getGroup().isEmpty()) {
             return store(request.getGroup(), offsets, request.getLast() ? OffsetCopy.LAST : OffsetCopy.FOLLOW);

@@ -1,6 +1,7 @@
 package io.lograft.broker.link;
 
 import com.google.protobuf.ByteString;
+import io.lograft.broker.background.Steps;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.internal.v1.CommonLog;

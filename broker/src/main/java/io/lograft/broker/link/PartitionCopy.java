@@ -5,6 +5,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
+import io.lograft.broker.background.Steps;
 import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.api.MirrorLogs;
 import io.lograft.metadata.image.TopicImage;

@@ -1,6 +1,7 @@
 package io.lograft.broker.link;
 
 import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.background.Steps;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.LinksImage;
 import io.lograft.metadata.image.PartitionImage;

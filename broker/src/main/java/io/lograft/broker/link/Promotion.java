@@ -2,6 +2,7 @@ package io.lograft.broker.link;
 
 import io.lograft.base.TopicPartition;
 import io.lograft.base.text.Values;
+import io.lograft.broker.background.Steps;
 import io.lograft.broker.request.Messages;
 import io.lograft.metadata.image.LinksImage;
 import io.lograft.metadata.image.TopicImage;

@@ -3,6 +3,7 @@ package io.lograft.broker.link;
 import io.lograft.base.Decision;
 import io.lograft.base.TopicId;
 import io.lograft.base.text.Values;
+import io.lograft.broker.background.Steps;
 import io.lograft.metadata.image.AclTable;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
@@ -10,6 +11,7 @@ import io.lograft.metadata.op.CreateTopic;
 import io.lograft.metadata.op.LinkChanges;
 import io.lograft.metadata.op.MirroredAcls;
 import io.lograft.metadata.op.MirroredSettings;
+import io.lograft.metadata.op.TierConfigs;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.internal.v1.SourceTopic;
 import io.lograft.proto.metadata.v1.MetadataRecord;
@@ -153,6 +155,12 @@ final class SourceCheck {
             throw LinkChanges.refused(creation.reply().getError().getMessage());
         }
         planned = planned.apply(creation.records(), ClusterImage.UNCOMMITTED, planned.term());
+        if (TierConfigs.isEnabled(known.values())
+                && !TierConfigs.isEnabled(planned.topic(id).configs())) {
+            warnings.add("topic '" + topic.name()
+                    + "' is tiered at the source, and its size counts only the local part; its copy would keep all of it on the disks, unless the cluster has "
+                    + TierConfigs.DEFAULT_ENABLE + "=true");
+        }
         return Steps.done();
     }
 

@@ -1,5 +1,6 @@
 package io.lograft.broker.link;
 
+import io.lograft.broker.background.Steps;
 import io.lograft.broker.request.Messages;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.LinkChanges;

@@ -2,6 +2,7 @@ package io.lograft.broker.link;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.broker.background.Steps;
 import io.lograft.dataplane.api.MirrorLogs;
 import io.lograft.dataplane.api.Mirroring;
 import io.lograft.proto.batch.RecordBatch;

@@ -5,7 +5,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.text.Values;
-import io.lograft.broker.link.Steps;
+import io.lograft.broker.background.Steps;
 import io.lograft.dataplane.tier.Bucket;
 import io.lograft.dataplane.tier.PartitionObjects;
 import io.lograft.dataplane.tier.UnusableObject;
@@ -153,7 +153,7 @@ final class RestoreStep {
                             new TopicIdPartition(RecordIds.topicId(topic.getTopicId()), cursor.getPartitionsCount()))
                     .exceptionally(failure -> {
                         LograftException why = Steps.cause(failure);
-                        throw why.getCause() instanceof UnusableObject
+                        throw UnusableObject.caused(why)
                                 ? new LograftException(
                                         ErrorCode.INVALID_REQUEST,
                                         "topic '" + topic.getName() + "' cannot be restored: " + why.getMessage()
@@ -174,7 +174,7 @@ final class RestoreStep {
         PartitionObjects from = source.objects(id);
         PartitionObjects own = new PartitionObjects(cluster.bucket(), id);
         if (dryRun) {
-            return manifestOf(from).thenAccept(manifest -> onCopied(id, manifest, manifest.getEndOffset()));
+            return source.manifest(id).thenAccept(manifest -> onCopied(id, manifest, manifest.getEndOffset()));
         }
         if (cursor.hasManifest() && cursor.getOffset() < cursor.getManifest().getEndOffset()) {
             return own.copySome(from, cursor.getManifest(), cursor.getOffset()).thenAccept(cursor::setOffset);
@@ -188,14 +188,9 @@ final class RestoreStep {
             return cursor.hasManifest()
                     ? own.replace(manifest.toBuilder().clearSweptTo().setRestoredEnd(manifest.getEndOffset()), null)
                             .thenRun(() -> onCopied(id, manifest, manifest.getEndOffset()))
-                    : manifestOf(from)
+                    : source.manifest(id)
                             .thenAccept(found -> cursor.setManifest(found).setOffset(found.getStartOffset()));
         });
-    }
-
-    private static CompletableFuture<Manifest> manifestOf(PartitionObjects objects) {
-        return objects.manifest()
-                .thenApply(found -> found.map(Bucket.Stored::value).orElse(Manifest.getDefaultInstance()));
     }
 
     private void onCopied(TopicIdPartition id, Manifest manifest, long endOffset) {
@@ -219,6 +214,7 @@ final class RestoreStep {
                         group -> cluster.links()
                                 .storeOffsets(
                                         group.getKey(),
+                                        source.isQueue(group.getKey()),
                                         group.getValue().stream()
                                                 .filter(offset -> offset.getPartition() < topic.getPartitions())
                                                 .map(offset -> offset.toBuilder()
@@ -253,10 +249,13 @@ final class RestoreStep {
                 .setOffsets(partitions.stream()
                         .mapToLong(partition -> partition.getEndOffset() - partition.getStartOffset())
                         .sum())
-                .setCompleteUntilMs(partitions.stream()
-                        .mapToLong(RestoredPartition::getCoveredAtMs)
-                        .min()
-                        .orElse(0))
+                // Partitions may have been added after the backup of the metadata.
+                .setCompleteUntilMs(Math.min(
+                        metadata.getTakenAtMs(),
+                        partitions.stream()
+                                .mapToLong(RestoredPartition::getCoveredAtMs)
+                                .min()
+                                .orElse(0)))
                 .setGroups(source.offsets(topic).size());
     }
 
@@ -265,13 +264,19 @@ final class RestoreStep {
             complete = true;
             return Steps.done();
         }
-        return cluster.currentImage().thenCompose(image -> {
+        CompletableFuture<Void> ended =
+                TierConfigs.isRestoring(cluster.image()) ? cluster.change(change().setEndRestore(true)) : Steps.done();
+        return ended.thenCompose(nothing -> cluster.currentImage()).thenCompose(image -> {
+            if (TierConfigs.isRestoring(image)) {
+                return Steps.done();
+            }
             long loading = image.topics().stream()
                     .flatMap(topic -> topic.partitions().stream())
                     .filter(PartitionImage::recovering)
                     .count();
             if (loading == 0) {
-                return cluster.change(change().setEndRestore(true)).thenRun(() -> complete = true);
+                complete = true;
+                return Steps.done();
             }
             response.setActivity("waiting for the leaders of " + loading
                     + " partitions; `lograft cluster health` shows what delays them");

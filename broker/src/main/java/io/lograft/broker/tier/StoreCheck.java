@@ -2,9 +2,11 @@ package io.lograft.broker.tier;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.broker.background.Steps;
 import io.lograft.dataplane.tier.Bucket;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.op.TierConfigs;
+import io.lograft.proto.tier.v1.MetadataBackup;
 import io.lograft.proto.tier.v1.StoreMarker;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -32,11 +34,28 @@ record StoreCheck(TierCluster cluster) {
                         throw refused(
                                 "it is not the store of the cluster's tiered topics; give all brokers the same URL, which for a directory needs a shared mount");
                     }
-                    return probe(bucket)
+                    return requireNotBehind(bucket)
+                            .thenCompose(current -> probe(bucket))
                             .thenCompose(passed -> marker.map(CompletableFuture::completedFuture)
                                     .orElseGet(() -> mark(bucket, image)));
                 })
                 .thenApply(StoreMarker::getStoreId);
+    }
+
+    /** Its backups would replace newer ones, and it would take newer topics for deleted ones. */
+    private CompletableFuture<Void> requireNotBehind(Bucket bucket) {
+        return bucket.readIfUsable(Backups.METADATA, MetadataBackup.parser()).thenCompose(found -> {
+            long stored = found.map(MetadataBackup::getGeneration).orElse(0L);
+            return stored <= TierConfigs.generation(cluster.image())
+                    ? Steps.done()
+                    : cluster.currentImage().thenAccept(image -> {
+                        if (stored > TierConfigs.generation(image)) {
+                            throw refused(
+                                    "its backup is newer than the cluster's metadata, as after a start from older disks; restore it into a new cluster, or to discard it and the topics that only it has, delete the object '"
+                                            + Backups.METADATA + "'");
+                        }
+                    });
+        });
     }
 
     private CompletableFuture<StoreMarker> mark(Bucket bucket, ClusterImage image) {

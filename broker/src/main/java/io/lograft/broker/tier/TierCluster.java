@@ -3,19 +3,17 @@ package io.lograft.broker.tier;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
+import io.lograft.broker.background.ControllerChanges;
 import io.lograft.broker.link.Links;
 import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.ControllerAccess;
 import io.lograft.broker.metadata.MetadataView;
-import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.group.GroupReply;
 import io.lograft.dataplane.tier.Bucket;
 import io.lograft.metadata.image.ClusterImage;
-import io.lograft.metadata.session.ControlHandler;
 import io.lograft.proto.internal.v1.ControlRequest;
-import io.lograft.proto.internal.v1.ControlResponse;
 import io.lograft.proto.internal.v1.TierChange;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -28,7 +26,6 @@ record TierCluster(
         Barrier barrier,
         GroupCoordinator groups,
         Links links) {
-    private static final long CONTROL_TIMEOUT_MS = 10_000;
 
     EventLoop loop() {
         return node.loop();
@@ -55,29 +52,9 @@ record TierCluster(
     }
 
     CompletableFuture<Void> change(TierChange.Builder change) {
-        CompletableFuture<Void> result = new CompletableFuture<>();
-        controller.ask(
-                ControlRequest.newBuilder().setTierChange(change).build(),
-                CONTROL_TIMEOUT_MS,
-                loop(),
-                new ControlHandler() {
-                    @Override
-                    public void onReply(ControlResponse response) {
-                        if (response.hasError()) {
-                            onFailure(
-                                    Messages.code(response.getError()),
-                                    response.getError().getMessage());
-                        } else {
-                            barrier.await(response.getMetadataVersion(), loop(), () -> result.complete(null));
-                        }
-                    }
-
-                    @Override
-                    public void onFailure(ErrorCode code, String message) {
-                        result.completeExceptionally(new LograftException(code, message));
-                    }
-                });
-        return result;
+        return new ControllerChanges(controller, barrier, loop())
+                .change(ControlRequest.newBuilder().setTierChange(change))
+                .thenRun(() -> {});
     }
 
     <T> CompletableFuture<T> askCoordinator(Consumer<GroupReply<T>> question) {

@@ -3,8 +3,8 @@ package io.lograft.broker.tier;
 import io.lograft.base.CallReply;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.broker.background.Steps;
 import io.lograft.broker.link.Links;
-import io.lograft.broker.link.Steps;
 import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.ControllerAccess;
 import io.lograft.broker.metadata.MetadataView;
@@ -14,7 +14,6 @@ import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.tier.PartitionStatus;
-import io.lograft.dataplane.tier.RemoteSettings;
 import io.lograft.dataplane.tier.RemoteStorage;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FeatureLevel;
@@ -28,9 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +35,6 @@ import org.jspecify.annotations.Nullable;
 /** A broker's tiered storage apart from its partitions: checks the store, runs the backups, and serves restores. Thread-safe. */
 public final class Tiers {
     private static final Logger LOG = LogManager.getLogger(Tiers.class);
-    private static final int RETRY_TICKS = 5;
 
     /** Each holds a cluster's metadata and group offsets. */
     private static final int RESTORES_MAX = 2;
@@ -50,9 +46,31 @@ public final class Tiers {
 
     // Owned by the cluster's loop.
     private String storeId = "";
-    private boolean busy;
-    private long retryAtMs = Long.MIN_VALUE;
-    private long backupDueMs = Long.MIN_VALUE;
+
+    private record Jobs(
+            Backups backups,
+            OffsetBackups offsets,
+            RepeatedWork checking,
+            RepeatedWork savingMetadata,
+            RepeatedWork savingOffsets) {
+        Jobs(TierCluster own) {
+            this(
+                    new Backups(own),
+                    new OffsetBackups(own),
+                    new RepeatedWork(own),
+                    new RepeatedWork(own),
+                    new RepeatedWork(own));
+        }
+
+        String problem() {
+            if (!savingMetadata.problem().isEmpty()) {
+                return "the last backup of the metadata failed: " + savingMetadata.problem();
+            }
+            return savingOffsets.problem().isEmpty()
+                    ? backups.deletionProblem()
+                    : "the last backup of group offsets failed: " + savingOffsets.problem();
+        }
+    }
 
     public Tiers(
             MetadataView view, ControllerAccess controller, Barrier barrier, GroupCoordinator groups, Links links) {
@@ -63,10 +81,10 @@ public final class Tiers {
     public void start(TierResources node) {
         TierCluster started = local.apply(node);
         cluster = started;
-        node.loop().execute(() -> tick(started, new Backups(started)));
+        node.loop().execute(() -> tick(started, new Jobs(started)));
     }
 
-    private void tick(TierCluster own, Backups backups) {
+    private void tick(TierCluster own, Jobs jobs) {
         RemoteStorage storage = own.node().storage();
         ClusterImage image = own.image();
         int broker = own.node().brokerId();
@@ -74,7 +92,7 @@ public final class Tiers {
         if (!storage.isConfigured() && published && image.broker(broker) != null) {
             return;
         }
-        own.loop().schedule(storage.settings().tickMs(), () -> tick(own, backups));
+        own.loop().schedule(storage.settings().tickMs(), () -> tick(own, jobs));
         if (!storeId.isEmpty() && storeId.equals(TierConfigs.storeId(image))) {
             storage.setObstacle("");
         } else if (!storeId.isEmpty() && published) {
@@ -82,8 +100,10 @@ public final class Tiers {
                     own,
                     "the other brokers use another store; give all the same URL, which for a directory needs a shared mount");
         }
-        long nowMs = own.loop().clock().monotonicMs();
-        if (busy || nowMs < retryAtMs || image.broker(broker) == null) {
+        backupProblem = TierConfigs.isRestoring(image)
+                ? "a restore has not ended, so no deleted topic's objects are deleted; if none is running, run `lograft restore` again"
+                : jobs.problem();
+        if (image.broker(broker) == null) {
             return;
         }
         if (image.level().number() < FeatureLevel.TIERED_STORAGE) {
@@ -91,19 +111,14 @@ public final class Tiers {
                     own,
                     "it needs feature level " + FeatureLevel.TIERED_STORAGE
                             + "; once all nodes are upgraded, run: lograft feature upgrade");
-        } else if (storeId.isEmpty() || !published) {
-            run(
-                    own,
-                    why -> LOG.debug("The broker's store was not published: {}", why),
-                    () -> check(own).thenCompose(checked -> publish(own)));
-        } else if (storage.obstacle().isEmpty() && (nowMs >= backupDueMs || backups.lacksTopics())) {
-            run(
-                    own,
-                    why -> backupProblem = "the last backup of metadata and group offsets failed: " + why,
-                    () -> backups.run().thenRun(() -> {
-                        backupProblem = backups.deletionProblem();
-                        backupDueMs = nowMs + storage.settings().uploadIntervalMs() / 2;
-                    }));
+            return;
+        }
+        if (storeId.isEmpty() || !published) {
+            jobs.checking().runIfDue(() -> true, () -> check(own).thenCompose(checked -> publish(own)));
+        }
+        if (storage.obstacle().isEmpty()) {
+            jobs.savingMetadata().runIfDue(jobs.backups()::isStale, jobs.backups()::run);
+            jobs.savingOffsets().runIfDue(() -> false, jobs.offsets()::run);
         }
     }
 
@@ -124,16 +139,6 @@ public final class Tiers {
         return storeId.equals(TierConfigs.storeId(own.image(), broker))
                 ? Steps.done()
                 : own.change(TierChange.newBuilder().setStoreId(storeId).setBindStore(broker));
-    }
-
-    private void run(TierCluster own, Consumer<String> problems, Supplier<CompletableFuture<?>> work) {
-        busy = true;
-        var unused = Steps.reporting(problems, work).thenRun(() -> {
-            busy = false;
-            RemoteSettings settings = own.node().storage().settings();
-            retryAtMs = own.loop().clock().monotonicMs()
-                    + Math.min(RETRY_TICKS * settings.tickMs(), settings.uploadIntervalMs() / 4);
-        });
     }
 
     private static void refuse(TierCluster own, String why) {

@@ -40,6 +40,18 @@ record LocalSteps(DataPlane dataPlane, MetadataView view) {
             switch (step.getStepCase()) {
                 case PARTITION_MARKER ->
                     dataPlane.writeMarker(home, step.getPartitionMarker().getMarker(), answer);
+                case SHARE ->
+                    dataPlane.groups().storeShareState(step.getShare(), new GroupReply<>() {
+                        @Override
+                        public void onReply(TransactionResponse response) {
+                            reply.accept(response);
+                        }
+
+                        @Override
+                        public void onError(ErrorCode error, String message, LeaderHint coordinator) {
+                            answer.onError(error, message, coordinator);
+                        }
+                    });
                 case GROUP_MARKER -> {
                     Marker marker = step.getGroupMarker().getMarker();
                     dataPlane

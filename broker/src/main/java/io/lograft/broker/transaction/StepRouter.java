@@ -150,6 +150,9 @@ final class StepRouter {
 
     /** A client must learn that an attempt to end or fence may have succeeded: the next one can fail although it did. */
     private static boolean mayRepeat(TransactionStep step, ErrorCode code) {
+        if (step.hasShare() && code == ErrorCode.FENCED_LEADER_EPOCH) {
+            return false;
+        }
         if (code == ErrorCode.UNKNOWN_OUTCOME) {
             return !step.hasInit() && !step.hasEnd() && !step.hasAbort();
         }

@@ -24,6 +24,7 @@ record StepTarget(
                         GroupCoordinator.TOPIC, step.getOffsets().getRequest().getGroup(), null);
             case GROUP_MARKER ->
                 new StepTarget(GroupCoordinator.TOPIC, step.getGroupMarker().getGroup(), null);
+            case SHARE -> new StepTarget(GroupCoordinator.TOPIC, step.getShare().getGroup(), null);
             case PARTITION_MARKER ->
                 new StepTarget(
                         "",

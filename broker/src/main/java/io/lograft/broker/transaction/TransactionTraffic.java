@@ -42,9 +42,10 @@ public final class TransactionTraffic implements TransactionPeers {
 
     @Override
     public void send(TransactionStep step, EventLoop loop, Consumer<TransactionResponse> reply) {
-        TransactionResponse refusal = step.hasPartitionMarker() || step.hasGroupMarker() || step.hasOffsets()
-                ? null
-                : check(StepTarget.of(step).key());
+        TransactionResponse refusal =
+                step.hasPartitionMarker() || step.hasGroupMarker() || step.hasOffsets() || step.hasShare()
+                        ? null
+                        : check(StepTarget.of(step).key());
         if (refusal != null) {
             loop.execute(() -> reply.accept(refusal));
             return;

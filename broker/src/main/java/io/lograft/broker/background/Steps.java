@@ -1,4 +1,4 @@
-package io.lograft.broker.link;
+package io.lograft.broker.background;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
@@ -62,7 +62,7 @@ public final class Steps {
         });
     }
 
-    static String message(Throwable failure) {
+    public static String message(Throwable failure) {
         return String.valueOf(cause(failure).getMessage());
     }
 

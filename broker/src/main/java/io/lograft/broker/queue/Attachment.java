@@ -1,0 +1,155 @@
+package io.lograft.broker.queue;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.EventLoop;
+import io.lograft.base.LograftException;
+import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.queue.window.Acknowledgement;
+import io.lograft.broker.queue.window.Limit;
+import io.lograft.broker.queue.window.Taken;
+import io.lograft.broker.request.Refusal;
+import io.lograft.proto.v1.QueueOutcome;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A session's place at one window, and the holder of its locks. It carries calls from the session's loop to the partition's, in order, and
+ * their results back.
+ */
+final class Attachment {
+    /** Its entries in the session and in the window. */
+    static final int BYTES = 320;
+
+    /** What a session hears, on its loop. */
+    interface Listener {
+        /** The window has records. The session must take or decline. */
+        void onWoken(Attachment attachment);
+
+        /** The window is closed, and the locks are gone. */
+        void onEnded(Attachment attachment, Refusal why);
+    }
+
+    /** {@code waits} says that the session is woken when there are further records. */
+    interface TakeReply {
+        void onTaken(Taken taken, int lockMs, boolean waits);
+    }
+
+    final TopicIdPartition id;
+    private final LoopQueues there;
+    private final EventLoop own;
+    private final Listener listener;
+
+    /** Owned by the partition's loop, like {@link #last}. */
+    private @Nullable SharePartition partition;
+
+    private Taken last = Taken.NONE;
+
+    Attachment(TopicIdPartition id, LoopQueues there, EventLoop own, Listener listener) {
+        this.id = id;
+        this.there = there;
+        this.own = own;
+        this.listener = listener;
+    }
+
+    void open(String group, boolean earliestByDefault) {
+        there.loop().execute(() -> {
+            try {
+                partition = there.partition(group, id, earliestByDefault);
+                partition.attach(this);
+            } catch (LograftException refused) {
+                end(new Refusal(refused.code(), String.valueOf(refused.getMessage())));
+            }
+        });
+    }
+
+    void close() {
+        post(at -> at.detach(this), () -> {});
+    }
+
+    /** {@code stored} follows the reply if records were taken. */
+    void take(Limit limit, TakeReply reply, StateWrites.Waiter stored) {
+        post(
+                at -> {
+                    Taken taken = at.take(this, limit, committed -> own.execute(() -> stored.onStored(committed)));
+                    int lockMs = taken.isEmpty() ? 0 : at.lockMs();
+                    boolean waits = taken.isEmpty() && at.awaitRecords(this);
+                    last = taken;
+                    own.execute(() -> reply.onTaken(taken, lockMs, waits));
+                },
+                () -> reply.onTaken(Taken.NONE, 0, true));
+    }
+
+    /** An attachment that has ended has nothing. */
+    void countBytes(LongConsumer then) {
+        post(
+                at -> {
+                    long bytes = at.availableBytes();
+                    own.execute(() -> then.accept(bytes));
+                },
+                () -> then.accept(0));
+    }
+
+    void returnAll() {
+        post(at -> at.returnAll(this), () -> {});
+    }
+
+    void decline() {
+        post(at -> at.decline(this), () -> {});
+    }
+
+    void flush() {
+        post(SharePartition::flush, () -> {});
+    }
+
+    /** Returns the records of the last {@link #take}, which have not reached the worker. */
+    void giveBack() {
+        post(at -> at.settle(this, last.records(), QueueOutcome.QUEUE_OUTCOME_RETURN), () -> {});
+    }
+
+    void settle(List<Taken.Delivery> records, QueueOutcome outcome) {
+        post(at -> at.settle(this, records, outcome), () -> {});
+    }
+
+    void read(Taken taken, BiConsumer<List<ByteBuffer>, List<Taken.Delivery>> then) {
+        post(
+                at -> at.read(this, taken, (batches, found) -> own.execute(() -> then.accept(batches, found))),
+                () -> then.accept(List.of(), List.of()));
+    }
+
+    /** The session has delivered the last records. */
+    void delivered() {
+        there.loop().execute(() -> last = Taken.NONE);
+    }
+
+    void acknowledge(List<Acknowledgement> acknowledgements, boolean atomic, Consumer<List<ErrorCode>> then) {
+        post(
+                at -> at.acknowledge(this, acknowledgements, atomic, codes -> own.execute(() -> then.accept(codes))),
+                () -> then.accept(Collections.nCopies(acknowledgements.size(), ErrorCode.LOCK_LOST)));
+    }
+
+    private void post(Consumer<SharePartition> action, Runnable ifEnded) {
+        there.loop().execute(() -> {
+            if (partition == null) {
+                own.execute(ifEnded);
+            } else {
+                action.accept(partition);
+            }
+        });
+    }
+
+    /** On the partition's loop. */
+    void wake() {
+        own.execute(() -> listener.onWoken(this));
+    }
+
+    /** On the partition's loop. */
+    void end(Refusal why) {
+        partition = null;
+        own.execute(() -> listener.onEnded(this, why));
+    }
+}

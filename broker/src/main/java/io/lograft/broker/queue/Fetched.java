@@ -1,0 +1,19 @@
+package io.lograft.broker.queue;
+
+import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.memory.MemoryPool;
+import io.lograft.broker.queue.window.Taken;
+import io.lograft.broker.request.Refusal;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The result of a fetch: records that are locked for the session, and why partitions could not be read.
+ *
+ * @param memory covers the batches; the receiver releases it
+ */
+public record Fetched(List<Part> parts, Map<TopicIdPartition, Refusal> refused, MemoryPool.Reservation memory) {
+    /** Records of one partition, and the batches that hold them, one to a buffer. */
+    public record Part(TopicIdPartition id, List<ByteBuffer> batches, List<Taken.Delivery> records, int lockMs) {}
+}

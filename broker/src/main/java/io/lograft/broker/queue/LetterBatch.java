@@ -1,0 +1,127 @@
+package io.lograft.broker.queue;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.lograft.broker.queue.window.Taken;
+import io.lograft.metadata.image.TopicImage;
+import io.lograft.metadata.op.TopicSettings;
+import io.lograft.proto.batch.BatchBuilder;
+import io.lograft.proto.batch.BatchLayout;
+import io.lograft.proto.batch.DeadLetterHeaders;
+import io.lograft.proto.batch.DeliveryDelay;
+import io.lograft.proto.batch.RecordHeader;
+import io.lograft.proto.v1.Header;
+import io.lograft.proto.v1.QueueRecord;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The dead letters of some records, as one batch. Stops before a record that does not fit, and leaves out those that would go in a circle. Used once. */
+final class LetterBatch implements QueueRecords.Visitor {
+    private static final int BYTES_MAX = 256 << 10;
+
+    /** More than a batch and the headers of a letter take, apart from the names of the group and of earlier topics. */
+    private static final int OVERHEAD_BYTES = 1 << 10;
+
+    private static final int ORIGINS_MAX = 16;
+    private static final int TOPIC_CHARACTERS_MAX = 249;
+
+    private final Leadership led;
+    private final String source;
+    private final TopicImage target;
+    private final boolean copies;
+    private final BatchBuilder builder;
+    private final List<Taken.Delivery> included = new ArrayList<>();
+    private final List<Taken.Delivery> circular = new ArrayList<>();
+    private final int letterBytesMax;
+    private boolean closed;
+    private String problem = "";
+
+    LetterBatch(Leadership led, String source, TopicImage target, boolean copies) {
+        this.led = led;
+        this.source = source;
+        this.target = target;
+        this.copies = copies;
+        this.letterBytesMax = TopicSettings.of(target.configs()).maxMessageBytes();
+        this.builder = new BatchBuilder(1 << 10, Math.min(BYTES_MAX, letterBytesMax));
+    }
+
+    List<Taken.Delivery> included() {
+        return included;
+    }
+
+    /** Records that came from the dead-letter topic, and so get no letter. */
+    List<Taken.Delivery> circular() {
+        return circular;
+    }
+
+    /** Why the first record cannot be included. */
+    String problem() {
+        return problem;
+    }
+
+    ByteBuffer build() {
+        return builder.build(BatchLayout.NO_PRODUCER_ID, BatchLayout.NO_PRODUCER_EPOCH, BatchLayout.NO_SEQUENCE);
+    }
+
+    @Override
+    public void onAbsent(Taken.Delivery wanted, boolean unreadable) {
+        onRecord(wanted, QueueRecord.newBuilder(), 0);
+    }
+
+    @Override
+    public boolean onRecord(Taken.Delivery dead, QueueRecord.Builder record, long bytes) {
+        // A letter that the topic would refuse for its size only names the record.
+        boolean copied = copies && OVERHEAD_BYTES + bytes + led.group.getBytes(UTF_8).length <= letterBytesMax;
+        List<RecordHeader> headers = new ArrayList<>();
+        Set<String> origins = new LinkedHashSet<>();
+        for (Header header : record.getHeadersList()) {
+            if (header.getName().equals(DeadLetterHeaders.TOPIC)
+                    || header.getName().equals(DeadLetterHeaders.ORIGINS)) {
+                Stream.of(header.getValue().toStringUtf8().split(",", ORIGINS_MAX + 1))
+                        .filter(name -> name.length() <= TOPIC_CHARACTERS_MAX && origins.size() < ORIGINS_MAX)
+                        .forEach(origins::add);
+            } else if (copied
+                    && !header.getName().startsWith(DeadLetterHeaders.PREFIX)
+                    && !header.getName().equals(DeliveryDelay.HEADER)) {
+                headers.add(new RecordHeader(
+                        header.getName(), header.hasValue() ? header.getValue().toByteArray() : null));
+            }
+        }
+        if (source.equals(target.name())) {
+            problem = "the queue reads its own dead-letter topic '" + target.name() + "'; choose another one";
+            closed = true;
+        } else if (origins.contains(target.name()) || origins.size() == ORIGINS_MAX) {
+            circular.add(dead);
+            return !closed;
+        }
+        headers.add(text(DeadLetterHeaders.TOPIC, source));
+        headers.add(text(DeadLetterHeaders.PARTITION, led.id.partition()));
+        headers.add(text(DeadLetterHeaders.OFFSET, dead.offset()));
+        headers.add(text(DeadLetterHeaders.GROUP, led.group));
+        headers.add(text(DeadLetterHeaders.DELIVERY_COUNT, dead.count()));
+        headers.add(text(
+                DeadLetterHeaders.MESSAGE,
+                dead.rejected() ? "Offset rejected by client." : "Offset delivery count exceeded the threshold."));
+        if (!origins.isEmpty()) {
+            headers.add(text(DeadLetterHeaders.ORIGINS, String.join(",", origins)));
+        }
+        closed = closed
+                || !builder.tryAppend(
+                        led.loop().clock().wallMs(),
+                        copied && record.hasKey() ? record.getKey().toByteArray() : null,
+                        copied && record.hasValue() ? record.getValue().toByteArray() : null,
+                        headers);
+        if (!closed) {
+            included.add(dead);
+        }
+        return !closed;
+    }
+
+    private static RecordHeader text(String name, Object value) {
+        return new RecordHeader(name, value.toString().getBytes(UTF_8));
+    }
+}

@@ -1,0 +1,89 @@
+package io.lograft.broker.queue;
+
+import com.google.protobuf.UnsafeByteOperations;
+import io.lograft.base.LograftException;
+import io.lograft.broker.queue.window.Taken;
+import io.lograft.proto.batch.RecordBatch;
+import io.lograft.proto.batch.RecordCursor;
+import io.lograft.proto.batch.RecordHeader;
+import io.lograft.proto.v1.Header;
+import io.lograft.proto.v1.QueueRecord;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/** Takes records out of their batches. Pure, but for the cursor. */
+final class QueueRecords {
+    /** What a record or a header takes of memory beside its bytes. */
+    private static final int OVERHEAD_BYTES = 64;
+
+    private static final int HEADERS_MAX = 100_000;
+
+    /** Told of each wanted record, in order. */
+    interface Visitor {
+        /** Returns whether to go on. */
+        boolean onRecord(Taken.Delivery wanted, QueueRecord.Builder record, long bytes);
+
+        /** It was compacted away or, if {@code unreadable}, cannot be decoded on this node. */
+        void onAbsent(Taken.Delivery wanted, boolean unreadable);
+    }
+
+    private QueueRecords() {}
+
+    /** Returns the number of wanted records that were visited. */
+    static int decode(RecordCursor cursor, List<ByteBuffer> batches, List<Taken.Delivery> wanted, Visitor visitor) {
+        int next = 0;
+        for (ByteBuffer bytes : batches) {
+            RecordBatch batch = RecordBatch.of(bytes);
+            boolean unreadable = false;
+            try {
+                cursor.reset(batch);
+                while (next < wanted.size() && wanted.get(next).offset() < batch.nextOffset() && cursor.next()) {
+                    while (next < wanted.size() && wanted.get(next).offset() < cursor.offset()) {
+                        visitor.onAbsent(wanted.get(next++), false);
+                    }
+                    if (next < wanted.size()
+                            && wanted.get(next).offset() == cursor.offset()
+                            && !visit(cursor, wanted.get(next++), visitor)) {
+                        return next;
+                    }
+                }
+            } catch (LograftException failed) {
+                unreadable = true;
+            }
+            while (next < wanted.size() && wanted.get(next).offset() < batch.nextOffset()) {
+                visitor.onAbsent(wanted.get(next++), unreadable);
+            }
+        }
+        return next;
+    }
+
+    private static boolean visit(RecordCursor cursor, Taken.Delivery wanted, Visitor visitor) {
+        if (cursor.headerCount() > HEADERS_MAX) {
+            visitor.onAbsent(wanted, true);
+            return true;
+        }
+        QueueRecord.Builder record = QueueRecord.newBuilder()
+                .setOffset(cursor.offset())
+                .setDeliveryCount(wanted.count())
+                .setTimestampMs(cursor.timestamp());
+        if (cursor.keyLength() >= 0) {
+            record.setKey(UnsafeByteOperations.unsafeWrap(cursor.key()));
+        }
+        if (cursor.valueLength() >= 0) {
+            record.setValue(UnsafeByteOperations.unsafeWrap(cursor.value()));
+        }
+        long bytes = (long) OVERHEAD_BYTES
+                + record.getKey().size()
+                + record.getValue().size();
+        for (RecordHeader header : cursor.headers()) {
+            Header.Builder message = record.addHeadersBuilder().setName(header.key());
+            if (header.value() != null) {
+                message.setValue(UnsafeByteOperations.unsafeWrap(header.value()));
+            }
+            bytes += OVERHEAD_BYTES
+                    + message.getNameBytes().size()
+                    + message.getValue().size();
+        }
+        return visitor.onRecord(wanted, record, bytes);
+    }
+}

@@ -1,0 +1,267 @@
+package io.lograft.broker.queue;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.Timer;
+import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.memory.MemoryPool;
+import io.lograft.broker.queue.window.Limit;
+import io.lograft.broker.queue.window.Taken;
+import io.lograft.broker.request.Refusal;
+import io.lograft.broker.request.Request;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/**
+ * One fetch of a session. It takes records from one ready partition after the other, waits until that is stored, reserves memory and reads them.
+ * Until then it holds no memory. Owned by the connection's loop.
+ */
+final class ShareFetch {
+    private static final long GATHER_MS = 25;
+    private static final long GATHER_MS_PER_PARTITION = 4;
+
+    private enum State {
+        GATHERING,
+        TAKING,
+        WAITING,
+        STORING,
+        READING,
+        DONE
+    }
+
+    private record Part(Attachment from, Taken taken, int lockMs) {}
+
+    private final ShareSession session;
+    private final Request request;
+    private final Limit limit;
+    private final Consumer<Fetched> then;
+    private final MemoryPool.Reservation memory;
+    private final Map<Attachment, Part> parts = new LinkedHashMap<>();
+    private final Set<Attachment> undelivered = new LinkedHashSet<>();
+    private final List<Fetched.Part> read = new ArrayList<>();
+    private final Map<TopicIdPartition, Refusal> refused = new LinkedHashMap<>();
+    private State state = State.TAKING;
+    private Timer timer = () -> {};
+    private boolean mayWait;
+    private int records;
+    private int bytes;
+    private int unstored;
+    private int unread;
+
+    /** The partitions that this pass may still try. */
+    private int turns;
+
+    ShareFetch(ShareSession session, Request request, Limit limit, MemoryPool pool, Consumer<Fetched> then) {
+        this.session = session;
+        this.request = request;
+        this.limit = limit;
+        this.then = then;
+        this.memory = pool.newReservation();
+    }
+
+    void start(int bytesMin, long waitMs) {
+        mayWait = waitMs > 0;
+        if (mayWait && waitMs < Long.MAX_VALUE) {
+            timer = request.loop().schedule(waitMs, this::stopWaiting);
+        }
+        if (mayWait && bytesMin > 1) {
+            state = State.GATHERING;
+            request.loop().execute(() -> gather(bytesMin));
+        } else {
+            beginTaking();
+        }
+    }
+
+    /** Waits for this many bytes, and leaves the records to other workers until then. */
+    private void gather(int bytesMin) {
+        if (state == State.GATHERING) {
+            session.countBytes(request, available -> {
+                if (state == State.GATHERING && available >= bytesMin) {
+                    beginTaking();
+                } else {
+                    long pauseMs = Math.max(
+                            GATHER_MS,
+                            GATHER_MS_PER_PARTITION * session.wanted().size());
+                    request.loop().schedule(pauseMs, () -> gather(bytesMin));
+                }
+            });
+        }
+    }
+
+    private void beginTaking() {
+        state = State.TAKING;
+        turns = session.readyCount();
+        request.loop().execute(this::takeNext);
+    }
+
+    void holdUntil(CompletionStage<?> stage) {
+        unstored++;
+        var unused = stage.whenComplete((done, failed) -> request.loop().execute(() -> {
+            unstored--;
+            readIfStored();
+        }));
+    }
+
+    /** Whether it will ask a partition that is ready now. */
+    boolean isTaking() {
+        return state == State.TAKING;
+    }
+
+    boolean isWaiting() {
+        return state == State.WAITING;
+    }
+
+    /** Partitions have become ready. */
+    void resume() {
+        if (state == State.WAITING) {
+            state = State.TAKING;
+            turns = session.readyCount();
+            takeNext();
+        }
+    }
+
+    void stopWaiting() {
+        mayWait = false;
+        if (state == State.WAITING) {
+            finish();
+        } else if (state == State.GATHERING) {
+            beginTaking();
+        }
+    }
+
+    void refuse(TopicIdPartition id, Refusal why) {
+        refused.put(id, why);
+        stopWaiting();
+    }
+
+    private void takeNext() {
+        while (state == State.TAKING && turns-- > 0 && records < limit.records() && bytes < limit.bytes()) {
+            Attachment next = session.nextReady(request, this);
+            if (next != null && !parts.containsKey(next)) {
+                undelivered.add(next);
+                next.take(
+                        new Limit(
+                                limit.records() - records,
+                                limit.bytes() - bytes,
+                                limit.wholeBatches(),
+                                parts.isEmpty()),
+                        (taken, lockMs, waits) -> onTaken(new Part(next, taken, lockMs), waits),
+                        committed -> onStored(next, committed));
+                return;
+            }
+            if (next != null) {
+                session.markReady(next.id);
+            }
+        }
+        if (state == State.TAKING) {
+            endPass();
+        }
+    }
+
+    private void onTaken(Part part, boolean waits) {
+        if (state == State.DONE) {
+            return;
+        }
+        if (!waits) {
+            session.markReady(part.from().id);
+        }
+        if (part.taken().isEmpty()) {
+            undelivered.remove(part.from());
+        } else {
+            parts.put(part.from(), part);
+            unstored++;
+            records += part.taken().records().size();
+            bytes += part.taken().bytes();
+            turns = part.taken().alone() ? 0 : turns;
+        }
+        takeNext();
+    }
+
+    private void endPass() {
+        state = parts.isEmpty() ? State.WAITING : State.STORING;
+        // Only the first part may have a last attempt, so that place goes round.
+        parts.keySet().stream().findFirst().ifPresent(first -> session.moveToEnd(first.id));
+        session.flush();
+        parts.keySet().forEach(Attachment::flush);
+        if (state == State.STORING) {
+            readIfStored();
+        } else if (!mayWait) {
+            finish();
+        } else if (session.readyCount() > 0) {
+            request.loop().execute(this::resume);
+        }
+    }
+
+    private void onStored(Attachment from, boolean committed) {
+        if (state == State.DONE) {
+            return;
+        }
+        unstored--;
+        if (!committed) {
+            parts.remove(from);
+            undelivered.remove(from);
+            from.giveBack();
+        }
+        readIfStored();
+    }
+
+    private void readIfStored() {
+        if (state == State.STORING && unstored == 0) {
+            state = State.READING;
+            if (parts.isEmpty() || memory.reserve(bytes, () -> request.loop().execute(this::readAll))) {
+                readAll();
+            }
+        }
+    }
+
+    private void readAll() {
+        if (state == State.DONE) {
+            return;
+        }
+        unread = parts.size();
+        if (unread == 0) {
+            finish();
+        }
+        for (Part part : parts.values()) {
+            part.from().read(part.taken(), (batches, found) -> {
+                if (!found.isEmpty()) {
+                    read.add(new Fetched.Part(part.from().id, batches, found, part.lockMs()));
+                }
+                if (--unread == 0 && state != State.DONE) {
+                    finish();
+                }
+            });
+        }
+    }
+
+    private void finish() {
+        undelivered.forEach(Attachment::delivered);
+        undelivered.clear();
+        state = State.DONE;
+        timer.cancel();
+        session.onFetched();
+        request.transferred(read.stream()
+                .flatMap(part -> part.batches().stream())
+                .mapToLong(ByteBuffer::remaining)
+                .sum());
+        request.answered(
+                refused.isEmpty()
+                        ? ErrorCode.NONE
+                        : refused.values().iterator().next().code());
+        then.accept(new Fetched(read, refused, memory));
+    }
+
+    /** The session has ended. */
+    void abandon() {
+        state = State.DONE;
+        timer.cancel();
+        memory.release();
+        undelivered.forEach(Attachment::giveBack);
+    }
+}

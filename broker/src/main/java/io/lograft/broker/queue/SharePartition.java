@@ -1,0 +1,395 @@
+package io.lograft.broker.queue;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.Timer;
+import io.lograft.broker.memory.InFlightBudget;
+import io.lograft.broker.queue.window.Acknowledgement;
+import io.lograft.broker.queue.window.Limit;
+import io.lograft.broker.queue.window.Taken;
+import io.lograft.broker.queue.window.Window;
+import io.lograft.broker.request.Refusal;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.QueueSettings;
+import io.lograft.proto.group.v1.ShareClaim;
+import io.lograft.proto.group.v1.ShareWindow;
+import io.lograft.proto.v1.QueueOutcome;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One queue's window of one partition, while this node leads it and workers use it. Closing it ends all locks; the next window begins from the
+ * stored state. Owned by the partition's loop.
+ */
+final class SharePartition {
+    /** Changes that nobody waits for are stored this often. */
+    private static final long TICK_MS = 1_000;
+
+    private static final long TICK_MIN_MS = 10;
+
+    /** An idle window checks its claim this often, since the queue may have been reset. */
+    private static final long CHECK_MS = 5_000;
+
+    /** Without the coordinator for this long the window closes, so that its workers look for another leader. */
+    private static final long SILENCE_MAX_MS = 15_000;
+
+    /** What exists once the state is claimed. */
+    private record Open(Window window, StateWrites writes, WindowScan scan, DeadLetters letters) {}
+
+    private final Leadership led;
+    private final Runnable onClosed;
+    private final Set<Attachment> attached = new LinkedHashSet<>();
+    private final Set<Attachment> waiting = new LinkedHashSet<>();
+    private final long openedMs;
+    private @Nullable Open open;
+    private Supplier<String> loadFailure = () -> "";
+    private @Nullable Map<String, String> clusterConfigs;
+
+    /** Waiting workers are woken one after the other, each once the last has taken records or declined. */
+    private @Nullable Attachment woken;
+
+    private Timer timer = () -> {};
+    private long timerMs = Long.MAX_VALUE;
+    private long storedChanges = -1;
+    private String storedProblem = "";
+    private long chargedBytes;
+    private boolean pumpDue;
+
+    SharePartition(Leadership led, Runnable onClosed) {
+        this.led = led;
+        this.onClosed = onClosed;
+        this.openedMs = led.nowMs();
+    }
+
+    void load(boolean earliestByDefault) {
+        WindowLoad load = new WindowLoad(led, earliestByDefault, this::onLoaded, this::onFenced);
+        loadFailure = load::lastFailure;
+        led.loop().execute(load::start);
+        tickAt(openedMs + TICK_MS);
+    }
+
+    private void onLoaded(Window window, ShareClaim claim) {
+        StateWrites writes = new StateWrites(led, claim, this::content, this::pumpSoon, this::onFenced);
+        open = new Open(
+                window,
+                writes,
+                new WindowScan(led, window, this::pumpSoon),
+                new DeadLetters(led, window, writes, this::pumpSoon));
+        pumpSoon();
+    }
+
+    private StateWrites.Content content() {
+        Open state = Objects.requireNonNull(open);
+        Window window = state.window();
+        storedChanges = window.changes();
+        storedProblem = state.letters().problem();
+        ShareWindow.Builder stored =
+                window.store(led.node().capacity(window.settings())).setProblem(storedProblem);
+        if (!stored.hasEndEpoch()) {
+            // No record before the end is newer than this leader.
+            stored.setEndEpoch(led.leaderEpoch);
+        }
+        return new StateWrites.Content(window.startOffset(), stored.build().toByteString());
+    }
+
+    /** Takes the newest metadata. Returns whether the window is still open. */
+    boolean review() {
+        if (led.node().leaderEpoch(led.id) != led.leaderEpoch) {
+            close("the partition's leader has changed");
+            return false;
+        }
+        ClusterImage image = led.node().image();
+        if (open != null && !image.clusterConfigs().equals(clusterConfigs)) {
+            clusterConfigs = image.clusterConfigs();
+            open.window().configure(QueueSettings.of(image, led.group));
+            pumpSoon();
+        }
+        return true;
+    }
+
+    // -- workers
+
+    void attach(Attachment worker) {
+        attached.add(worker);
+        if (open != null) {
+            // The queue may have been reset since the last write.
+            open.writes().recheck();
+        }
+    }
+
+    void detach(Attachment worker) {
+        attached.remove(worker);
+        waiting.remove(worker);
+        decline(worker);
+        if (open != null) {
+            open.window().release(worker, led.nowMs());
+            open.writes().flush();
+        }
+        pumpSoon();
+    }
+
+    /** Locks records for the worker. Their delivery must wait for {@code stored}, which is not called if there are none. */
+    Taken take(Attachment worker, Limit limit, StateWrites.Waiter stored) {
+        decline(worker);
+        if (open == null || !open.writes().failure().isEmpty()) {
+            return Taken.NONE;
+        }
+        Taken taken = open.window().acquire(worker, limit);
+        if (!taken.isEmpty()) {
+            // With key order, the write also commits the end of each record's predecessor.
+            if (open.writes().hasLease() && !open.window().settings().keyOrder()) {
+                led.loop().execute(() -> stored.onStored(true));
+            } else {
+                open.writes().await(stored);
+            }
+            pumpSoon();
+        }
+        return taken;
+    }
+
+    /** Whether the worker will be woken. If not, there are records already. */
+    boolean awaitRecords(Attachment worker) {
+        boolean waits = !hasRecords();
+        if (waits) {
+            waiting.add(worker);
+        }
+        return waits;
+    }
+
+    private boolean hasRecords() {
+        return open != null
+                && open.writes().failure().isEmpty()
+                && open.window().hasDeliverable();
+    }
+
+    /** What a fetch could take. A window without room counts as any amount, since waiting would bring no more. */
+    long availableBytes() {
+        if (open == null || !hasRecords()) {
+            return 0;
+        }
+        int capacity = led.node().capacity(open.window().settings());
+        return WindowScan.hasRoom(open.window(), capacity) ? open.window().deliverableBytes() : Integer.MAX_VALUE;
+    }
+
+    void decline(Attachment worker) {
+        if (worker.equals(woken)) {
+            woken = null;
+            pumpSoon();
+        }
+    }
+
+    int lockMs() {
+        return Objects.requireNonNull(open).window().settings().lockMs();
+    }
+
+    /** Gives a code for each acknowledgement, after the next write. With {@code atomic}, one that is refused refuses all. */
+    void acknowledge(
+            Attachment worker, List<Acknowledgement> acknowledgements, boolean atomic, Consumer<List<ErrorCode>> then) {
+        if (open == null) {
+            then.accept(Collections.nCopies(acknowledgements.size(), ErrorCode.LOCK_LOST));
+            return;
+        }
+        Window window = open.window();
+        window.advance(led.nowMs());
+        ErrorCode common = !atomic
+                ? ErrorCode.NONE
+                : acknowledgements.stream()
+                        .map(one -> check(window, worker, one))
+                        .filter(code -> code != ErrorCode.NONE)
+                        .findFirst()
+                        .orElse(ErrorCode.NONE);
+        List<ErrorCode> codes = new ArrayList<>(acknowledgements.size());
+        for (Acknowledgement one : acknowledgements) {
+            ErrorCode code = atomic ? common : check(window, worker, one);
+            if (code == ErrorCode.NONE) {
+                window.apply(one, led.nowMs());
+            }
+            codes.add(code);
+        }
+        open.writes()
+                .awaitFinal(committed ->
+                        then.accept(committed ? codes : Collections.nCopies(codes.size(), ErrorCode.UNKNOWN_OUTCOME)));
+        pumpSoon();
+    }
+
+    private static ErrorCode check(Window window, Attachment worker, Acknowledgement acknowledgement) {
+        return acknowledgement.outcome() == QueueOutcome.QUEUE_OUTCOME_RENEW
+                        && !window.settings().renews()
+                ? ErrorCode.INVALID_REQUEST
+                : window.check(worker, acknowledgement);
+    }
+
+    /** Decides about records on the worker's behalf, as far as it still holds them. */
+    void settle(Attachment worker, List<Taken.Delivery> records, QueueOutcome outcome) {
+        for (Taken.Delivery record : records) {
+            if (holds(worker, record)) {
+                Objects.requireNonNull(open)
+                        .window()
+                        .apply(
+                                new Acknowledgement(record.offset(), record.offset(), record.count(), outcome),
+                                led.nowMs());
+            }
+        }
+        pumpSoon();
+    }
+
+    void returnAll(Attachment worker) {
+        if (open != null) {
+            open.window().returnAll(worker);
+            pumpSoon();
+        }
+    }
+
+    private boolean holds(Attachment worker, Taken.Delivery record) {
+        return open != null
+                && open.window()
+                                .check(
+                                        worker,
+                                        new Acknowledgement(
+                                                record.offset(),
+                                                record.offset(),
+                                                record.count(),
+                                                QueueOutcome.QUEUE_OUTCOME_RENEW))
+                        == ErrorCode.NONE;
+    }
+
+    void flush() {
+        if (open != null) {
+            open.writes().flushWaiting();
+        }
+    }
+
+    /** Reads records that the worker has taken. It gets none if that fails, or if their locks ended meanwhile. */
+    void read(Attachment worker, Taken taken, BiConsumer<List<ByteBuffer>, List<Taken.Delivery>> then) {
+        TakenRead.start(led, taken, read -> {
+            settle(worker, read.missing(), QueueOutcome.QUEUE_OUTCOME_ACCEPT);
+            // The locks of one acquisition end together.
+            if (!read.failed()
+                    && !read.found().isEmpty()
+                    && holds(worker, read.found().get(0))) {
+                settle(worker, read.found(), QueueOutcome.QUEUE_OUTCOME_RENEW);
+                then.accept(read.batches(), read.found());
+                return;
+            }
+            settle(worker, taken.records(), QueueOutcome.QUEUE_OUTCOME_RETURN);
+            if (open != null) {
+                if (read.failed()
+                        && read.logStartOffset() <= taken.records().get(0).offset()) {
+                    open.window().delay(taken.records(), led.nowMs() + TICK_MS);
+                }
+                open.window().dropBelow(read.logStartOffset());
+            }
+            then.accept(List.of(), List.of());
+        });
+    }
+
+    // -- on its own
+
+    private void pumpSoon() {
+        if (!pumpDue) {
+            pumpDue = true;
+            led.loop().execute(this::pump);
+        }
+    }
+
+    private void pump() {
+        pumpDue = false;
+        if (led.isOver()) {
+            return;
+        }
+        if (attached.isEmpty() && (open == null || isSettled(open))) {
+            close("");
+        } else if (open != null) {
+            Window window = open.window();
+            open.scan().goOn();
+            window.advance(led.nowMs());
+            open.letters().goOn();
+            charge((long) QueueNode.SLOT_BYTES * Math.max(0, window.size() - QueueNode.SLOTS_MIN));
+            tickAt(Math.max(led.nowMs() + TICK_MIN_MS, window.nextDueMs()));
+            if (woken == null && !waiting.isEmpty() && hasRecords()) {
+                woken = waiting.iterator().next();
+                waiting.remove(woken);
+                woken.wake();
+            }
+        }
+    }
+
+    /** Whether nothing would be lost or left undone without this window. */
+    private boolean isSettled(Open state) {
+        return !state.window().hasDead()
+                && !state.writes().isBusy()
+                && state.window().changes() == storedChanges;
+    }
+
+    private void charge(long bytes) {
+        InFlightBudget pool = led.node().memory().connections();
+        if (bytes > chargedBytes) {
+            pool.take(bytes - chargedBytes);
+        } else if (bytes < chargedBytes) {
+            pool.release(chargedBytes - bytes);
+        }
+        chargedBytes = bytes;
+    }
+
+    private void tickAt(long dueMs) {
+        if (dueMs < timerMs) {
+            timer.cancel();
+            timerMs = dueMs;
+            timer = led.schedule(Math.max(0, dueMs - led.nowMs()), this::tick);
+        }
+    }
+
+    private void tick() {
+        long nowMs = led.nowMs();
+        long silenceMs = nowMs - (open == null ? openedMs : open.writes().confirmedMs());
+        if (silenceMs > SILENCE_MAX_MS) {
+            close("the queue's state could not be stored for " + silenceMs + " ms ("
+                    + (open == null ? loadFailure.get() : open.writes().failure()) + ")");
+            return;
+        }
+        if (open != null
+                && (silenceMs >= CHECK_MS
+                        || (silenceMs >= TICK_MS / 2
+                                && (open.window().changes() != storedChanges
+                                        || !open.letters().problem().equals(storedProblem))))) {
+            open.writes().flush();
+        }
+        timerMs = Long.MAX_VALUE;
+        tickAt(nowMs + TICK_MS);
+        pumpSoon();
+    }
+
+    private void onFenced() {
+        close("the partition has a newer leader, or the queue was reset");
+    }
+
+    private void close(String why) {
+        if (led.isOver()) {
+            return;
+        }
+        led.end();
+        timer.cancel();
+        Open state = open;
+        open = null;
+        if (state != null) {
+            state.scan().close();
+            state.writes().close();
+            state.letters().close();
+        }
+        charge(0);
+        onClosed.run();
+        attached.forEach(
+                worker -> worker.end(new Refusal(ErrorCode.NOT_LEADER, why + "; refresh the metadata and retry")));
+        attached.clear();
+        waiting.clear();
+    }
+}

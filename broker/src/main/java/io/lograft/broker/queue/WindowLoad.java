@@ -1,0 +1,110 @@
+package io.lograft.broker.queue;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.broker.queue.window.StoredWindows;
+import io.lograft.broker.queue.window.Window;
+import io.lograft.dataplane.api.LeaderHint;
+import io.lograft.dataplane.api.OffsetQuery;
+import io.lograft.dataplane.api.OffsetReply;
+import io.lograft.dataplane.api.transaction.TransactionResponses;
+import io.lograft.metadata.image.QueueSettings;
+import io.lograft.proto.group.v1.ShareClaim;
+import io.lograft.proto.group.v1.ShareWindow;
+import io.lograft.proto.internal.v1.ShareState;
+import java.time.Duration;
+import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
+
+/** Claims a queue's stored state, and fits it to the leader's log. Repeats whatever fails until the window closes. Owned by the partition's loop. */
+final class WindowLoad {
+    private static final long RETRY_MS = 20;
+    private static final long REFUSED_RETRY_MS = 100;
+
+    private final Leadership led;
+    private final String reset;
+    private final BiConsumer<Window, ShareClaim> onLoaded;
+    private final Runnable onFenced;
+    private String lastFailure = "no response";
+
+    WindowLoad(Leadership led, boolean earliestByDefault, BiConsumer<Window, ShareClaim> onLoaded, Runnable onFenced) {
+        String set = QueueSettings.of(led.node().image(), led.group).offsetReset();
+        this.led = led;
+        this.reset = set.isEmpty() && earliestByDefault ? "earliest" : set;
+        this.onLoaded = onLoaded;
+        this.onFenced = onFenced;
+    }
+
+    String lastFailure() {
+        return lastFailure;
+    }
+
+    void start() {
+        lookUp(
+                OffsetQuery.LATEST,
+                end -> claim(
+                        reset.equals("earliest") ? 0 : reset.startsWith(QueueSettings.BY_DURATION) ? -1 : end, end));
+    }
+
+    private void claim(long initialOffset, long logEndOffset) {
+        led.send(
+                initialOffset,
+                ShareClaim.newBuilder().setLeaderEpoch(led.leaderEpoch).build(),
+                response -> {
+                    if (TransactionResponses.code(response) == ErrorCode.FENCED_LEADER_EPOCH) {
+                        onFenced.run();
+                    } else if (response.hasError()) {
+                        lastFailure = response.getError().getMessage();
+                        led.schedule(REFUSED_RETRY_MS, () -> claim(initialOffset, logEndOffset));
+                    } else if (response.hasShare()) {
+                        fit(response.getShare());
+                    } else {
+                        long ageMs = Duration.parse(reset.substring(QueueSettings.BY_DURATION.length()))
+                                .toMillis();
+                        lookUp(
+                                OffsetQuery.atTimestamp(Math.max(0, led.nowMs() - ageMs)),
+                                found -> claim(found < 0 ? logEndOffset : found, logEndOffset));
+                    }
+                });
+    }
+
+    /**
+     * After the loss of records, their offsets hold other ones, which must not count as finished. The end is read again, since an earlier window of
+     * this leader, or a reset, may have gone beyond the first reading.
+     */
+    private void fit(ShareState claimed) {
+        ShareWindow stored = StoredWindows.parse(claimed.getClaim());
+        LongConsumer open = validEnd -> onLoaded.accept(
+                new Window(
+                        claimed.getOffset(),
+                        stored,
+                        validEnd,
+                        QueueSettings.of(led.node().image(), led.group)),
+                claimed.getClaim());
+        lookUp(OffsetQuery.LATEST, end -> {
+            if (stored.hasEndEpoch()) {
+                lookUp(
+                        OffsetQuery.endOfEpoch(stored.getEndEpoch()),
+                        epochEnd -> open.accept(epochEnd < 0 ? end : Math.min(end, epochEnd)));
+            } else {
+                open.accept(end);
+            }
+        });
+    }
+
+    private void lookUp(OffsetQuery query, LongConsumer then) {
+        led.node().dataPlane().listOffset(led.id, led.leaderEpoch, query, new OffsetReply() {
+            @Override
+            public void onOffset(long offset, long timestampMs, int leaderEpoch) {
+                if (!led.isOver()) {
+                    then.accept(offset);
+                }
+            }
+
+            @Override
+            public void onError(ErrorCode error, String message, LeaderHint leader) {
+                lastFailure = message;
+                led.schedule(RETRY_MS, () -> lookUp(query, then));
+            }
+        });
+    }
+}

@@ -1,0 +1,148 @@
+package io.lograft.broker.queue.window;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.lograft.proto.group.v1.ShareClaim;
+import io.lograft.proto.group.v1.ShareRun;
+import io.lograft.proto.group.v1.ShareRunState;
+import io.lograft.proto.group.v1.ShareWindow;
+import io.lograft.proto.v1.QueuePartition;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Writes and reads the stored form of windows. Pure. */
+public final class StoredWindows {
+    private StoredWindows() {}
+
+    /** The oldest record that waits for a worker, or the window's end. {@code dueMs} is the end of its delay or backoff, or 0. */
+    public record Oldest(long offset, long dueMs) {}
+
+    public static ShareWindow parse(ShareClaim claim) {
+        try {
+            return ShareWindow.parseFrom(claim.getWindow());
+        } catch (InvalidProtocolBufferException foreign) {
+            throw new IllegalStateException("a share group's window cannot be read", foreign);
+        }
+    }
+
+    static ArrayDeque<Slot> slots(long startOffset, ShareWindow stored, long endOffset) {
+        ArrayDeque<Slot> slots = new ArrayDeque<>(0);
+        long offset = startOffset;
+        for (ShareRun run : stored.getRunsList()) {
+            offset += run.getGap();
+            for (long end = Math.min(endOffset, offset + run.getLength()); offset < end; offset++) {
+                Slot slot = new Slot(offset);
+                slot.deliveries = (short) run.getDeliveries();
+                slot.dueMs = run.getNotBeforeMs();
+                slot.state = switch (run.getState()) {
+                    case SHARE_RUN_STATE_REJECTED -> Slot.State.REJECTED;
+                    case SHARE_RUN_STATE_EXHAUSTED -> Slot.State.EXHAUSTED;
+                    default -> Slot.State.AVAILABLE;
+                };
+                slots.add(slot);
+            }
+        }
+        return slots;
+    }
+
+    /** A delivery in progress is not counted: if its leader fails, it may never have reached the worker. */
+    static void addRuns(ShareWindow.Builder stored, long startOffset, List<Collection<Slot>> parts) {
+        ShareRun.Builder run = null;
+        long next = startOffset;
+        for (Collection<Slot> part : parts) {
+            for (Slot slot : part) {
+                boolean acquired = slot.state == Slot.State.ACQUIRED;
+                int deliveries = slot.deliveries - (acquired ? 1 : 0);
+                long notBeforeMs = acquired || slot.isDead() ? 0 : slot.dueMs;
+                ShareRunState state = stateOf(slot);
+                if (run == null
+                        || slot.offset != next
+                        || run.getDeliveries() != deliveries
+                        || run.getStateValue() != state.getNumber()
+                        || run.getNotBeforeMs() != notBeforeMs) {
+                    run = stored.addRunsBuilder()
+                            .setGap(slot.offset - next)
+                            .setDeliveries(deliveries)
+                            .setState(state)
+                            .setNotBeforeMs(notBeforeMs);
+                }
+                run.setLength(run.getLength() + 1);
+                next = slot.offset + 1;
+            }
+        }
+    }
+
+    private static ShareRunState stateOf(Slot slot) {
+        return switch (slot.state) {
+            case ACQUIRED -> ShareRunState.SHARE_RUN_STATE_ACQUIRED;
+            case REJECTED -> ShareRunState.SHARE_RUN_STATE_REJECTED;
+            case EXHAUSTED -> ShareRunState.SHARE_RUN_STATE_EXHAUSTED;
+            default -> ShareRunState.SHARE_RUN_STATE_UNSPECIFIED;
+        };
+    }
+
+    static void addHotKey(ShareWindow.Builder stored, List<Slot> slots) {
+        Map<Integer, List<Slot>> byKey =
+                slots.stream().filter(slot -> slot.key != 0).collect(Collectors.groupingBy(slot -> slot.key));
+        byKey.values().stream()
+                .max(Comparator.comparingInt(List::size))
+                .ifPresent(hot -> stored.setHotKeyRecords(hot.size() - 1).setHotKeyOffset(hot.get(0).offset));
+    }
+
+    /**
+     * The figures of a stored window.
+     *
+     * @param logEndOffset -1 if it is not known
+     * @param hasWorkers if not, locks are left over from a failed leader
+     */
+    public static QueuePartition.Builder describe(
+            long startOffset,
+            ShareWindow stored,
+            long logStartOffset,
+            long logEndOffset,
+            boolean hasWorkers,
+            long nowMs) {
+        QueuePartition.Builder figures = QueuePartition.newBuilder()
+                .setStartOffset(startOffset)
+                .setDeadLettered(stored.getDeadLettered())
+                .setDiscarded(stored.getDiscarded())
+                .setHotKeyRecords(stored.getHotKeyRecords())
+                .setHotKeyOffset(stored.getHotKeyOffset())
+                .setProblem(stored.getProblem());
+        long unread = Math.max(0, logEndOffset - Math.max(logStartOffset, startOffset + stored.getLength()));
+        long waiting = unread;
+        for (ShareRun run : stored.getRunsList()) {
+            if (waits(run, hasWorkers, nowMs)) {
+                waiting += run.getLength();
+            } else if (run.getState() == ShareRunState.SHARE_RUN_STATE_ACQUIRED) {
+                figures.setInFlight(figures.getInFlight() + run.getLength());
+            } else if (run.getState() == ShareRunState.SHARE_RUN_STATE_UNSPECIFIED) {
+                figures.setDelayed(figures.getDelayed() + run.getLength());
+            } else {
+                figures.setDeadPending(figures.getDeadPending() + run.getLength());
+            }
+        }
+        return figures.setWaiting(logEndOffset < 0 ? -1 : waiting).setWindowFull(stored.getFull() && unread > 0);
+    }
+
+    public static Oldest oldest(long startOffset, ShareWindow stored, boolean hasWorkers, long nowMs) {
+        long offset = startOffset;
+        for (ShareRun run : stored.getRunsList()) {
+            offset += run.getGap();
+            if (waits(run, hasWorkers, nowMs)) {
+                return new Oldest(offset, run.getNotBeforeMs());
+            }
+            offset += run.getLength();
+        }
+        return new Oldest(startOffset + stored.getLength(), 0);
+    }
+
+    private static boolean waits(ShareRun run, boolean hasWorkers, long nowMs) {
+        return run.getState() == ShareRunState.SHARE_RUN_STATE_ACQUIRED
+                ? !hasWorkers
+                : run.getState() == ShareRunState.SHARE_RUN_STATE_UNSPECIFIED && run.getNotBeforeMs() <= nowMs;
+    }
+}

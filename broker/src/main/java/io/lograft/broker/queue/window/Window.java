@@ -1,0 +1,478 @@
+package io.lograft.broker.queue.window;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.broker.queue.window.Slot.State;
+import io.lograft.metadata.image.QueueSettings;
+import io.lograft.proto.group.v1.ShareWindow;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * The unfinished records of a queue in one partition. Every other record below {@link #endOffset} is finished, so one stuck record holds up no other.
+ * Times are in ms since 1970. Not thread-safe.
+ *
+ * <p>A scanned record is {@code DELAYED} or {@code AVAILABLE}. {@code DELAYED} becomes {@code AVAILABLE} when it is due, and that {@code ACQUIRED} for a worker.
+ * From there it is {@code FINISHED} if accepted, {@code REJECTED}, or after a failure {@code DELAYED}, {@code AVAILABLE} or {@code EXHAUSTED}. The two
+ * dead states end in {@code FINISHED}.
+ */
+public final class Window {
+    /** Further than any read goes. */
+    private static final long GAP_BYTES = Integer.MAX_VALUE;
+
+    private static final Comparator<Slot> BY_OFFSET = Comparator.comparingLong(slot -> slot.offset);
+
+    /** By offset; finished ones stay until the next {@link #tidy}. */
+    private final List<Slot> slots = new ArrayList<>();
+
+    /** Stored records that have not been scanned under this claim. They follow the slots. */
+    private final ArrayDeque<Slot> unread;
+
+    private final Map<Integer, Slot> lastOfKey = new HashMap<>();
+    private QueueSettings settings;
+    private Slot.Place place = Slot.Place.UNKNOWN;
+    private long placeEndOffset = -1;
+    private long endOffset;
+    private int endEpoch;
+    private int unfinished;
+    private int dead;
+    private long deadLettered;
+    private long discarded;
+    private long nextDueMs = Long.MAX_VALUE;
+    private long changes;
+
+    /** No slot before this index is deliverable. */
+    private int searchIndex;
+
+    /** Takes over a stored window, without its records from {@code logEndOffset} on. */
+    public Window(long startOffset, ShareWindow stored, long logEndOffset, QueueSettings settings) {
+        this.settings = settings;
+        this.endOffset = Math.min(logEndOffset, startOffset + stored.getLength());
+        this.endEpoch = stored.hasEndEpoch() ? stored.getEndEpoch() : -1;
+        this.deadLettered = stored.getDeadLettered();
+        this.discarded = stored.getDiscarded();
+        this.unread = StoredWindows.slots(startOffset, stored, endOffset);
+        this.unfinished = unread.size();
+        this.dead = (int) unread.stream().filter(Slot::isDead).count();
+    }
+
+    public QueueSettings settings() {
+        return settings;
+    }
+
+    public void configure(QueueSettings changed) {
+        boolean reorders = changed.keyOrder() != settings.keyOrder();
+        settings = changed;
+        if (reorders) {
+            tidy();
+            lastOfKey.clear();
+            slots.forEach(this::order);
+        }
+    }
+
+    /** The number of unfinished records. */
+    public int size() {
+        return unfinished;
+    }
+
+    public boolean hasDead() {
+        return dead > 0;
+    }
+
+    /** Whether records of the stored window have not been scanned yet. */
+    public boolean hasUnread() {
+        return !unread.isEmpty();
+    }
+
+    /** Grows whenever {@link #store} would give something else. */
+    public long changes() {
+        return changes;
+    }
+
+    /** When {@link #advance} has something to do, at the earliest. */
+    public long nextDueMs() {
+        return nextDueMs;
+    }
+
+    // -- scanning
+
+    /** Where the log is to be scanned next. */
+    public long scanOffset() {
+        return unread.isEmpty() ? endOffset : unread.element().offset;
+    }
+
+    /** How many records a scan could add. */
+    public int room(int capacity) {
+        return unread.size() + Math.max(0, capacity - unfinished);
+    }
+
+    /** The records that are added next are in this batch. An empty one of a filtered read may stand for any number of bytes. */
+    public void beginBatch(long baseOffset, long nextOffset, int bytes, boolean sizeUnknown) {
+        if (baseOffset != place.baseOffset()) {
+            place = new Slot.Place(
+                    baseOffset, place.end() + (baseOffset != placeEndOffset || sizeUnknown ? GAP_BYTES : 0), bytes);
+            placeEndOffset = nextOffset;
+        }
+    }
+
+    /** Takes the next record of the scan; false if there is no room for it. */
+    public boolean add(long offset, int key, long notBeforeMs, int capacity) {
+        skipTo(offset);
+        Slot slot;
+        if (offset < endOffset) {
+            if (scanOffset() != offset) {
+                return true;
+            }
+            slot = unread.remove();
+        } else if (unfinished >= capacity) {
+            return false;
+        } else {
+            slot = new Slot(offset);
+            slot.dueMs = notBeforeMs;
+            unfinished++;
+            endOffset = offset + 1;
+            changes++;
+        }
+        slot.key = key;
+        slot.place = place;
+        if (!slot.isDead()) {
+            offer(slot, slot.dueMs);
+        }
+        slots.add(slot);
+        order(slot);
+        return true;
+    }
+
+    /** The scan has seen all records below this offset. Stored ones that it has not seen were compacted away. */
+    public void skipTo(long offset) {
+        while (!unread.isEmpty() && unread.element().offset < offset) {
+            Slot gone = unread.remove();
+            if (gone.isDead()) {
+                // Its letter needs no record.
+                gone.place = place;
+                slots.add(gone);
+            } else {
+                finish(gone);
+            }
+        }
+        if (offset > endOffset) {
+            endOffset = offset;
+            changes++;
+        }
+    }
+
+    /** After a batch, of which the scan may have taken only a part. */
+    public void endBatch(int leaderEpoch) {
+        if (endOffset > place.baseOffset() && endOffset <= placeEndOffset) {
+            endEpoch = leaderEpoch;
+        }
+    }
+
+    /** Retention has deleted the records below this offset. Those that workers hold can still be acknowledged. */
+    public void dropBelow(long logStartOffset) {
+        int before = unfinished;
+        // A queue that has read nothing yet was only to begin at the earliest record.
+        if (logStartOffset > endOffset && endEpoch >= 0) {
+            discarded += logStartOffset - endOffset;
+            endEpoch = -1;
+        }
+        skipTo(logStartOffset);
+        for (int i = 0; i < slots.size() && slots.get(i).offset < logStartOffset; i++) {
+            if (slots.get(i).state == State.AVAILABLE || slots.get(i).state == State.DELAYED) {
+                finish(slots.get(i));
+            }
+        }
+        discarded += before - unfinished;
+    }
+
+    private void order(Slot slot) {
+        slot.previous = settings.keyOrder() && slot.key != 0 ? lastOfKey.put(slot.key, slot) : null;
+    }
+
+    // -- workers
+
+    public boolean hasDeliverable() {
+        while (searchIndex < slots.size() && !slots.get(searchIndex).isDeliverable()) {
+            searchIndex++;
+        }
+        return searchIndex < slots.size();
+    }
+
+    /** The size of the batches that hold deliverable records. */
+    public long deliverableBytes() {
+        return slots.stream()
+                .filter(Slot::isDeliverable)
+                .map(slot -> slot.place)
+                .distinct()
+                .mapToLong(Slot.Place::bytes)
+                .sum();
+    }
+
+    /** Locks the oldest records that can be delivered. One on its last attempt goes alone, so that it takes no other with it if it kills its worker. */
+    public Taken acquire(Object holder, Limit limit) {
+        List<Taken.Delivery> taken = new ArrayList<>();
+        Slot.Place first = place;
+        Slot.Place last = place;
+        boolean alone = false;
+        for (int i = hasDeliverable() ? searchIndex : slots.size(); i < slots.size() && !alone; i++) {
+            Slot slot = slots.get(i);
+            boolean lastAttempt = slot.deliveries > 0 && slot.deliveries + 1 >= settings.deliveryLimit();
+            if (!slot.isDeliverable() || (lastAttempt && !(limit.first() && taken.isEmpty()))) {
+                continue;
+            }
+            boolean sameBatch = slot.place.equals(last);
+            if (taken.isEmpty()) {
+                first = slot.place;
+            } else if ((taken.size() >= limit.records() && !(sameBatch && limit.wholeBatches()))
+                    || (!sameBatch && slot.place.end() - first.position() > limit.bytes())) {
+                break;
+            }
+            last = slot.place;
+            alone = lastAttempt;
+            slot.state = State.ACQUIRED;
+            slot.holder = holder;
+            slot.deliveries++;
+            // The lock starts with a renewal, once the record is ready to be sent.
+            slot.dueMs = Long.MAX_VALUE;
+            taken.add(new Taken.Delivery(slot.offset, slot.deliveries, false));
+            changes++;
+        }
+        return taken.isEmpty() ? Taken.NONE : new Taken(taken, (int) (last.end() - first.position()), alone);
+    }
+
+    /** Why the acknowledgement is refused, or {@code NONE}. */
+    public ErrorCode check(Object holder, Acknowledgement acknowledgement) {
+        int index = indexOf(acknowledgement.firstOffset());
+        for (long offset = acknowledgement.firstOffset(); offset <= acknowledgement.lastOffset(); offset++, index++) {
+            Slot slot = index >= 0 && index < slots.size() ? slots.get(index) : null;
+            if (slot == null || slot.offset != offset) {
+                if (offset >= endOffset) {
+                    return ErrorCode.INVALID_REQUEST;
+                }
+                return offset >= 0 && offset < scanOffset() ? ErrorCode.RECORD_FINISHED : ErrorCode.LOCK_LOST;
+            }
+            if (slot.state == State.FINISHED || slot.state == State.REJECTED) {
+                return ErrorCode.RECORD_FINISHED;
+            }
+            if (slot.state == State.ACQUIRED && !holder.equals(slot.holder)) {
+                return ErrorCode.RECORD_LOCKED;
+            }
+            if (slot.state != State.ACQUIRED
+                    || (acknowledgement.deliveryCount() != 0 && acknowledgement.deliveryCount() != slot.deliveries)) {
+                return ErrorCode.LOCK_LOST;
+            }
+        }
+        return ErrorCode.NONE;
+    }
+
+    /** Applies an acknowledgement that {@link #check} has passed. */
+    public void apply(Acknowledgement acknowledgement, long nowMs) {
+        int index = indexOf(acknowledgement.firstOffset());
+        for (Slot slot : slots.subList(
+                index, index + 1 + (int) (acknowledgement.lastOffset() - acknowledgement.firstOffset()))) {
+            switch (acknowledgement.outcome()) {
+                case QUEUE_OUTCOME_ACCEPT -> finish(slot);
+                case QUEUE_OUTCOME_RELEASE -> fail(slot, nowMs);
+                case QUEUE_OUTCOME_REJECT -> kill(slot, State.REJECTED);
+                case QUEUE_OUTCOME_RENEW -> setDue(slot, nowMs + settings.lockMs());
+                case QUEUE_OUTCOME_RETURN -> {
+                    slot.deliveries--;
+                    offer(slot, 0);
+                }
+                default -> throw new IllegalArgumentException("no outcome: " + acknowledgement);
+            }
+        }
+        changes++;
+    }
+
+    /** The worker is gone, and each of its deliveries has failed. */
+    public void release(Object holder, long nowMs) {
+        for (Slot slot : slots) {
+            if (holder.equals(slot.holder)) {
+                fail(slot, nowMs);
+            }
+        }
+    }
+
+    /** Ends the locks and delays that are over. */
+    public void advance(long nowMs) {
+        if (nowMs < nextDueMs) {
+            return;
+        }
+        nextDueMs = Long.MAX_VALUE;
+        for (Slot slot : slots) {
+            if (slot.state != State.DELAYED && slot.state != State.ACQUIRED) {
+                continue;
+            }
+            if (slot.dueMs > nowMs) {
+                setDue(slot, slot.dueMs);
+            } else if (slot.state == State.ACQUIRED) {
+                fail(slot, nowMs);
+            } else {
+                slot.state = State.AVAILABLE;
+                searchIndex = 0;
+            }
+        }
+    }
+
+    /** Ends a worker's locks without counting their deliveries. */
+    public void returnAll(Object holder) {
+        for (Slot slot : slots) {
+            if (holder.equals(slot.holder)) {
+                slot.deliveries--;
+                offer(slot, 0);
+                changes++;
+            }
+        }
+    }
+
+    /** Holds back those of the records that are available, so that unreadable ones do not block the rest. */
+    public void delay(List<Taken.Delivery> records, long untilMs) {
+        for (Taken.Delivery record : records) {
+            int index = indexOf(record.offset());
+            if (index >= 0 && slots.get(index).state == State.AVAILABLE) {
+                offer(slots.get(index), untilMs);
+            }
+        }
+    }
+
+    private int indexOf(long offset) {
+        long guess = slots.isEmpty() ? -1 : offset - slots.get(slots.size() - 1).offset + slots.size() - 1;
+        if (guess >= 0 && guess < slots.size() && slots.get((int) guess).offset == offset) {
+            return (int) guess;
+        }
+        return Collections.binarySearch(slots, new Slot(offset), BY_OFFSET);
+    }
+
+    private void setDue(Slot slot, long dueMs) {
+        slot.dueMs = dueMs;
+        nextDueMs = Math.min(nextDueMs, dueMs);
+    }
+
+    private void offer(Slot slot, long notBeforeMs) {
+        if (searchIndex > 0 && slot.offset <= slots.get(searchIndex - 1).offset) {
+            searchIndex = 0;
+        }
+        slot.holder = null;
+        slot.dueMs = notBeforeMs;
+        slot.state = notBeforeMs == 0 ? State.AVAILABLE : State.DELAYED;
+        if (notBeforeMs != 0) {
+            setDue(slot, notBeforeMs);
+        }
+    }
+
+    private void fail(Slot slot, long nowMs) {
+        if (slot.deliveries >= settings.deliveryLimit()) {
+            kill(slot, State.EXHAUSTED);
+        } else {
+            offer(slot, settings.backoffMs() == 0 ? 0 : nowMs + settings.backoffAfter(slot.deliveries));
+        }
+        changes++;
+    }
+
+    private void kill(Slot slot, State cause) {
+        slot.holder = null;
+        slot.dueMs = 0;
+        slot.state = cause;
+        dead++;
+        if (settings.deadLetterTopic().isEmpty()) {
+            discarded++;
+            finish(slot);
+        }
+    }
+
+    private void finish(Slot slot) {
+        dead -= slot.isDead() ? 1 : 0;
+        slot.state = State.FINISHED;
+        slot.holder = null;
+        unfinished--;
+        changes++;
+        if (!lastOfKey.isEmpty()) {
+            searchIndex = 0;
+            lastOfKey.computeIfPresent(slot.key, (key, last) -> last.offset == slot.offset ? slot.predecessor() : last);
+        }
+    }
+
+    // -- dead letters
+
+    /** The oldest dead records that are due. One that was refused before goes alone. */
+    public Taken dead(int bytesMax, long nowMs) {
+        List<Taken.Delivery> taken = new ArrayList<>();
+        long position = 0;
+        long bytes = 0;
+        for (Slot slot : slots) {
+            if (!slot.isDead() || slot.dueMs > nowMs) {
+                continue;
+            }
+            if (taken.isEmpty()) {
+                position = slot.place.position();
+            } else if (slot.dueMs != 0 || slot.place.end() - position > Math.max(bytes, bytesMax)) {
+                break;
+            }
+            bytes = slot.place.end() - position;
+            taken.add(new Taken.Delivery(slot.offset, slot.deliveries, slot.state == State.REJECTED));
+            if (slot.dueMs != 0) {
+                break;
+            }
+        }
+        return new Taken(taken, (int) bytes, false);
+    }
+
+    /** Finishes dead records, whose letters are committed or not wanted any more. */
+    public void bury(List<Taken.Delivery> records, boolean written) {
+        forEachDead(records, slot -> {
+            finish(slot);
+            deadLettered += written ? 1 : 0;
+            discarded += written ? 0 : 1;
+        });
+    }
+
+    public void postpone(List<Taken.Delivery> records, long untilMs) {
+        forEachDead(records, slot -> slot.dueMs = untilMs);
+    }
+
+    private void forEachDead(List<Taken.Delivery> records, Consumer<Slot> action) {
+        for (Taken.Delivery record : records) {
+            int index = indexOf(record.offset());
+            if (index >= 0 && slots.get(index).isDead()) {
+                action.accept(slots.get(index));
+            }
+        }
+    }
+
+    // -- storing
+
+    private void tidy() {
+        slots.removeIf(slot -> slot.state == State.FINISHED);
+        searchIndex = 0;
+    }
+
+    /** The oldest unfinished record, or the next one. */
+    public long startOffset() {
+        tidy();
+        return slots.isEmpty() ? scanOffset() : slots.get(0).offset;
+    }
+
+    /** The stored form, which begins at {@link #startOffset}. */
+    public ShareWindow.Builder store(int capacity) {
+        long startOffset = startOffset();
+        ShareWindow.Builder stored = ShareWindow.newBuilder()
+                .setLength(endOffset - startOffset)
+                .setDeadLettered(deadLettered)
+                .setDiscarded(discarded)
+                .setFull(unfinished >= capacity && !hasUnread() && !hasDeliverable());
+        if (endEpoch >= 0) {
+            stored.setEndEpoch(endEpoch);
+        }
+        StoredWindows.addRuns(stored, startOffset, List.of(slots, unread));
+        if (stored.getFull() && settings.keyOrder()) {
+            StoredWindows.addHotKey(stored, slots);
+        }
+        return stored;
+    }
+}

@@ -1,0 +1,50 @@
+package io.lograft.broker.tier;
+
+import io.lograft.base.Clock;
+import io.lograft.broker.background.Steps;
+import io.lograft.dataplane.tier.RemoteSettings;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Work that never overlaps itself, and that pauses between its runs. Owned by its cluster's loop. */
+final class RepeatedWork {
+    private static final int PAUSE_TICKS = 5;
+
+    private final Clock clock;
+    private final RemoteSettings settings;
+    private boolean running;
+    private long pausedUntilMs = Long.MIN_VALUE;
+    private long dueMs = Long.MIN_VALUE;
+    private volatile String problem = "";
+
+    RepeatedWork(TierCluster cluster) {
+        this.clock = cluster.loop().clock();
+        this.settings = cluster.node().storage().settings();
+    }
+
+    /** Why the last run failed; empty if it did not. From any thread. */
+    String problem() {
+        return problem;
+    }
+
+    /** Runs it half an upload interval after the start of its last success, or earlier if it is urgent. */
+    void runIfDue(BooleanSupplier urgent, Supplier<CompletableFuture<?>> work) {
+        long nowMs = clock.monotonicMs();
+        if (running || nowMs < pausedUntilMs || (nowMs < dueMs && !urgent.getAsBoolean())) {
+            return;
+        }
+        running = true;
+        var unused = Steps.reporting(
+                        why -> problem = why,
+                        () -> work.get().thenRun(() -> {
+                            problem = "";
+                            dueMs = nowMs + settings.uploadIntervalMs() / 2;
+                        }))
+                .thenRun(() -> {
+                    running = false;
+                    pausedUntilMs = clock.monotonicMs()
+                            + Math.min(PAUSE_TICKS * settings.tickMs(), settings.uploadIntervalMs() / 4);
+                });
+    }
+}

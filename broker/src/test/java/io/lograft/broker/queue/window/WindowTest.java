@@ -1,0 +1,131 @@
+package io.lograft.broker.queue.window;
+
+import static io.lograft.proto.v1.QueueOutcome.QUEUE_OUTCOME_ACCEPT;
+import static io.lograft.proto.v1.QueueOutcome.QUEUE_OUTCOME_REJECT;
+import static io.lograft.proto.v1.QueueOutcome.QUEUE_OUTCOME_RELEASE;
+import static io.lograft.proto.v1.QueueOutcome.QUEUE_OUTCOME_RENEW;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.metadata.image.QueueSettings;
+import io.lograft.proto.group.v1.ShareWindow;
+import io.lograft.proto.v1.QueueOutcome;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+class WindowTest {
+    private static final int CAPACITY = 4;
+    private static final Limit ALL = new Limit(100, 1 << 20, false, true);
+    private static final QueueSettings SETTINGS =
+            QueueSettings.of(Map.of(QueueSettings.DELIVERY_LIMIT, "2", QueueSettings.DEAD_LETTER_TOPIC, "dead"));
+
+    private Window window = new Window(0, ShareWindow.getDefaultInstance(), 100, SETTINGS);
+
+    /** Reads a log of ten records as far as there is room. */
+    private void scan() {
+        window.beginBatch(0, 10, 100, false);
+        long offset = window.scanOffset();
+        while (offset < 10 && window.add(offset, 0, 0, CAPACITY)) {
+            offset++;
+        }
+    }
+
+    private List<Long> take(String worker) {
+        scan();
+        return offsets(window.acquire(worker, ALL));
+    }
+
+    private static List<Long> offsets(Taken taken) {
+        return taken.records().stream().map(Taken.Delivery::offset).toList();
+    }
+
+    private ErrorCode decide(String worker, long offset, int count, QueueOutcome outcome) {
+        Acknowledgement acknowledgement = new Acknowledgement(offset, offset, count, outcome);
+        ErrorCode code = window.check(worker, acknowledgement);
+        if (code == ErrorCode.NONE) {
+            window.apply(acknowledgement, 0);
+        }
+        return code;
+    }
+
+    private void failOver() {
+        window = new Window(window.startOffset(), window.store(CAPACITY).build(), 100, SETTINGS);
+    }
+
+    @Test
+    void staleRepeatedAndForeignAcknowledgementsChangeNothing() {
+        take("a");
+        decide("a", 0, 1, QUEUE_OUTCOME_ACCEPT);
+        decide("a", 1, 1, QUEUE_OUTCOME_RELEASE);
+        ShareWindow before = window.store(CAPACITY).build();
+        assertEquals(ErrorCode.RECORD_FINISHED, decide("a", 0, 1, QUEUE_OUTCOME_RELEASE));
+        assertEquals(ErrorCode.LOCK_LOST, decide("a", 1, 1, QUEUE_OUTCOME_ACCEPT));
+        assertEquals(ErrorCode.LOCK_LOST, decide("a", 2, 2, QUEUE_OUTCOME_ACCEPT));
+        assertEquals(ErrorCode.RECORD_LOCKED, decide("b", 2, 1, QUEUE_OUTCOME_ACCEPT));
+        assertEquals(ErrorCode.INVALID_REQUEST, decide("a", 9, 1, QUEUE_OUTCOME_ACCEPT));
+        assertEquals(before, window.store(CAPACITY).build());
+    }
+
+    @Test
+    void finishedRecordsTakeNoRoomAndStayFinished() {
+        assertEquals(List.of(0L, 1L, 2L, 3L), take("a"));
+        decide("a", 1, 1, QUEUE_OUTCOME_ACCEPT);
+        decide("a", 3, 1, QUEUE_OUTCOME_ACCEPT);
+        failOver();
+        assertEquals(List.of(0L, 2L, 4L, 5L), take("b"));
+    }
+
+    @Test
+    void aLockRunsOnlyOnceTheRecordIsSent() {
+        take("a");
+        decide("a", 0, 1, QUEUE_OUTCOME_RENEW);
+        window.advance(10L * SETTINGS.lockMs());
+        assertEquals(List.of(0L), take("b"));
+        assertEquals(ErrorCode.NONE, decide("a", 1, 1, QUEUE_OUTCOME_ACCEPT));
+    }
+
+    @Test
+    void aWindowCountsAsFullOnlyIfItHoldsWorkersBack() {
+        scan();
+        assertFalse(window.store(CAPACITY).getFull());
+        take("a");
+        assertTrue(window.store(CAPACITY).getFull());
+    }
+
+    @Test
+    void returnedRecordsKeepTheirAttemptsAndUnreadableOnesStepAside() {
+        take("a");
+        window.returnAll("a");
+        window.delay(List.of(new Taken.Delivery(0, 1, false)), 1_000);
+        assertEquals(List.of(1L, 2L, 3L), take("b"));
+        window.advance(1_000);
+        assertEquals(
+                List.of(new Taken.Delivery(0, 1, false)),
+                window.acquire("b", ALL).records());
+    }
+
+    @Test
+    void aLastAttemptIsDeliveredAlone() {
+        take("a");
+        window.release("a", 0);
+        assertEquals(List.of(0L), take("b"));
+        window.release("b", 0);
+        assertEquals(List.of(0L), offsets(window.dead(1 << 20, 0)));
+    }
+
+    @Test
+    void retentionLeavesDeadRecordsTheirLetters() {
+        take("a");
+        decide("a", 1, 1, QUEUE_OUTCOME_REJECT);
+        failOver();
+        window.dropBelow(4);
+        window.dropBelow(4);
+        assertEquals(List.of(1L), offsets(window.dead(1 << 20, 0)));
+        assertEquals(3, window.store(CAPACITY).getDiscarded());
+    }
+}

@@ -36,6 +36,7 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.logging.log4j.LogManager;
@@ -287,6 +288,8 @@ final class KafkaConnection implements KafkaSession {
                 produced.setThrottleTimeMs(pause.remainingMs());
             } else if (body instanceof FetchResponseData fetched) {
                 fetched.setThrottleTimeMs(pause.remainingMs());
+            } else if (body instanceof ShareFetchResponseData shared) {
+                shared.setThrottleTimeMs(pause.remainingMs());
             }
             frame = request.isResponseExpected()
                     ? ResponseWriter.write(exchange.api, request.version(), exchange.correlationId, body)

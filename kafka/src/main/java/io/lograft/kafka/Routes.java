@@ -10,6 +10,7 @@ import io.lograft.kafka.produce.ProduceRoutes;
 import io.lograft.kafka.request.Route;
 import io.lograft.kafka.sasl.SaslSession;
 import io.lograft.kafka.security.SecurityRoutes;
+import io.lograft.kafka.share.ShareConnection;
 import io.lograft.kafka.transaction.TransactionRoutes;
 import io.lograft.kafka.wire.KafkaApi;
 import java.util.List;
@@ -28,6 +29,7 @@ final class Routes {
                     GroupRoutes.all(),
                     TransactionRoutes.all(),
                     List.of(FetchSession.route()),
+                    ShareConnection.routes(),
                     OffsetRoutes.all(),
                     SaslSession.routes(),
                     MetadataRoutes.all(Routes::apis))

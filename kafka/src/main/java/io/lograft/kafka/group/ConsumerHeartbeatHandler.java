@@ -78,7 +78,7 @@ final class ConsumerHeartbeatHandler implements KafkaHandler<ConsumerGroupHeartb
         return CoordinatorCalls.serve(request, kind, heartbeat).thenApply(answer -> response(answer, request));
     }
 
-    private static RequestKind kind(int epoch) {
+    static RequestKind kind(int epoch) {
         if (epoch == ConsumerHeartbeat.JOIN) {
             return RequestKind.JOIN_GROUP;
         }

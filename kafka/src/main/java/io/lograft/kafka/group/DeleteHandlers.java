@@ -3,6 +3,7 @@ package io.lograft.kafka.group;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.dataplane.api.group.GroupDescription;
+import io.lograft.dataplane.api.group.GroupType;
 import io.lograft.kafka.request.Access;
 import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.TopicRef;
@@ -56,6 +57,9 @@ final class DeleteHandlers {
         }
         return CoordinatorCalls.describe(request, message.groupId()).thenCompose(answer -> {
             GroupDescription group = answer.value();
+            if (group != null && group.type() == GroupType.SHARE) {
+                return CompletableFuture.completedFuture(failed(Errors.GROUP_ID_NOT_FOUND, request));
+            }
             return group == null
                     ? CompletableFuture.completedFuture(failed(answer.error(), request))
                     : deleteUnsubscribed(message, subscribed(group, request.image()), request);

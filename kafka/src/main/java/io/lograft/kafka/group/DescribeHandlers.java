@@ -16,6 +16,7 @@ import io.lograft.kafka.request.TopicRef;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -196,11 +197,12 @@ final class DescribeHandlers {
         return assignment;
     }
 
-    private static CompletableFuture<GroupAnswer<GroupDescription>> describe(
-            String id, GroupType type, KafkaRequest request) {
+    static CompletableFuture<GroupAnswer<GroupDescription>> describe(String id, GroupType type, KafkaRequest request) {
         return CoordinatorCalls.describe(request, id).thenApply(answer -> {
             GroupDescription group = answer.value();
-            return group == null || group.type() == type || hasGrpcMember(group)
+            return group == null
+                            || group.type() == type
+                            || (type != GroupType.SHARE && group.type() != GroupType.SHARE && hasGrpcMember(group))
                     ? answer
                     : GroupAnswer.refused(
                             ErrorCode.UNKNOWN_GROUP, "group '" + id + "' is not a " + name(type) + " group");
@@ -212,10 +214,10 @@ final class DescribeHandlers {
     }
 
     private static String name(GroupType type) {
-        return type == GroupType.CLASSIC ? "classic" : "consumer";
+        return type.name().toLowerCase(Locale.ROOT);
     }
 
-    private static String state(GroupPhase phase) {
+    static String state(GroupPhase phase) {
         return switch (phase) {
             case EMPTY -> "Empty";
             case PREPARING_REBALANCE -> "PreparingRebalance";

@@ -58,7 +58,7 @@ final class FindCoordinatorHandler implements KafkaHandler<FindCoordinatorReques
         if (type != GROUP) {
             return CompletableFuture.completedFuture(result.setErrorCode(request.error(Errors.INVALID_REQUEST))
                     .setErrorMessage("Lograft does not support coordinator key type " + type
-                            + "; use a consumer group instead of a share group"));
+                            + "; the group's coordinator also keeps the state of a share group"));
         }
         return request.call(
                         Rpc.FIND_COORDINATOR,

@@ -34,6 +34,7 @@ record GroupAnswer<T>(
             case GROUP_NOT_EMPTY -> Errors.NON_EMPTY_GROUP;
             case NOT_ALLOWED -> Errors.GROUP_AUTHORIZATION_FAILED;
             case INVALID_REQUEST -> Errors.INVALID_REQUEST;
+            case UNSUPPORTED_VERSION -> Errors.UNSUPPORTED_VERSION;
             case REQUEST_TOO_LARGE -> Errors.MESSAGE_TOO_LARGE;
             default -> code.retriable() ? Errors.COORDINATOR_NOT_AVAILABLE : Errors.UNKNOWN_SERVER_ERROR;
         };

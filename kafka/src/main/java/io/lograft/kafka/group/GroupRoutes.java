@@ -3,10 +3,13 @@ package io.lograft.kafka.group;
 import io.lograft.kafka.request.Route;
 import io.lograft.kafka.wire.KafkaApi;
 import java.util.List;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -15,6 +18,8 @@ import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 
@@ -42,6 +47,21 @@ public final class GroupRoutes {
                         KafkaApi.CONSUMER_GROUP_DESCRIBE,
                         ConsumerGroupDescribeRequestData::new,
                         DescribeHandlers::consumerGroups),
+                new Route<>(
+                        KafkaApi.SHARE_GROUP_HEARTBEAT, ShareGroupHeartbeatRequestData::new, ShareMembers::heartbeat),
+                new Route<>(KafkaApi.SHARE_GROUP_DESCRIBE, ShareGroupDescribeRequestData::new, ShareMembers::describe),
+                new Route<>(
+                        KafkaApi.DESCRIBE_SHARE_GROUP_OFFSETS,
+                        DescribeShareGroupOffsetsRequestData::new,
+                        ShareOffsets::describe),
+                new Route<>(
+                        KafkaApi.ALTER_SHARE_GROUP_OFFSETS,
+                        AlterShareGroupOffsetsRequestData::new,
+                        ShareOffsets::alter),
+                new Route<>(
+                        KafkaApi.DELETE_SHARE_GROUP_OFFSETS,
+                        DeleteShareGroupOffsetsRequestData::new,
+                        ShareOffsets::delete),
                 new Route<>(KafkaApi.DELETE_GROUPS, DeleteGroupsRequestData::new, DeleteHandlers::groups),
                 new Route<>(KafkaApi.OFFSET_DELETE, OffsetDeleteRequestData::new, DeleteHandlers::offsets));
     }

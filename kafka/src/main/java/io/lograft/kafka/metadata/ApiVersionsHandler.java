@@ -65,6 +65,9 @@ public record ApiVersionsHandler(Supplier<List<KafkaApi>> served) implements Kaf
         if (level.number() >= FeatureLevel.TRANSACTIONS) {
             features.put("transaction.version", 2);
         }
+        if (level.number() >= FeatureLevel.QUEUES) {
+            features.put("share.version", 1);
+        }
         return features;
     }
 

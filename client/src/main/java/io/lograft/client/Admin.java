@@ -96,6 +96,11 @@ public final class Admin {
         return new LinkAdmin(calls, timeoutMs);
     }
 
+    /** Queues, with this admin's time limit. */
+    public QueueAdmin queues() {
+        return new QueueAdmin(groups, timeoutMs);
+    }
+
     /** The schema registry, with this admin's time limit. */
     public SchemaAdmin schemas() {
         return new SchemaAdmin(calls, timeoutMs);

@@ -18,6 +18,11 @@ public final class ConfigTarget {
         return new ConfigTarget(ConfigResource.newBuilder().setBroker(id).build());
     }
 
+    /** A consumer group or a queue, which need not exist yet. */
+    public static ConfigTarget group(String name) {
+        return new ConfigTarget(ConfigResource.newBuilder().setGroup(name).build());
+    }
+
     /** Defaults for all brokers. */
     public static ConfigTarget cluster() {
         return new ConfigTarget(ConfigResource.newBuilder().setCluster(true).build());
@@ -32,6 +37,7 @@ public final class ConfigTarget {
         return switch (resource.getResourceCase()) {
             case TOPIC -> "topic " + resource.getTopic();
             case BROKER -> "broker " + resource.getBroker();
+            case GROUP -> "group " + resource.getGroup();
             default -> "the cluster";
         };
     }

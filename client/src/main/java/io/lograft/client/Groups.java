@@ -3,6 +3,7 @@ package io.lograft.client;
 import com.google.protobuf.ByteString;
 import io.lograft.base.CallType;
 import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
 import io.lograft.client.core.AdminCalls.Answer;
@@ -59,6 +60,21 @@ final class Groups {
     }
 
     CompletableFuture<GroupDescription> describe(String group, long timeoutMs) {
+        return describeRaw(group, timeoutMs).thenApply(Groups::description);
+    }
+
+    CompletableFuture<QueueDescription> describeQueue(String queue, long timeoutMs) {
+        return describeRaw(queue, timeoutMs).thenApply(reply -> {
+            if (GroupType.of(reply.getType()) != GroupType.SHARE) {
+                throw new LograftException(
+                        ErrorCode.INVALID_GROUP,
+                        "'" + queue + "' is a consumer group, not a queue; see `lograft group describe`");
+            }
+            return new QueueDescription(description(reply), reply.getQueuePartitionsList());
+        });
+    }
+
+    private CompletableFuture<DescribeGroupResponse> describeRaw(String group, long timeoutMs) {
         DescribeGroupRequest request =
                 DescribeGroupRequest.newBuilder().setGroup(group).build();
         return call(
@@ -68,7 +84,7 @@ final class Groups {
                         DescribeGroupResponse::getError,
                         DescribeGroupResponse::getCoordinator,
                         timeoutMs)
-                .thenApply(answer -> description(checked(answer, DescribeGroupResponse::getError)));
+                .thenApply(answer -> checked(answer, DescribeGroupResponse::getError));
     }
 
     CompletableFuture<Void> delete(String group, long timeoutMs) {
@@ -128,20 +144,30 @@ final class Groups {
     }
 
     CompletableFuture<Void> alterOffsets(String group, Map<TopicPartition, OffsetAndMetadata> offsets, long timeoutMs) {
-        return setOffsets(group, offsets, true, timeoutMs);
+        return setOffsets(group, offsets, CommitOffsetsRequest.newBuilder().setAdministrative(true), timeoutMs);
+    }
+
+    CompletableFuture<Void> resetQueue(String queue, Map<TopicPartition, OffsetAndMetadata> offsets, long timeoutMs) {
+        return setOffsets(
+                queue,
+                offsets,
+                CommitOffsetsRequest.newBuilder().setAdministrative(true).setQueue(true),
+                timeoutMs);
     }
 
     /** A consumer's own progress, which the node does not log. */
     CompletableFuture<Void> commitOffsets(
             String group, Map<TopicPartition, OffsetAndMetadata> offsets, long timeoutMs) {
-        return setOffsets(group, offsets, false, timeoutMs);
+        return setOffsets(group, offsets, CommitOffsetsRequest.newBuilder(), timeoutMs);
     }
 
     private CompletableFuture<Void> setOffsets(
-            String group, Map<TopicPartition, OffsetAndMetadata> offsets, boolean administrative, long timeoutMs) {
+            String group,
+            Map<TopicPartition, OffsetAndMetadata> offsets,
+            CommitOffsetsRequest.Builder kind,
+            long timeoutMs) {
         return withIds(offsets.keySet(), timeoutMs, ids -> {
-            CommitOffsetsRequest.Builder request =
-                    CommitOffsetsRequest.newBuilder().setGroup(group).setAdministrative(administrative);
+            CommitOffsetsRequest.Builder request = kind.clone().setGroup(group);
             offsets.forEach((partition, offset) -> request.addOffsets(offset.toMessage(ids.get(partition))));
             return call(
                             group,

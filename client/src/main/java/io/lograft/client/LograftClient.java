@@ -22,12 +22,14 @@ import io.lograft.client.core.MetadataSettings;
 import io.lograft.client.core.MetadataWatch;
 import io.lograft.client.core.OffsetLookup;
 import io.lograft.client.core.ProducerCore;
+import io.lograft.client.core.QueueReceiver;
 import io.lograft.client.core.RecordDeletion;
 import io.lograft.client.core.TransactionListing;
 import io.lograft.client.core.WaitListener;
 import io.lograft.client.grpc.GrpcNet;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.client.grpc.NettyLoops;
+import io.lograft.proto.v1.QueueStart;
 import io.lograft.security.ClientSecurity;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -232,6 +234,22 @@ public final class LograftClient implements AutoCloseable {
     public <K, V> TypedConsumer<K, V> consumer(
             ConsumerConfig config, Deserializer<? extends K> keys, Deserializer<? extends V> values) {
         return new TypedConsumer<>(consumer(config), keys, values);
+    }
+
+    /** A worker of a queue. It joins in the background. */
+    public QueueWorker worker(WorkerConfig config) {
+        refuseIfClosed();
+        QueueStart start = QueueStart.newBuilder()
+                .setQueue(config.queue())
+                .setTopic(config.topic())
+                .setClientId(shell.clientId())
+                .build();
+        QueueReceiver receiver = new QueueReceiver(
+                start, config.recordsMax(), TimeUnit.MILLISECONDS.convert(config.holdMax()), net, loop, metadata, rng);
+        Runnable closer = receiver::abort;
+        closers.add(closer);
+        loop.run(receiver::start);
+        return new QueueWorker(config, receiver, loop, () -> closers.remove(closer));
     }
 
     /**

@@ -18,9 +18,11 @@ import io.lograft.client.core.ProducerSettings;
 import io.lograft.client.core.SequencedBatches;
 import io.lograft.client.core.TransactionCalls;
 import io.lograft.client.core.WaitListener;
+import io.lograft.dataplane.api.group.GroupType;
 import io.lograft.proto.batch.BatchSizes;
 import io.lograft.proto.batch.Compression;
 import io.lograft.proto.v1.Acks;
+import io.lograft.proto.v1.QueueStart;
 import io.lograft.proto.v1.SubscribeGroup;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -92,6 +94,14 @@ final class LoopGateway {
         return loop;
     }
 
+    Net net() {
+        return net;
+    }
+
+    MetadataWatch metadata() {
+        return metadata;
+    }
+
     TopicDirectory topics() {
         return topics;
     }
@@ -146,12 +156,28 @@ final class LoopGateway {
      * @param onNews told, on the loop, when the group says something
      */
     GroupMember newMember(SubscribeGroup group, String host, Runnable onNews) {
+        return newMember(group, "", host, onNews);
+    }
+
+    /** As above, of a queue. */
+    GroupMember newWorker(QueueStart start, String host, Runnable onNews) {
+        return newMember(
+                SubscribeGroup.newBuilder()
+                        .setName(start.getQueue())
+                        .setClientId(start.getClientId())
+                        .build(),
+                GroupType.QUEUE_ASSIGNOR,
+                host,
+                onNews);
+    }
+
+    private GroupMember newMember(SubscribeGroup group, String assignor, String host, Runnable onNews) {
         GroupSettings member = new GroupSettings(
                 group.getName(),
                 group.getInstanceId(),
                 group.getClientId(),
                 "",
-                "",
+                assignor,
                 SESSION_TIMEOUT_MS,
                 REBALANCE_TIMEOUT_MS,
                 BACKOFF,

@@ -10,6 +10,7 @@ import io.lograft.broker.request.RequestKind;
 import io.lograft.client.core.SequencedBatches;
 import io.lograft.client.core.TopicView;
 import io.lograft.metadata.op.SchemaConfigs;
+import io.lograft.proto.batch.DeliveryDelay;
 import io.lograft.proto.v1.PublishRequest;
 import io.lograft.proto.v1.PublishResponse;
 import java.util.List;
@@ -68,9 +69,15 @@ final class PublishCall implements TopicDirectory.Found {
         if (request.hasProducer()) {
             publishSequenced(topic);
         } else {
+            // The leader refuses a whole batch for one record, and that must not fail another caller.
+            boolean delayed = request.getRecordsList().stream()
+                    .flatMap(record -> record.getHeadersList().stream())
+                    .anyMatch(header -> header.getName().equals(DeliveryDelay.HEADER));
+            if (delayed) {
+                here.shared().accumulator().endBatches(topic);
+            }
             new RecordSender(here.shared(), topic, here.loop().clock()).send(request.getRecordsList(), statuses);
-            if (SchemaConfigs.isValidated(topic.configs())) {
-                // The leader refuses a whole batch for one record, and that must not fail another caller.
+            if (delayed || SchemaConfigs.isValidated(topic.configs())) {
                 here.shared().accumulator().endBatches(topic);
             }
         }

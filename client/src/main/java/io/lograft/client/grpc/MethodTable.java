@@ -11,6 +11,7 @@ import io.lograft.proto.v1.ClusterServiceGrpc;
 import io.lograft.proto.v1.GroupServiceGrpc;
 import io.lograft.proto.v1.LinkServiceGrpc;
 import io.lograft.proto.v1.MessagingServiceGrpc;
+import io.lograft.proto.v1.QueueServiceGrpc;
 import io.lograft.proto.v1.SchemaServiceGrpc;
 import io.lograft.proto.v1.SecurityServiceGrpc;
 import io.lograft.proto.v1.TransactionServiceGrpc;
@@ -48,6 +49,7 @@ public final class MethodTable {
                 GroupServiceGrpc.getServiceDescriptor(),
                 LinkServiceGrpc.getServiceDescriptor(),
                 MessagingServiceGrpc.getServiceDescriptor(),
+                QueueServiceGrpc.getServiceDescriptor(),
                 SchemaServiceGrpc.getServiceDescriptor(),
                 SecurityServiceGrpc.getServiceDescriptor(),
                 TransactionServiceGrpc.getServiceDescriptor());

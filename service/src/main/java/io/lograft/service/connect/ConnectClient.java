@@ -44,6 +44,8 @@ public final class ConnectClient {
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(30);
     private static final Duration EARLY_FAILURE_LIMIT = Duration.ofSeconds(2);
     private static final Duration OLD_FAILURE_LIMIT = Duration.ofSeconds(10);
+    private static final Duration TASK_STOP_LIMIT = Duration.ofSeconds(10);
+    private static final Duration RESET_PAUSE = Duration.ofSeconds(1);
     private static final Duration POLL = Duration.ofMillis(250);
 
     private final URI url;
@@ -277,6 +279,26 @@ public final class ConnectClient {
             response = send(method, path, body);
         }
         return checked(response, mask);
+    }
+
+    /** Deletes a stopped connector's offsets. That can fail while its tasks end, which its status does not show. */
+    public void resetOffsets(String name, SecretMask mask) throws CommandFailure {
+        long startedNs = System.nanoTime();
+        while (true) {
+            try {
+                call("DELETE", path(name) + "/offsets", null, mask);
+                return;
+            } catch (CommandFailure failure) {
+                if (!String.valueOf(failure.getMessage()).startsWith("Failed to")) {
+                    throw failure;
+                }
+                if (System.nanoTime() - startedNs > TASK_STOP_LIMIT.toNanos()) {
+                    throw new CommandFailure(
+                            ExitCode.FAILED, failure.getMessage() + "; the log of the leading worker has the cause");
+                }
+                LockSupport.parkNanos(RESET_PAUSE.toNanos());
+            }
+        }
     }
 
     private JsonNode checked(Response response, SecretMask mask) throws CommandFailure {

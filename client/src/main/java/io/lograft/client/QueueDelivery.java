@@ -1,0 +1,74 @@
+package io.lograft.client;
+
+import io.lograft.base.TopicPartition;
+import io.lograft.client.core.QueueReceiver;
+import io.lograft.proto.batch.RecordHeader;
+import io.lograft.proto.v1.QueueOutcome;
+import io.lograft.proto.v1.QueueRecord;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A record that is locked for one worker. Decide about it once, from any thread.
+ *
+ * <p>A future completes, on the client's thread, when the decision is durable. It fails with {@link ErrorCode#LOCK_LOST} if the lock has
+ * expired or the leader has changed, and with {@link ErrorCode#UNKNOWN_OUTCOME} if the result was lost. The record may then be delivered again.
+ */
+@NullMarked
+public final class QueueDelivery {
+    private final QueueReceiver receiver;
+    private final QueueReceiver.Held held;
+    private final ConsumerRecord record;
+
+    QueueDelivery(QueueReceiver receiver, QueueReceiver.Held held, String topic) {
+        QueueRecord message = held.record();
+        this.receiver = receiver;
+        this.held = held;
+        this.record = new ConsumerRecord(
+                new TopicPartition(topic, message.getPartition()),
+                message.getOffset(),
+                message.getTimestampMs(),
+                -1,
+                message.hasKey() ? message.getKey().toByteArray() : null,
+                message.hasValue() ? message.getValue().toByteArray() : null,
+                message.getHeadersList().stream()
+                        .map(header -> new RecordHeader(
+                                header.getName(),
+                                header.hasValue() ? header.getValue().toByteArray() : null))
+                        .toList());
+    }
+
+    /** Its leader epoch is -1. */
+    public ConsumerRecord record() {
+        return record;
+    }
+
+    /** 1 for the first delivery. */
+    public int deliveryCount() {
+        return held.record().getDeliveryCount();
+    }
+
+    /** The record is done. */
+    public CompletableFuture<Void> accept() {
+        return receiver.decide(held, QueueOutcome.QUEUE_OUTCOME_ACCEPT);
+    }
+
+    /** The attempt failed. The record returns after the queue's backoff, or is dead at its delivery limit. */
+    public CompletableFuture<Void> release() {
+        return receiver.decide(held, QueueOutcome.QUEUE_OUTCOME_RELEASE);
+    }
+
+    /** The record can never be handled. It goes to the dead-letter topic, and is discarded if the queue has none. */
+    public CompletableFuture<Void> reject() {
+        return receiver.decide(held, QueueOutcome.QUEUE_OUTCOME_REJECT);
+    }
+
+    /** The work has not begun. The record is available at once, and this delivery is not counted. */
+    public CompletableFuture<Void> giveBack() {
+        return receiver.decide(held, QueueOutcome.QUEUE_OUTCOME_RETURN);
+    }
+
+    boolean isDecided() {
+        return held.isDecided();
+    }
+}

@@ -124,6 +124,7 @@ final class Broker {
         deferred.defer(nodePort, Rpc.REPLICATE);
         deferred.defer(nodePort, Rpc.PRODUCE);
         deferred.defer(nodePort, Rpc.FETCH);
+        deferred.defer(nodePort, Rpc.LEASE);
         GrpcFrontEnd.GATEWAY_CALLS.forEach(type -> deferred.defer(nodePort, type));
         deferred.defer(nodePort, Rpc.WATCH_METADATA);
         deferred.defer(nodePort, Rpc.RUN_TRANSACTION_STEPS);

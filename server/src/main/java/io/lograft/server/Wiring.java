@@ -4,6 +4,7 @@ import io.lograft.base.Clock;
 import io.lograft.base.Disk;
 import io.lograft.base.FatalHandler;
 import io.lograft.base.LograftException;
+import io.lograft.base.Peer;
 import io.lograft.base.Rng;
 import io.lograft.base.real.RealDisk;
 import io.lograft.base.real.SystemClock;
@@ -176,7 +177,8 @@ final class Wiring {
                 broker::voterIds,
                 parts.options().isController() ? broker::voterIds : List::of,
                 TopicOptions.defaults(parts.options()),
-                TransactionOptions.limits(parts.options()));
+                TransactionOptions.limits(parts.options()),
+                parts.net().clients().onBehalfOf(Peer.NODE));
         return new BrokerApi(
                 chain,
                 dataPlane,

@@ -5,6 +5,7 @@ import io.lograft.base.TopicPartition;
 import io.lograft.client.Admin;
 import io.lograft.client.BrokerStorage;
 import io.lograft.client.GroupDescription;
+import io.lograft.client.GroupType;
 import io.lograft.client.ProducerDescription;
 import io.lograft.client.TopicDescription;
 import io.lograft.client.core.Failures;
@@ -39,6 +40,9 @@ public final class LagCheck {
     /** {@code afterWindow} runs a task once the observation is over. A group without members is not observed. */
     public CompletableFuture<Diagnosis> run(String group, Executor afterWindow) {
         return sample(group).thenCompose(before -> {
+            if (before.group().type() == GroupType.SHARE) {
+                return queue(group, afterWindow);
+            }
             if (before.group().members().isEmpty()) {
                 return CompletableFuture.completedFuture(LagCauses.of(before, before, ReadQuotas.NONE, List.of()));
             }
@@ -46,6 +50,18 @@ public final class LagCheck {
                     .thenComposeAsync(this::sample, afterWindow)
                     .thenCompose(after -> optional("quota", quotas(after), ReadQuotas.NONE)
                             .thenApply(quotas -> LagCauses.of(before, after, quotas, List.copyOf(unchecked.values()))));
+        });
+    }
+
+    private CompletableFuture<Diagnosis> queue(String name, Executor afterWindow) {
+        return admin.queues().describe(name).thenCompose(before -> {
+            long beganMs = clock.monotonicMs();
+            return before.group().members().isEmpty()
+                    ? CompletableFuture.completedFuture(QueueCauses.between(before, before, 0))
+                    : CompletableFuture.completedFuture(name)
+                            .thenComposeAsync(admin.queues()::describe, afterWindow)
+                            .thenApply(after -> QueueCauses.between(
+                                    before, after, Math.round((double) (clock.monotonicMs() - beganMs) / 1e3)));
         });
     }
 

@@ -34,6 +34,11 @@ record ImageTopics(ClusterImage image) implements TopicCatalog {
         return image.level().number() >= FeatureLevel.OFFSET_EXPIRY;
     }
 
+    @Override
+    public boolean hasQueues() {
+        return image.level().number() >= FeatureLevel.QUEUES;
+    }
+
     private static Entry entry(TopicImage topic) {
         return topic == null
                 ? null

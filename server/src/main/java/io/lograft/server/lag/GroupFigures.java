@@ -1,5 +1,6 @@
 package io.lograft.server.lag;
 
+import io.lograft.proto.v1.QueuePartition;
 import java.util.List;
 import java.util.Map;
 
@@ -11,7 +12,15 @@ import java.util.Map;
  * @param lags how far they are behind, by group and topic
  * @param leftOut groups whose lag is not among them, because there would be too many
  */
-public record GroupFigures(int groups, Map<String, Integer> members, List<Lag> lags, int leftOut) {
+public record GroupFigures(int groups, Map<String, Integer> members, List<Lag> lags, int leftOut, List<Queue> queues) {
+    /** Without queues. */
+    public GroupFigures(int groups, Map<String, Integer> members, List<Lag> lags, int leftOut) {
+        this(groups, members, lags, leftOut, List.of());
+    }
+
+    /** One queue in one topic. */
+    public record Queue(String queue, String topic, List<QueuePartition> partitions, long oldestMs) {}
+
     /** Before the first look. */
     public static final GroupFigures NONE = new GroupFigures(0, Map.of(), List.of(), 0);
 

@@ -4,13 +4,20 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Net;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.broker.partition.EndOffsets;
+import io.lograft.broker.queue.window.StoredWindows;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.dataplane.api.group.GroupDescription;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.GroupReply;
 import io.lograft.dataplane.api.group.GroupSummary;
+import io.lograft.dataplane.api.group.GroupType;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
+import io.lograft.proto.group.v1.ShareClaim;
+import io.lograft.proto.group.v1.ShareWindow;
+import io.lograft.proto.v1.QueuePartition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -82,6 +89,7 @@ public final class GroupLag {
     private final class Look {
         private final List<GroupSummary> groups;
         private final Map<String, List<GroupOffset>> committed = new LinkedHashMap<>();
+        private final Map<String, GroupDescription> queues = new LinkedHashMap<>();
         private int looked;
         private int lags;
         private int offsets;
@@ -96,6 +104,17 @@ public final class GroupLag {
                 return;
             }
             String group = groups.get(looked).group();
+            if (groups.get(looked).type() == GroupType.SHARE) {
+                coordinator.describe(
+                        group,
+                        answer(
+                                queue -> {
+                                    queues.put(group, queue);
+                                    take(group, queue.offsets());
+                                },
+                                () -> take(group, List.of())));
+                return;
+            }
             coordinator.fetchOffsets(
                     group, List.of(), answer(found -> take(group, found), () -> take(group, List.of())));
         }
@@ -137,10 +156,18 @@ public final class GroupLag {
             found.forEach((id, end) ->
                     histories.computeIfAbsent(id, fresh -> new EndHistory()).note(end, nowMs));
             List<GroupFigures.Lag> all = new ArrayList<>();
-            committed.forEach((group, ofGroup) -> all.addAll(lags(group, ofGroup, nowMs)));
+            List<GroupFigures.Queue> waiting = new ArrayList<>();
+            committed.forEach((group, ofGroup) -> {
+                GroupDescription queue = queues.get(group);
+                if (queue == null) {
+                    all.addAll(lags(group, ofGroup, nowMs));
+                } else {
+                    waiting.addAll(figures(queue, nowMs));
+                }
+            });
             Map<String, Integer> members = new LinkedHashMap<>();
             groups.subList(0, looked).forEach(group -> members.put(group.group(), group.members()));
-            figures.accept(new GroupFigures(groups.size(), members, all, groups.size() - looked));
+            figures.accept(new GroupFigures(groups.size(), members, all, groups.size() - looked, waiting));
             start();
         }
     }
@@ -167,5 +194,35 @@ public final class GroupLag {
             }
         }
         return lags.values();
+    }
+
+    private List<GroupFigures.Queue> figures(GroupDescription queue, long nowMs) {
+        long wallMs = loop.clock().wallMs();
+        boolean hasWorkers = !queue.members().isEmpty();
+        Map<String, List<QueuePartition>> partitions = new TreeMap<>();
+        Map<String, Long> oldestMs = new HashMap<>();
+        for (GroupOffset start : queue.offsets()) {
+            TopicImage topic = image.get().topic(start.id().topicId());
+            EndHistory history = histories.get(start.id());
+            if (topic != null && history != null) {
+                ShareWindow window =
+                        StoredWindows.parse(queue.claims().getOrDefault(start.id(), ShareClaim.getDefaultInstance()));
+                long logStart = logStarts.getOrDefault(start.id(), 0L);
+                partitions
+                        .computeIfAbsent(topic.name(), first -> new ArrayList<>())
+                        .add(StoredWindows.describe(start.offset(), window, logStart, history.end(), hasWorkers, wallMs)
+                                .build());
+                StoredWindows.Oldest oldest = StoredWindows.oldest(start.offset(), window, hasWorkers, wallMs);
+                // A delay or a backoff does not count as waiting.
+                oldestMs.merge(
+                        topic.name(),
+                        Math.min(wallMs - oldest.dueMs(), history.ageMs(Math.max(logStart, oldest.offset()), nowMs)),
+                        Math::max);
+            }
+        }
+        return partitions.entrySet().stream()
+                .map(topic -> new GroupFigures.Queue(
+                        queue.group(), topic.getKey(), topic.getValue(), oldestMs.getOrDefault(topic.getKey(), 0L)))
+                .toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.lograft.server.metrics;
 
+import io.lograft.proto.v1.QueuePartition;
 import io.lograft.server.lag.GroupFigures;
 import java.util.function.ToDoubleFunction;
 
@@ -16,6 +17,17 @@ public final class GroupMetrics {
                 Metric.GROUP_MEMBERS, into -> newest.members().forEach((group, members) -> into.value(members, group)));
         metrics.bindAll(Metric.GROUP_LAG_RECORDS, into -> read(into, GroupFigures.Lag::records));
         metrics.bindAll(Metric.GROUP_LAG_SECONDS, into -> read(into, lag -> lag.ms() / MS_PER_SECOND));
+        metrics.bindAll(Metric.QUEUE_WAITING, into -> sum(into, QueuePartition::getWaiting));
+        metrics.bindAll(Metric.QUEUE_IN_FLIGHT, into -> sum(into, QueuePartition::getInFlight));
+        metrics.bindAll(Metric.QUEUE_DELAYED, into -> sum(into, QueuePartition::getDelayed));
+        metrics.bindAll(Metric.QUEUE_DEAD_PENDING, into -> sum(into, QueuePartition::getDeadPending));
+        metrics.bindAll(Metric.QUEUE_DEAD_LETTERED, into -> sum(into, QueuePartition::getDeadLettered));
+        metrics.bindAll(Metric.QUEUE_DISCARDED, into -> sum(into, QueuePartition::getDiscarded));
+        metrics.bindAll(
+                Metric.QUEUE_OLDEST,
+                into -> newest.queues()
+                        .forEach(queue ->
+                                into.value((double) queue.oldestMs() / MS_PER_SECOND, queue.queue(), queue.topic())));
     }
 
     /** Shows these figures from now on. */
@@ -31,5 +43,11 @@ public final class GroupMetrics {
                 into.value(value.applyAsDouble(lag), lag.group(), lag.topic(), Integer.toString(lag.partition()));
             }
         }
+    }
+
+    private void sum(Readings into, ToDoubleFunction<QueuePartition> value) {
+        newest.queues()
+                .forEach(queue -> into.value(
+                        queue.partitions().stream().mapToDouble(value).sum(), queue.queue(), queue.topic()));
     }
 }

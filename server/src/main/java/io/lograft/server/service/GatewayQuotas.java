@@ -40,7 +40,8 @@ record GatewayQuotas(BrokerApi broker, Listener listener, NetServer port) implem
 
     @Override
     public <Q, P> void serve(StreamType<Q, P> type, StreamAcceptor<Q, P> acceptor) {
-        boolean subscribes = type.name().equals(Rpc.SUBSCRIBE.name());
+        boolean subscribes =
+                type.name().equals(Rpc.SUBSCRIBE.name()) || type.name().equals(Rpc.RECEIVE.name());
         port.serve(type, (link, peer, loop) -> {
             PacedLink<P> paced = new PacedLink<>(link, loop, !subscribes);
             Caller caller = new Caller(peer, listener, peer.clientId(), paced);

@@ -73,6 +73,7 @@ public final class GrpcFrontEnd {
         serveStream(
                 port, Rpc.PRODUCE, (link, caller, loop) -> new ProduceStream(broker.partitions(), caller, link, loop));
         serveStream(port, Rpc.FETCH, fetches::accept);
+        serveStream(port, Rpc.LEASE, (link, caller, loop) -> new LeaseStream(broker, caller, link, loop));
         serveStream(port, Rpc.JOIN_GROUP, (link, caller, loop) -> new JoinStream(broker, caller, link, loop));
         serveStream(
                 port, Rpc.WATCH_METADATA, (link, caller, loop) -> new MetadataWatchStream(broker, caller, link, loop));

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Opens a broker's object stores, and starts its tiered storage. Thread-safe. */
 public final class NodeTier {
-    private static final int UPLOADERS = 8;
-    private static final int READERS = 16;
+    static final int UPLOADERS = 8;
+    static final int READERS = 16;
 
     private final NodeOptions options;
     private final ThreadWorkerPool uploaders;

@@ -33,6 +33,9 @@ final class S3Clients {
 
     synchronized S3Client get() {
         if (client == null) {
+            // The JDK keeps only five idle connections, so that most workers would connect for each request.
+            System.getProperties()
+                    .putIfAbsent("http.maxConnections", Integer.toString(NodeTier.UPLOADERS + NodeTier.READERS));
             S3ClientBuilder builder = S3Client.builder()
                     .httpClientBuilder(UrlConnectionHttpClient.builder()
                             .connectionTimeout(CONNECT_LIMIT)

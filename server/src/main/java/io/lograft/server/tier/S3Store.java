@@ -4,11 +4,13 @@ import io.lograft.base.ObjectStore;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
@@ -19,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.core.sync.ResponseTransformer;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
-import software.amazon.awssdk.services.s3.model.GetObjectRequest;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -49,42 +52,52 @@ final class S3Store implements ObjectStore {
 
     @Override
     public Optional<Versioned> get(String key, int bytesMax) throws IOException {
-        return download(
-                GetObjectRequest.builder().bucket(bucket).key(prefix + key).build(), bytesMax);
+        return download(key, null, (response, body) -> {
+            Long length = response.contentLength();
+            if (length == null || length > bytesMax) {
+                body.abort();
+                throw SdkClientException.create(
+                        "the response has " + length + " bytes, and " + bytesMax + " are allowed");
+            }
+            return new Versioned(read(body, length.intValue()), response.eTag());
+        });
     }
 
     @Override
     public Optional<ByteBuffer> get(String key, long position, int length) throws IOException {
-        String range = "bytes=" + position + "-" + (position + length - 1);
-        Optional<ByteBuffer> found = download(
-                        GetObjectRequest.builder()
-                                .bucket(bucket)
-                                .key(prefix + key)
-                                .range(range)
-                                .build(),
-                        length)
-                .map(Versioned::content);
-        if (found.isPresent() && found.get().remaining() < length) {
-            throw new IOException("the object ends before byte " + (position + length));
-        }
-        return found;
+        return get(key, position, List.of(length)).map(parts -> parts.get(0));
+    }
+
+    @Override
+    public Optional<List<ByteBuffer>> get(String key, long position, List<Integer> lengths) throws IOException {
+        long bytes = lengths.stream().mapToLong(length -> length).sum();
+        return download(key, "bytes=" + position + "-" + (position + bytes - 1), (response, body) -> {
+            if (!Objects.equals(response.contentLength(), bytes)) {
+                body.abort();
+                throw SdkClientException.create("the response has " + response.contentLength()
+                        + " bytes instead of the " + bytes + " at " + position);
+            }
+            List<ByteBuffer> parts = new ArrayList<>();
+            for (int length : lengths) {
+                parts.add(read(body, length));
+            }
+            return parts;
+        });
+    }
+
+    private static ByteBuffer read(InputStream body, int length) throws IOException {
+        byte[] bytes = new byte[length];
+        new DataInputStream(body).readFully(bytes);
+        return ByteBuffer.wrap(bytes);
     }
 
     /** The body is read within the call, so that its deadline applies. */
-    private Optional<Versioned> download(GetObjectRequest request, int bytesMax) throws IOException {
+    private <T> Optional<T> download(
+            String key, @Nullable String range, ResponseTransformer<GetObjectResponse, T> reader) throws IOException {
         return send(client -> {
             try {
-                return Optional.of(client.getObject(request, (response, body) -> {
-                    Long length = response.contentLength();
-                    if (length == null || length > bytesMax) {
-                        body.abort();
-                        throw SdkClientException.create(
-                                "the response has " + length + " bytes, and " + bytesMax + " are allowed");
-                    }
-                    byte[] bytes = new byte[length.intValue()];
-                    new DataInputStream(body).readFully(bytes);
-                    return new Versioned(ByteBuffer.wrap(bytes), response.eTag());
-                }));
+                return Optional.of(client.getObject(
+                        request -> request.bucket(bucket).key(prefix + key).range(range), reader));
             } catch (NoSuchKeyException absent) {
                 return Optional.empty();
             }

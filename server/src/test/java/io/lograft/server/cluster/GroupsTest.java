@@ -12,6 +12,7 @@ import io.lograft.client.GroupMemberDescription;
 import io.lograft.client.GroupState;
 import io.lograft.client.LograftClient;
 import io.lograft.client.NewTopic;
+import io.lograft.client.OffsetAndMetadata;
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerRecord;
 import io.lograft.client.RecordMetadata;
@@ -108,6 +109,10 @@ class GroupsTest {
     void theMetricsPageOfTheCoordinatorSaysHowFarAGroupIsBehind() {
         start();
         write();
+        client.admin()
+                .queues()
+                .reset("workers", Map.of(new TopicPartition("flights", 0), new OffsetAndMetadata(4)))
+                .join();
         await().atMost(ThreeNodes.PATIENCE).until(() -> everythingIsRead());
         // The metric is sampled, so a lag of 0 can be from before the records were written.
         await().atMost(ThreeNodes.PATIENCE)
@@ -120,6 +125,10 @@ class GroupsTest {
         members.forEach(MemberProcess::kill);
         write();
         awaitLag(PARTITIONS * 10);
+        await().atMost(ThreeNodes.PATIENCE)
+                .until(() -> nodes.all().stream()
+                        .anyMatch(node -> node.get("/metrics")
+                                .contains("lograft_queue_waiting_records{queue=\"workers\",topic=\"flights\"} 16.0")));
         nodesShowWhatTheTableOfMetricsSays();
     }
 

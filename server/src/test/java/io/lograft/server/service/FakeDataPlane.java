@@ -1,5 +1,6 @@
 package io.lograft.server.service;
 
+import io.lograft.base.EventLoop;
 import io.lograft.base.NetServer;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.DataPlane;
@@ -220,5 +221,10 @@ public final class FakeDataPlane implements DataPlane {
     @Override
     public TransactionCoordinator transactions() {
         return new NodeTransactions(1);
+    }
+
+    @Override
+    public EventLoop loopOf(TopicIdPartition id) {
+        throw new UnsupportedOperationException();
     }
 }

@@ -7,7 +7,7 @@ import sys
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "stubs"))
 
 import grpc  # noqa: E402
-from lograft.v1 import messaging_pb2_grpc  # noqa: E402
+from lograft.v1 import messaging_pb2_grpc, queue_pb2_grpc  # noqa: E402
 
 # A node that dies without a word is noticed by these probes.
 # Nodes allow one every 5 s at most.
@@ -32,3 +32,4 @@ class Nodes:
         self.address = next(self._turns)
         self._channel = grpc.insecure_channel(self.address, options=OPTIONS)
         self.messaging = messaging_pb2_grpc.MessagingServiceStub(self._channel)
+        self.queues = queue_pb2_grpc.QueueServiceStub(self._channel)

@@ -8,5 +8,5 @@ plugin=$(command -v grpc_python_plugin) ||
 protos=../../proto/src/main/protobuf
 mkdir -p stubs
 protoc -I "$protos" --plugin="protoc-gen-grpc_python=$plugin" --python_out=stubs --grpc_python_out=stubs \
-  "$protos"/lograft/v1/{messaging,types,error_code}.proto
+  "$protos"/lograft/v1/{messaging,queue,types,error_code}.proto
 echo "stubs are in $PWD/stubs"

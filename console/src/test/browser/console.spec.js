@@ -10,8 +10,8 @@ let cluster;
 test.beforeAll(async () => {
   test.setTimeout(420_000);
   cluster = new Cluster(10_600);
-  await cluster.up('--with', 'sql,connect');
-  await cluster.run(['topic', 'create', 'flights', '--partitions', '12']);
+  await cluster.up('--with', 'sql,connect', '--tiered');
+  await cluster.run(['topic', 'create', 'flights', '--partitions', '12', '--config', 'remote.storage.enable=true']);
   await cluster.run(['produce', 'flights'], readFileSync(join(ROOT, 'testdata/flights.jsonl')));
 });
 
@@ -104,6 +104,9 @@ test('a link holds a search', async ({ page }) => {
   await page.getByRole('link', { name: 'Partitions' }).click();
   await expect(rows(page, 'Partitions')).toHaveCount(12);
   await review(page, 'partitions-dark');
+  await page.getByRole('link', { name: 'Storage' }).click();
+  await expect(rows(page, 'Storage').filter({ hasText: /\d s/ })).toHaveCount(12);
+  await review(page, 'storage-dark');
 });
 
 test('a group is reset after a preview, and its lag is explained as on the command line', async ({ page }) => {
@@ -125,6 +128,16 @@ test('a group is reset after a preview, and its lag is explained as on the comma
   expect(causes).toEqual([{ cause: 'no-members', evidence: expect.stringContaining('20,000 records') }]);
   await expect(page.getByRole('region', { name: 'Why it lags' })).toContainText(causes[0].evidence);
   await review(page, 'group');
+});
+
+test('a queue shows its waiting, in-flight and dead records', async ({ page }) => {
+  await cluster.run(['topic', 'create', 'jobs', '--partitions', '1']);
+  await cluster.run(['produce', 'jobs'], 'a\nb\nc\n');
+  await cluster.run(['consume', 'jobs', '--queue', 'mailer', '--max-messages', '1']);
+  await page.goto(`${cluster.url}#/groups`);
+  await page.getByRole('link', { name: 'mailer' }).click();
+  await expect(rows(page, 'Partitions').getByRole('cell')).toHaveText(['jobs', '0', '1', '2', '0', '0', '0']);
+  await review(page, 'queue');
 });
 
 test('a query streams its rows, and is terminated from the list', async ({ page }) => {

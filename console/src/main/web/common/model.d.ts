@@ -36,7 +36,8 @@ export interface GroupRow { name: string; state: string; type: string; members: 
 export interface GroupPage { total: number; pageSize: number; groups: GroupRow[] }
 export interface Position { topic: string; partition: number; committed: number | null; endOffset: number | null; lag: number | null; member: string | null }
 export interface Member { id: string; clientId: string; host: string; partitions: number }
-export interface Group { name: string; state: string; type: string; lag: number; members: Member[]; partitions: Position[] }
+export interface Group { name: string; state: string; type: string; lag: number; members: Member[]; partitions: Position[]; queue: QueueRow[] | null }
+export interface QueueRow { topic: string; partition: number; startOffset: number; waiting: number | null; inFlight: number; delayed: number; dead: number }
 export interface Diagnosis { behind: boolean; summary: string; causes: { cause: string; evidence: string }[]; unchecked: string[] }
 export interface Move { topic: string; partition: number; committed: number | null; offset: number; lag: number }
 

@@ -9,7 +9,7 @@ import { badge, button, card, empty, heading, link, loaded, loading, muted, prob
 import { resetOffsets } from './group-reset.js';
 import { groupBadge } from './groups.js';
 
-/** @import {Diagnosis, Group} from '../common/model.js' */
+/** @import {Diagnosis, Group, QueueRow} from '../common/model.js' */
 
 /** @param {string} name */
 function diagnosis(name) {
@@ -62,6 +62,16 @@ export function groupScreen() {
         { title: 'Member', class: 'code', cell: (each) => each.member ?? muted('none') },
       ])
     : empty('No partitions', 'The group has no assignment and no committed offset.'));
+  /** @param {QueueRow[]} rows */
+  const queue = (rows) => partitionTable('Partitions', rows, [
+    { title: 'Topic', class: 'wrap', cell: (each) => link(each.topic, 'topic', { name: each.topic }) },
+    { title: 'Partition', class: 'number', cell: (each) => String(each.partition) },
+    { title: 'Start offset', class: 'number', cell: (each) => number(each.startOffset) },
+    { title: 'Waiting', class: 'number', cell: (each) => number(each.waiting) },
+    { title: 'In flight', class: 'number', cell: (each) => number(each.inFlight) },
+    { title: 'Delayed', class: 'number', cell: (each) => number(each.delayed) },
+    { title: 'Dead', class: 'number', cell: (each) => number(each.dead) },
+  ]);
   return () => {
     const now = group.data;
     return [
@@ -74,7 +84,7 @@ export function groupScreen() {
           card('Lag over time', chart('Lag', ['Records'], () => history.points.value, compact)),
         ]),
         card('Members', members(found)),
-        card('Partitions', partitions(found)),
+        card('Partitions', found.queue?.length ? queue(found.queue) : partitions(found)),
       ]),
     ];
   };

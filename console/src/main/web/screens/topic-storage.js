@@ -14,7 +14,7 @@ const REFRESH_MS = 5_000;
 /** @param {string} name @param {AbortSignal} signal */
 async function describe(name, signal) {
   /** @type {{brokers: {id: number, fenced: boolean}[]}} */
-  const { brokers } = await call('AdminService/DescribeCluster', {}, signal);
+  const { brokers } = await call('ClusterService/DescribeCluster', {}, signal);
   /** @type {Storage[]} */
   const stored = await Promise.all(brokers.filter((each) => !each.fenced).map((each) => call('AdminService/DescribeStorage', { broker: each.id }, signal)));
   /** @type {Row[]} */

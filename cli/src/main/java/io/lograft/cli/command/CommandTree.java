@@ -32,6 +32,7 @@ import io.lograft.cli.config.ConfigCommand;
 import io.lograft.cli.config.ConfigDelete;
 import io.lograft.cli.config.ConfigGet;
 import io.lograft.cli.config.ConfigSet;
+import io.lograft.cli.config.QueueConfig;
 import io.lograft.cli.config.TopicConfigCommand;
 import io.lograft.cli.config.TopicConfigDelete;
 import io.lograft.cli.config.TopicConfigGet;
@@ -93,6 +94,12 @@ import io.lograft.cli.perf.PerfConsume;
 import io.lograft.cli.perf.PerfEndToEnd;
 import io.lograft.cli.perf.PerfProduce;
 import io.lograft.cli.produce.Produce;
+import io.lograft.cli.queue.QueueCommand;
+import io.lograft.cli.queue.QueueDelete;
+import io.lograft.cli.queue.QueueDescribe;
+import io.lograft.cli.queue.QueueList;
+import io.lograft.cli.queue.QueueRedrive;
+import io.lograft.cli.queue.QueueReset;
 import io.lograft.cli.quota.QuotaCommand;
 import io.lograft.cli.quota.QuotaDelete;
 import io.lograft.cli.quota.QuotaList;
@@ -203,6 +210,7 @@ public final class CommandTree {
                         "consume",
                         "schema",
                         "group",
+                        "queue",
                         "transaction",
                         "connect",
                         "link",
@@ -245,6 +253,7 @@ public final class CommandTree {
                         "elect-leaders",
                         "config");
             case "topic config", "config" -> List.of("get", "set", "delete");
+            case "queue" -> List.of("list", "describe", "config", "reset", "redrive", "delete");
             case "group" -> List.of("list", "describe", "lag", "diagnose", "reset", "delete", "delete-offsets");
             case "transaction" -> List.of("list", "describe", "abort");
             case "connect" ->
@@ -307,6 +316,13 @@ public final class CommandTree {
             case "topic config delete" -> new TopicConfigDelete();
             case "produce" -> new Produce();
             case "consume" -> new Consume();
+            case "queue" -> new QueueCommand();
+            case "queue list" -> new QueueList();
+            case "queue describe" -> new QueueDescribe();
+            case "queue config" -> new QueueConfig();
+            case "queue reset" -> new QueueReset();
+            case "queue redrive" -> new QueueRedrive();
+            case "queue delete" -> new QueueDelete();
             case "group" -> new GroupCommand();
             case "group list" -> new GroupList();
             case "group describe" -> new GroupDescribe();

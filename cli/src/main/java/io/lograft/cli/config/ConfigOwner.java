@@ -28,6 +28,10 @@ public record ConfigOwner(String type, String name, Settings settings) {
         return new ConfigOwner("topic", name, new InMetadata(ConfigTarget.topic(name)));
     }
 
+    public static ConfigOwner group(String name) {
+        return new ConfigOwner("group", name, new InMetadata(ConfigTarget.group(name)));
+    }
+
     public static ConfigOwner broker(int id) {
         return new ConfigOwner("broker", Integer.toString(id), new InMetadata(ConfigTarget.broker(id)));
     }

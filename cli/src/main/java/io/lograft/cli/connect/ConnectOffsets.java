@@ -53,7 +53,7 @@ public final class ConnectOffsets implements Callable<Integer> {
         } else if (reset) {
             client.call("PUT", path + "/stop");
             client.awaitStatus(name, status -> status.isAll("STOPPED"));
-            client.call("DELETE", path + "/offsets", null, mask);
+            client.resetOffsets(name, mask);
             Terminal.standard().say("stopped the connector and reset its offsets; `lograft connect resume` starts it");
         }
         JsonNode document = client.call("GET", path + "/offsets", null, mask);

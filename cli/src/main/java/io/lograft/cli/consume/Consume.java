@@ -26,6 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -53,6 +54,7 @@ import picocli.CommandLine.Spec;
             "  lograft consume orders --from-beginning --decode",
             "  lograft consume flights --partition 2 --offset 1000 --max-messages 10",
             "  lograft consume flights orders --group radar --from-beginning",
+            "  lograft consume orders --queue mailer",
             "  lograft consume flights --from-beginning --format '%%p %%o %%d %%k=%%v\\n'"
         })
 public final class Consume implements Callable<Integer> {
@@ -89,6 +91,14 @@ public final class Consume implements Callable<Integer> {
             completionCandidates = GroupNames.class,
             description = "Join this consumer group and commit the offsets of printed records.")
     private String group;
+
+    @Option(
+            names = "--queue",
+            paramLabel = "NAME",
+            completionCandidates = GroupNames.class,
+            description =
+                    "Work in this queue, and accept each record after printing it. A new queue begins at the earliest record. With --exit-at-end, stop when the queue is empty.")
+    private String queue;
 
     @Option(
             names = "--from-beginning",
@@ -134,6 +144,7 @@ public final class Consume implements Callable<Integer> {
     private String isolationLevel = "read_uncommitted";
 
     private volatile GroupReading groupReading;
+    private volatile QueueReading queueReading;
 
     @Override
     public Integer call() throws Exception {
@@ -147,6 +158,10 @@ public final class Consume implements Callable<Integer> {
             if (shared != null) {
                 shared.stop();
             }
+            QueueReading worker = queueReading;
+            if (worker != null) {
+                worker.stop();
+            }
             out.end();
             terminal.leave();
         });
@@ -154,7 +169,9 @@ public final class Consume implements Callable<Integer> {
             if (decode) {
                 writing.convertWith(new RecordDecoder(registry.open(connection.admin()), terminal::say)::decode);
             }
-            if (group == null) {
+            if (queue != null) {
+                readQueue(connection, writing, terminal);
+            } else if (group == null) {
                 read(connection, writing, start);
             } else {
                 readInGroup(connection, writing, terminal);
@@ -190,6 +207,31 @@ public final class Consume implements Callable<Integer> {
         }
     }
 
+    private void readQueue(Connection connection, Writing writing, Terminal terminal) throws Exception {
+        String topic = topics.get(0);
+        connection.about(topic, () -> connection.admin().describeTopic(topic).join());
+        queueReading = new QueueReading(connection.client(), queue, topic, writing, clock, limits());
+        long unconfirmed = queueReading.read(exitAtEnd);
+        if (unconfirmed > 0) {
+            terminal.say("printed records whose acceptance was not confirmed, and which may be delivered again: "
+                    + unconfirmed);
+        }
+    }
+
+    private void refuseBesideQueue() {
+        if (queue.isBlank() || topics.size() > 1) {
+            throw usage("--queue needs a name and one topic, got '" + queue + "' and " + topics.size() + " topics");
+        }
+        Stream.of("--group", "--from-beginning", "--offset", "--partition", "--isolation-level", "--filter")
+                .filter(spec.commandLine().getParseResult()::hasMatchedOption)
+                .findFirst()
+                .ifPresent(option -> {
+                    throw usage(
+                            option
+                                    + " and --queue cannot be combined: the queue decides which records a worker gets; see `lograft queue reset` and `lograft queue config`");
+                });
+    }
+
     private ConsumerConfig isolated(ConsumerConfig config) {
         return config.with(ConsumerConfig.ISOLATION_LEVEL, isolationLevel.toLowerCase(Locale.ROOT));
     }
@@ -208,6 +250,9 @@ public final class Consume implements Callable<Integer> {
         refuseNegative("--max-messages", maxMessages);
         refuseNegative("--timeout-ms", timeoutMs);
         refuseNegative("--partition", partition);
+        if (queue != null) {
+            refuseBesideQueue();
+        }
         if (group != null) {
             refuseOwnPlaces();
         }

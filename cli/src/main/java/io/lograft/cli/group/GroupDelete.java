@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Parameters;
         description = {"Delete empty groups and their offsets.", "If one of them cannot be deleted, none is."},
         footerHeading = "%nExamples:%n",
         footer = {"  lograft group delete radar", "  lograft group delete radar tower --dry-run"})
-public final class GroupDelete implements Callable<Integer> {
+public class GroupDelete implements Callable<Integer> {
     @Mixin
     private ConnectionOptions target;
 
@@ -47,8 +48,8 @@ public final class GroupDelete implements Callable<Integer> {
             Admin admin = connection.admin();
             List<GroupDescription> groups = new ArrayList<>();
             for (String name : new LinkedHashSet<>(names)) {
-                groups.add(connection.aboutGroup(
-                        name, () -> admin.describeGroup(name).join()));
+                groups.add(
+                        connection.aboutGroup(name, () -> describe(admin, name).join()));
             }
             for (GroupDescription group : groups) {
                 refuseLiving(group);
@@ -58,6 +59,10 @@ public final class GroupDelete implements Callable<Integer> {
             }
         }
         return ExitCode.DONE;
+    }
+
+    protected CompletableFuture<GroupDescription> describe(Admin admin, String group) {
+        return admin.describeGroup(group);
     }
 
     private static void refuseLiving(GroupDescription group) throws CommandFailure {

@@ -14,6 +14,7 @@ import io.lograft.cli.common.PartitionRanges;
 import io.lograft.cli.completion.GroupNames;
 import io.lograft.cli.completion.TopicNames;
 import io.lograft.cli.reassign.ReassignmentReport;
+import io.lograft.client.Admin;
 import io.lograft.client.GroupDescription;
 import io.lograft.client.OffsetAndMetadata;
 import io.lograft.diagnostics.reset.OffsetMove;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -53,7 +55,7 @@ import picocli.CommandLine.Spec;
             "  lograft group reset radar --to-offset 1000 --topic flights:3",
             "  lograft group reset radar --shift-by -100"
         })
-public final class GroupReset implements Callable<Integer> {
+public class GroupReset implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
@@ -117,7 +119,7 @@ public final class GroupReset implements Callable<Integer> {
             List<OffsetMove> moves =
                     ResetPlan.of(connection.admin(), committed, partitions, to).join();
             if (!dryRun.isSet()) {
-                connection.admin().alterGroupOffsets(name, offsets(moves)).join();
+                store(connection.admin(), name, offsets(moves)).join();
             }
             MoveReport.print(System.out, moves, output.json());
             terminal.say(dryRun.told(
@@ -126,6 +128,14 @@ public final class GroupReset implements Callable<Integer> {
             MoveReport.sayClipped(terminal, moves);
         }
         return ExitCode.DONE;
+    }
+
+    protected CompletableFuture<GroupDescription> describe(Admin admin, String group) {
+        return admin.describeGroup(group);
+    }
+
+    protected CompletableFuture<Void> store(Admin admin, String group, Map<TopicPartition, OffsetAndMetadata> offsets) {
+        return admin.alterGroupOffsets(group, offsets);
     }
 
     private ResetTarget resetTarget() {
@@ -156,7 +166,7 @@ public final class GroupReset implements Callable<Integer> {
     private Map<TopicPartition, OffsetAndMetadata> committed(Connection connection, Terminal terminal)
             throws Exception {
         Callable<GroupDescription> describe =
-                () -> connection.admin().describeGroup(name).join();
+                () -> describe(connection.admin(), name).join();
         GroupDescription group;
         try {
             group = topics.isEmpty() ? connection.aboutGroup(name, describe) : describe.call();

@@ -17,7 +17,7 @@ import java.util.Map;
 /** {@code kafka-configs}. */
 final class KafkaConfigs implements KafkaDoors.Door {
     private static final String LOGGERS = "broker-loggers";
-    private static final List<String> ABSENT = List.of("ip", "client-metrics", "group", "ip-defaults");
+    private static final List<String> ABSENT = List.of("ip", "client-metrics", "ip-defaults");
 
     @Override
     public FlagTable flags() {
@@ -28,10 +28,11 @@ final class KafkaConfigs implements KafkaDoors.Door {
                 .value("add-config", "K1=V1,K2=[V2,V3]", "Settings to set. Put values that contain commas in brackets.")
                 .value("add-config-file", "FILE", "Properties file with settings to set.")
                 .value("delete-config", "K1,K2", "Settings to reset to their defaults.")
-                .value("entity-type", "TYPE", "topics, brokers, broker-loggers, users or clients.")
+                .value("entity-type", "TYPE", "topics, brokers, broker-loggers, groups, users or clients.")
                 .value("entity-name", "NAME", "The topic name, broker ID, user name or client ID.")
                 .flag("entity-default", "Select the defaults for all brokers, users or clients.")
                 .value("topic", "NAME", "The same as --entity-type topics --entity-name NAME.")
+                .value("group", "NAME", "The same as --entity-type groups --entity-name NAME.")
                 .value("broker", "ID", "The same as --entity-type brokers --entity-name ID.")
                 .value("broker-logger", "ID", "The same as --entity-type broker-loggers --entity-name ID.")
                 .flag("broker-defaults", "The same as --entity-type brokers --entity-default.")
@@ -99,18 +100,22 @@ final class KafkaConfigs implements KafkaDoors.Door {
         if (flags.has("broker-logger")) {
             return LOGGERS;
         }
+        if (flags.has("group")) {
+            return "groups";
+        }
         if (!flags.has("entity-type")) {
             throw new IllegalArgumentException("At least one entity type must be specified");
         }
         String type = flags.get("entity-type");
-        refuseType(!List.of("topics", "brokers", LOGGERS).contains(type), "--entity-type " + type);
+        refuseType(!List.of("topics", "brokers", LOGGERS, "groups").contains(type), "--entity-type " + type);
         return type;
     }
 
     private static void refuseType(boolean asked, String what) {
         if (asked) {
             throw new IllegalArgumentException(
-                    what + " has no settings in Lograft; there are topics, brokers, broker-loggers, users and clients");
+                    what
+                            + " has no settings in Lograft; there are topics, brokers, broker-loggers, groups, users and clients");
         }
     }
 
@@ -118,6 +123,13 @@ final class KafkaConfigs implements KafkaDoors.Door {
     private static List<ConfigOwner> owners(Admin admin, String type, Flags flags) {
         if (type.equals(LOGGERS)) {
             return List.of(loggers(flags));
+        }
+        if (type.equals("groups")) {
+            String group = flags.get(flags.has("group") ? "group" : "entity-name");
+            if (group == null) {
+                throw new IllegalArgumentException("an --entity-name must be specified with --entity-type groups");
+            }
+            return List.of(ConfigOwner.group(group));
         }
         boolean isTopic = type.equals("topics");
         String name = flags.get(isTopic ? "topic" : "broker");

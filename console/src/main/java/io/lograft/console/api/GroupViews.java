@@ -5,7 +5,9 @@ import io.lograft.client.Admin;
 import io.lograft.client.GroupDescription;
 import io.lograft.client.GroupMemberDescription;
 import io.lograft.client.GroupSummary;
+import io.lograft.client.GroupType;
 import io.lograft.client.OffsetAndMetadata;
+import io.lograft.client.QueueDescription;
 import io.lograft.diagnostics.lag.GroupPartition;
 import io.lograft.diagnostics.lag.GroupPositions;
 import io.lograft.diagnostics.reset.OffsetMove;
@@ -13,6 +15,7 @@ import io.lograft.diagnostics.reset.ResetPlan;
 import io.lograft.diagnostics.reset.ResetTarget;
 import io.lograft.proto.v1.CommitOffsetsRequest;
 import io.lograft.proto.v1.GroupOffset;
+import io.lograft.proto.v1.QueuePartition;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +47,17 @@ final class GroupViews {
             String assignor,
             long lag,
             List<Member> members,
-            List<Position> partitions) {}
+            List<Position> partitions,
+            @Nullable List<QueueRow> queue) {}
+
+    record QueueRow(
+            String topic,
+            int partition,
+            long startOffset,
+            @Nullable Long waiting,
+            int inFlight,
+            int delayed,
+            long dead) {}
 
     record Member(String id, String clientId, String host, int partitions) {}
 
@@ -82,28 +95,43 @@ final class GroupViews {
     }
 
     private static CompletableFuture<Row> row(Admin admin, GroupSummary group) {
-        return positions(admin, group.group())
-                .handle((positions, failure) -> new Row(
+        return describe(admin, group.group())
+                .handle((described, failure) -> new Row(
                         group.group(),
                         ClusterViews.word(group.state()),
                         ClusterViews.word(group.type()),
                         group.members(),
-                        failure == null ? lag(positions) : null));
+                        failure == null ? described.lag() : null));
     }
 
     static CompletableFuture<Group> describe(Admin admin, String name) {
         return admin.describeGroup(name)
-                .thenCompose(
-                        group -> new GroupPositions(admin).of(group).thenApply(positions -> group(group, positions)));
+                .thenCompose(group -> new GroupPositions(admin)
+                        .of(group)
+                        .thenCompose(positions -> group.type() == GroupType.SHARE
+                                ? admin.queues().describe(name).thenApply(queue -> group(group, positions, queue))
+                                : CompletableFuture.completedFuture(group(group, positions, null))));
     }
 
-    private static Group group(GroupDescription group, List<GroupPartition> positions) {
+    private static QueueRow queueRow(QueuePartition each) {
+        return new QueueRow(
+                each.getTopic(),
+                each.getPartition(),
+                each.getStartOffset(),
+                each.getWaiting() < 0 ? null : each.getWaiting(),
+                each.getInFlight(),
+                each.getDelayed(),
+                QueueDescription.dead(each));
+    }
+
+    private static Group group(
+            GroupDescription group, List<GroupPartition> positions, @Nullable QueueDescription queue) {
         return new Group(
                 group.group(),
                 ClusterViews.word(group.state()),
                 ClusterViews.word(group.type()),
                 group.assignor(),
-                lag(positions),
+                queue == null ? lag(positions) : queue.waiting(),
                 group.members().stream()
                         .map(member -> new Member(
                                 member.memberId(),
@@ -111,7 +139,10 @@ final class GroupViews {
                                 member.host(),
                                 member.assigned().size()))
                         .toList(),
-                positions.stream().map(GroupViews::position).toList());
+                positions.stream().map(GroupViews::position).toList(),
+                queue == null
+                        ? null
+                        : queue.partitions().stream().map(GroupViews::queueRow).toList());
     }
 
     private static Position position(GroupPartition position) {

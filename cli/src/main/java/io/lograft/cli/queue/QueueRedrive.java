@@ -1,0 +1,88 @@
+package io.lograft.cli.queue;
+
+import io.lograft.cli.common.Connection;
+import io.lograft.cli.common.ConnectionOptions;
+import io.lograft.cli.common.DryRunOption;
+import io.lograft.cli.completion.GroupNames;
+import io.lograft.client.Admin;
+import io.lograft.client.ConfigSetting;
+import io.lograft.client.ConfigTarget;
+import io.lograft.client.QueueDescription;
+import io.lograft.metadata.image.QueueSettings;
+import io.lograft.service.command.CommandFailure;
+import io.lograft.service.command.ExitCode;
+import io.lograft.service.command.Terminal;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code lograft queue redrive}. */
+@Command(
+        name = "redrive",
+        description = {
+            "Return a queue's dead letters to their topic, as new records.",
+            "Every reader of that topic sees them. Progress is committed in the group lograft-redrive-QUEUE, so the next run begins after them; an interrupted run can repeat some."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  lograft queue redrive mailer --dry-run", "  lograft queue redrive mailer --max-messages 100"})
+public final class QueueRedrive implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ConnectionOptions target;
+
+    @Mixin
+    private DryRunOption dryRun;
+
+    @Parameters(paramLabel = "QUEUE", completionCandidates = GroupNames.class, description = "The queue.")
+    private String name;
+
+    @Option(names = "--max-messages", paramLabel = "N", description = "Stop after this many records.")
+    private long maxMessages = Long.MAX_VALUE;
+
+    @Option(
+            names = "--skip-missing",
+            description =
+                    "Pass over letters whose record is gone, or whose topic the queue does not read. By default the run stops there.")
+    private boolean skipMissing;
+
+    @Override
+    public Integer call() throws Exception {
+        if (maxMessages < 0) {
+            throw new ParameterException(spec.commandLine(), "--max-messages must be 0 or more, got " + maxMessages);
+        }
+        Terminal terminal = Terminal.standard();
+        try (Connection connection = Connection.open(target.resolved(), terminal)) {
+            Admin admin = connection.admin();
+            QueueDescription queue = connection.aboutGroup(
+                    name, () -> admin.queues().describe(name).join());
+            String topic = admin.describeConfig(ConfigTarget.group(name)).join().stream()
+                    .filter(setting -> setting.name().equals(QueueSettings.DEAD_LETTER_TOPIC)
+                            && !setting.value().isEmpty())
+                    .map(ConfigSetting::value)
+                    .findFirst()
+                    .orElseThrow(
+                            () -> new CommandFailure(
+                                    ExitCode.FAILED,
+                                    "queue " + name
+                                            + " has no dead-letter topic; set one with `lograft queue config --dead-letter-topic`"));
+            try (Redrive redrive = new Redrive(connection.client(), queue, dryRun.isSet(), terminal::say)) {
+                redrive.run(topic, maxMessages, skipMissing);
+                String what = redrive.returned() + " dead letters from topic " + topic;
+                terminal.say(dryRun.told("returned " + what, "return " + what));
+                if (redrive.skipped() > 0 && !skipMissing) {
+                    throw new CommandFailure(
+                            ExitCode.FAILED,
+                            "stopped at a dead letter that cannot be returned; check your rights on its topic, or pass over it with --skip-missing");
+                }
+            }
+        }
+        return ExitCode.DONE;
+    }
+}

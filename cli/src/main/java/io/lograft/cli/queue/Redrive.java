@@ -1,0 +1,178 @@
+package io.lograft.cli.queue;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
+import io.lograft.base.TopicPartition;
+import io.lograft.client.Consumer;
+import io.lograft.client.ConsumerConfig;
+import io.lograft.client.ConsumerRecord;
+import io.lograft.client.LograftClient;
+import io.lograft.client.OffsetAndMetadata;
+import io.lograft.client.Producer;
+import io.lograft.client.ProducerRecord;
+import io.lograft.client.QueueDescription;
+import io.lograft.client.RecordMetadata;
+import io.lograft.proto.batch.DeadLetterHeaders;
+import io.lograft.proto.batch.DeliveryDelay;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Copies a queue's dead letters back to their partitions. A letter counts as done only when its copy is acknowledged. */
+final class Redrive implements AutoCloseable {
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final int EMPTY_POLLS_MAX = 150;
+
+    private static final long CLOCK_SKEW_MS = 60_000;
+
+    private final String queue;
+    private final Set<TopicPartition> sources;
+    private final boolean dryRun;
+    private final java.util.function.Consumer<String> warnings;
+    private final Consumer letters;
+    private final Consumer originals;
+    private final Producer producer;
+    private long returned;
+    private long skipped;
+
+    Redrive(
+            LograftClient client,
+            QueueDescription queue,
+            boolean dryRun,
+            java.util.function.Consumer<String> warnings) {
+        ConsumerConfig config = ConsumerConfig.defaults().with(ConsumerConfig.AUTO_OFFSET_RESET, "earliest");
+        this.queue = queue.group().group();
+        this.sources = queue.group().offsets().keySet();
+        this.dryRun = dryRun;
+        this.warnings = warnings;
+        this.letters = client.consumer(
+                config.with(ConsumerConfig.GROUP_ID, DeadLetterHeaders.REDRIVE_GROUP_PREFIX + this.queue)
+                        .with(ConsumerConfig.ENABLE_AUTO_COMMIT, false));
+        this.originals = client.consumer(config);
+        this.producer = client.producer();
+    }
+
+    /** Stops at the present end of the topic, so records that die again stay there. */
+    void run(String topic, long recordsMax, boolean passesSkipped) {
+        List<TopicPartition> partitions = letters.partitionsOf(topic);
+        Map<TopicPartition, Long> ends = new HashMap<>(letters.endOffsets(partitions));
+        letters.assign(partitions);
+        int emptyPolls = 0;
+        BooleanSupplier goesOn = () -> returned < recordsMax && (passesSkipped || skipped == 0);
+        while (goesOn.getAsBoolean()
+                && partitions.stream()
+                        .anyMatch(partition -> letters.position(partition) < ends.getOrDefault(partition, 0L))) {
+            List<ConsumerRecord> polled = letters.poll(POLL);
+            emptyPolls = waited(polled.isEmpty() ? emptyPolls + 1 : 0, topic);
+            Map<TopicPartition, OffsetAndMetadata> done = new HashMap<>();
+            List<CompletableFuture<RecordMetadata>> sent = new ArrayList<>();
+            for (ConsumerRecord letter : polled) {
+                if (goesOn.getAsBoolean() && letter.offset() < ends.getOrDefault(letter.partition(), 0L)) {
+                    copy(letter).filter(record -> !dryRun).map(producer::send).ifPresent(sent::add);
+                    if (passesSkipped || skipped == 0) {
+                        done.put(letter.partition(), new OffsetAndMetadata(letter.offset() + 1));
+                    }
+                }
+            }
+            sent.forEach(CompletableFuture::join);
+            if (!dryRun && !done.isEmpty()) {
+                letters.commitSync(done);
+            }
+        }
+    }
+
+    private static int waited(int emptyPolls, String topic) {
+        if (emptyPolls > EMPTY_POLLS_MAX) {
+            throw new LograftException(
+                    ErrorCode.TIMED_OUT,
+                    "topic " + topic + " could not be read for 30 s; check its leaders, then run the command again");
+        }
+        return emptyPolls;
+    }
+
+    private Optional<ProducerRecord> copy(ConsumerRecord letter) {
+        if (!header(letter, DeadLetterHeaders.GROUP).equals(queue)) {
+            return Optional.empty();
+        }
+        String partition = header(letter, DeadLetterHeaders.PARTITION);
+        String offset = header(letter, DeadLetterHeaders.OFFSET);
+        TopicPartition source = sources.stream()
+                .filter(known -> known.topic().equals(header(letter, DeadLetterHeaders.TOPIC))
+                        && Integer.toString(known.partition()).equals(partition))
+                .findFirst()
+                .orElse(null);
+        if (source == null || !offset.matches("[0-9]{1,18}")) {
+            return skip(letter, "it names no partition that the queue reads");
+        }
+        ConsumerRecord content =
+                letter.key() != null || letter.value() != null ? letter : original(source, Long.parseLong(offset));
+        // A later record at that offset belongs to a new topic of the same name.
+        if (content == null || content.timestampMs() > letter.timestampMs() + CLOCK_SKEW_MS) {
+            return skip(letter, "it holds no copy, and the record is no longer in " + source);
+        }
+        returned++;
+        return Optional.of(new ProducerRecord(
+                source.topic(),
+                source.partition(),
+                ProducerRecord.NOW,
+                content.key(),
+                content.value(),
+                content.headers().stream()
+                        .filter(header -> !header.key().startsWith(DeadLetterHeaders.PREFIX)
+                                && !header.key().equals(DeliveryDelay.HEADER))
+                        .toList()));
+    }
+
+    private Optional<ProducerRecord> skip(ConsumerRecord letter, String why) {
+        skipped++;
+        warnings.accept("cannot return offset " + letter.offset() + " of " + letter.partition() + ": " + why);
+        return Optional.empty();
+    }
+
+    private @Nullable ConsumerRecord original(TopicPartition source, long offset) {
+        if (offset >= originals.endOffsets(List.of(source)).getOrDefault(source, 0L)) {
+            return null;
+        }
+        originals.assign(List.of(source));
+        originals.seek(source, offset);
+        for (int polls = 0; originals.position(source) <= offset; polls = waited(polls + 1, source.topic())) {
+            List<ConsumerRecord> found = originals.poll(POLL);
+            if (!found.isEmpty()) {
+                return found.get(0).offset() == offset ? found.get(0) : null;
+            }
+        }
+        return null;
+    }
+
+    private static String header(ConsumerRecord record, String key) {
+        return record.headers().stream()
+                .filter(header -> header.key().equals(key) && header.value() != null)
+                .reduce((first, last) -> last)
+                .map(header -> new String(header.value(), UTF_8))
+                .orElse("");
+    }
+
+    long returned() {
+        return returned;
+    }
+
+    long skipped() {
+        return skipped;
+    }
+
+    @Override
+    public void close() {
+        producer.close();
+        originals.close();
+        letters.close();
+    }
+}

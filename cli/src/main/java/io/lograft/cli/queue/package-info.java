@@ -1,0 +1,5 @@
+/** The {@code lograft queue} commands. */
+@NullMarked
+package io.lograft.cli.queue;
+
+import org.jspecify.annotations.NullMarked;

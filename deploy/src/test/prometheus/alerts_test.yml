@@ -301,6 +301,25 @@ tests:
       - alertname: LograftGroupLagGrowing
         eval_time: 25m
         exp_alerts: []
+  # LograftQueueRecordsWaiting
+  - interval: 1m
+    input_series:
+      - series: 'lograft_queue_oldest_waiting_seconds{instance="a:9095",job="lograft",queue="q",topic="t"}'
+        values: '0+60x30'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftQueueRecordsWaiting",alertstate="firing"}
+        eval_time: 15m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftQueueRecordsWaiting",alertstate="firing",severity="warning",job="lograft",queue="q",topic="t"}'
+            value: 1
+  - interval: 1m
+    input_series:
+      - series: 'lograft_queue_oldest_waiting_seconds{instance="a:9095",job="lograft",queue="q",topic="t"}'
+        values: '200x30'
+    alert_rule_test:
+      - alertname: LograftQueueRecordsWaiting
+        eval_time: 25m
+        exp_alerts: []
   # LograftGarbageCollection
   - interval: 1m
     input_series:

@@ -149,6 +149,15 @@ groups:
           summary: "Group {{ $labels.group }} falls behind in {{ $labels.topic }}"
           description: "Its lag is growing, and the oldest unconsumed record is {{ $value | humanizeDuration }} old."
           runbook: docs/runbooks/LograftGroupLagGrowing.md
+      - alert: LograftQueueRecordsWaiting
+        expr: max by (job, queue, topic) (lograft_queue_oldest_waiting_seconds) > 300
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Records of {{ $labels.topic }} wait in queue {{ $labels.queue }}"
+          description: "The oldest one has waited for a worker for {{ $value | humanizeDuration }}."
+          runbook: docs/runbooks/LograftQueueRecordsWaiting.md
       - alert: LograftTransactionOpenTooLong
         expr: lograft_transaction_oldest_open_seconds > 900
         for: 1m

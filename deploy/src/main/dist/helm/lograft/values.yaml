@@ -39,6 +39,8 @@ tieredStorage:
   region: ""
   # A Secret with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Default: the AWS SDK's other sources.
   credentialsSecret: ""
+  # An existing account for the nodes alone, to which the cloud gives a role.
+  serviceAccountName: ""
 
 # required: one node per machine. preferred: nodes may share a machine, and fail together.
 podAntiAffinity: required

@@ -37,6 +37,9 @@ spec:
         {{- with .Values.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
     spec:
       {{- include "lograft.pod" . | nindent 6 }}
+      {{- with get (default dict .Values.tieredStorage) "serviceAccountName" }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
       automountServiceAccountToken: false
       # A node takes up to 10 s to transfer its leaderships.
       terminationGracePeriodSeconds: 60

@@ -8,15 +8,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class ExamplesIT {
     private static final int RECORDS = 3_000;
+    private static final int QUEUED = 1_000;
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String TOPIC = "numbers";
 
@@ -105,12 +111,78 @@ final class ExamplesIT {
     }
 
     @Test
+    @Tag("long")
     void pythonProcessesShareATopicAndMissNothingWhenOneDies() throws IOException, InterruptedException {
         languages.requirePython();
         throughAMembersDeath("examples/python/publish.py", "examples/python/share.py");
     }
 
     @Test
+    void aPythonStubAndKafkasShareConsumerWorkInOneQueue() throws IOException, InterruptedException {
+        languages.requirePython();
+        String cluster = " --nodes " + addresses(1) + " --topic " + TOPIC;
+        shell.lograft("queue", "config", "workers", "share.auto.offset.reset=earliest")
+                .expect(0);
+        Running python = shell.startBash("exec examples/python/work.py" + cluster + " --queue workers");
+        List<String> ofKafka = new ArrayList<>();
+        Map<String, Object> options = Map.of("bootstrap.servers", addresses(2), "group.id", "workers");
+        try (var consumer = new KafkaShareConsumer<>(options, new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of(TOPIC));
+            Running publisher =
+                    shell.startBash("examples/python/publish.py" + cluster + " --pause-ms 10 --count " + QUEUED);
+            Awaitility.await()
+                    .pollInSameThread()
+                    .pollInterval(Duration.ofMillis(1))
+                    .atMost(LIMIT)
+                    .until(() -> {
+                        consumer.poll(Duration.ofMillis(100)).forEach(record -> ofKafka.add(record.value()));
+                        return ofKafka.size() + values(python).size() >= QUEUED;
+                    });
+            // Closing would release the records of the last poll, and the other worker would get them too.
+            consumer.commitSync().values().forEach(error -> assertEquals(Optional.empty(), error));
+            publisher.await(LIMIT).expect(0);
+        } finally {
+            shell.bash("kill -9 " + python.pid());
+        }
+        assertTrue(!ofKafka.isEmpty() && ofKafka.size() < QUEUED, ofKafka.size() + " records went to Kafka's consumer");
+        assertEquals(
+                IntStream.range(0, QUEUED).boxed().toList(),
+                Stream.concat(ofKafka.stream(), values(python).stream())
+                        .map(Integer::valueOf)
+                        .sorted()
+                        .toList());
+
+        // Dead letters return once, also if they hold no copy.
+        shell.lograft(
+                        "queue",
+                        "config",
+                        "strict",
+                        "--dead-letter-topic",
+                        "dead",
+                        "errors.deadletterqueue.copy.record.enable=false")
+                .expect(0);
+        shell.lograft("topic", "create", "jobs", "--partitions", "1").expect(0);
+        shell.bash("printf 'caf\\351\\n' | $LOGRAFT produce jobs --bootstrap-server " + addresses(1))
+                .expect(0);
+        Running strict = shell.startBash(
+                "exec examples/python/work.py --nodes " + addresses(1) + " --topic jobs --queue strict");
+        try {
+            shell.lograft("consume", "dead", "--from-beginning", "--max-messages", "1")
+                    .expect(0);
+        } finally {
+            shell.bash("kill -9 " + strict.pid());
+        }
+        shell.lograft("queue", "redrive", "strict").expect(0);
+        shell.lograft("queue", "redrive", "strict").expect(0);
+        assertEquals(
+                "1\n",
+                shell.lograft("consume", "jobs", "--queue", "strict", "--exit-at-end", "--format", "%o\\n")
+                        .expect(0)
+                        .out());
+    }
+
+    @Test
+    @Tag("long")
     void nodeProcessesShareATopicAndMissNothingWhenOneDies() throws IOException, InterruptedException {
         languages.installNodesPackages();
         throughAMembersDeath("examples/node/publish.js", "examples/node/share.js");

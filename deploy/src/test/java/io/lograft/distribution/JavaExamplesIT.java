@@ -46,6 +46,9 @@ final class JavaExamplesIT {
                                 "each reads 2 of 4 partitions",
                                 "read together: 1000",
                                 "the next one goes on where they stopped: 5")),
+                Arguments.of(
+                        "WorkInQueue",
+                        List.of("flaky, delivery 1", "flaky, delivery 2", "broken, delivery 1", "last, delivery 1")),
                 Arguments.of("CopyExactlyOnce", List.of("failed at offset 550", "copied 1000 records, 0 duplicates")),
                 Arguments.of(
                         "SeekAndPause",

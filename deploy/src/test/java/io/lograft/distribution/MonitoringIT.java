@@ -112,7 +112,10 @@ final class MonitoringIT {
 
     @Test
     @Order(2)
-    void everyMetricOfDashboardsAndRulesIsFound() throws IOException {
+    void everyMetricOfDashboardsAndRulesIsFound() throws IOException, InterruptedException {
+        shell.lograft("topic", "create", "jobs").expect(0);
+        shell.lograft("queue", "reset", "workers", "--topic", "jobs", "--to-earliest")
+                .expect(0);
         Set<String> wanted = WatchedMetrics.ofRules(monitoring);
         for (Path dashboard : WatchedMetrics.dashboards(monitoring)) {
             wanted.addAll(WatchedMetrics.ofDashboard(dashboard));

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ final class ReleasedVersionIT {
     private Path directory;
 
     @Test
+    @Tag("long")
     void anUpgradeAndARollbackLoseNothing() throws IOException, InterruptedException {
         Shell shell = new Shell(directory);
         String old = release(shell, 1);

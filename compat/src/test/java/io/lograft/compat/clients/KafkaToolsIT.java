@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The main classes behind Kafka's own scripts. */
 @LograftTest(
         brokers = 3,
-        topics = {"lines", "perf:3"},
+        topics = {"lines", "jobs", "perf:3"},
         options = "group.initial.rebalance.delay.ms=0")
 class KafkaToolsIT {
     private static final String TOOLS = "org.apache.kafka.tools.";
@@ -66,6 +66,21 @@ class KafkaToolsIT {
                 "consumer.ConsoleConsumer --topic lines --group g --max-messages 2 --command-property group.protocol=consumer");
         assertPrints("was successful", "consumer.group.ConsumerGroupCommand --delete --group g");
         assertPrints("lines:0:3", "GetOffsetShell --topic lines");
+    }
+
+    @Test
+    void shareGroups() throws Exception {
+        String groups = "consumer.group.ShareGroupCommand ";
+        run("a\nb\nc\n", TOOLS + "ConsoleProducer --topic jobs");
+        String configs = "kafka.admin.ConfigCommand --entity-type groups --entity-name s ";
+        run("", configs + "--alter --add-config share.delivery.count.limit=7");
+        assertMatches("share.delivery.count.limit=7", run("", configs + "--describe"));
+        assertPrints("s +jobs +0 +0", groups + "--reset-offsets --group s --topic jobs --to-earliest --execute");
+        assertPrints("^a\nb\nc\n", "consumer.ConsoleShareConsumer --topic jobs --group s --max-messages 3");
+        assertPrints("s +jobs +0 +3 +0", groups + "--describe --group s");
+        assertPrints("s +Empty", groups + "--list --state");
+        assertPrints("jobs +Successful", groups + "--delete-offsets --group s --topic jobs");
+        assertPrints("was successful", groups + "--delete --group s");
     }
 
     @Test

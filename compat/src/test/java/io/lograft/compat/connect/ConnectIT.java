@@ -33,6 +33,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -183,8 +184,8 @@ final class ConnectIT {
                     .untilAsserted(
                             () -> assertEquals(List.of("one"), Topics.values(cluster.bootstrapServer(), "sqldoc")));
             assertContains(
-                    "sqldoc  source  RUNNING",
-                    workspace.run("./lograft sql -e 'SHOW CONNECTORS'").output());
+                    "sqldoc source RUNNING",
+                    workspace.run("./lograft sql -e 'SHOW CONNECTORS'").output().replaceAll(" +", " "));
             workspace.run("./lograft sql -e 'DESCRIBE CONNECTOR sqldoc; DROP CONNECTOR SQLDOC'");
             assertFalse(new ConnectClient(first.url()).names().contains("sqldoc"));
         } finally {
@@ -230,6 +231,7 @@ final class ConnectIT {
 
     @Test
     @Order(4)
+    @Tag("long")
     void aKafkaClusterUnderLoadIsMigrated(@TempDir Path data) throws Exception {
         KafkaJava java = new KafkaJava(
                 Programs.kafkaLibraries(), List.of("-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
@@ -258,6 +260,7 @@ final class ConnectIT {
 
     @Test
     @Order(5)
+    @Tag("long")
     void changesInAvroAreSummedInSqlAlsoAfterAColumnIsAdded(@TempDir Path data) throws Exception {
         List<String> steps = Workspace.blocks("connect/avro.md");
         try (Postgres postgres = new Postgres(workspace, data, cluster.basePort() + 24)) {
@@ -356,6 +359,8 @@ final class ConnectIT {
         JsonObject status = workspace.json("up --with connect");
         NodeProcess restarted = first.process().orElseThrow();
         assertEquals(services.formatted(restarted.pid()), status.get("services").toString());
+        // The log explains a failure of an earlier test.
+        Files.copy(first.logFile(), workspace.file("first-worker.log"));
         workspace.run("./lograft down --wipe");
         assertFalse(restarted.isAlive());
         assertFalse(Files.exists(cluster.directory()));

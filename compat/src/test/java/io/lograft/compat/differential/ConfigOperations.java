@@ -20,7 +20,8 @@ final class ConfigOperations implements Operations {
     private static final byte TOPIC = 2;
 
     /** Operation code, key and value. */
-    private static final String ONLY_IN_LOGRAFT = "flush|confluent\\..*|(key|value)\\.schema\\.validation";
+    private static final String ONLY_IN_LOGRAFT =
+            "flush|errors\\.deadletterqueue\\.group\\.enable|confluent\\..*|(key|value)\\.schema\\.validation";
 
     private static final List<String> EDITS = List.of(
             "0 retention.ms 5000",

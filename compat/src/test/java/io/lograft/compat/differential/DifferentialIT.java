@@ -41,6 +41,7 @@ class DifferentialIT {
         areas.add(new ClusterOperations());
         areas.add(new ClassicGroupOperations());
         areas.add(new ConsumerGroupOperations());
+        areas.add(new ShareOperations());
         areas.add(new TransactionOperations());
         areas.add(new SecurityOperations());
         return areas;
@@ -52,7 +53,19 @@ class DifferentialIT {
         if (kafkaServers == null) {
             KafkaJava java = new KafkaJava(
                     Programs.kafkaLibraries(), List.of("-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-            KafkaCluster kafka = opened(new KafkaCluster(directory, 1, java, Map.of("num.partitions", "4")));
+            KafkaCluster kafka = opened(new KafkaCluster(
+                    directory,
+                    1,
+                    java,
+                    Map.of(
+                            "num.partitions",
+                            "4",
+                            "share.coordinator.state.topic.replication.factor",
+                            "1",
+                            "share.coordinator.state.topic.min.isr",
+                            "1",
+                            "share.coordinator.state.topic.num.partitions",
+                            "1")));
             kafka.start();
             kafkaServers = kafka.bootstrapServers();
         }

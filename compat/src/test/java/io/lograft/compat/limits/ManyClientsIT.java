@@ -30,6 +30,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ class ManyClientsIT {
     }
 
     @Test
+    @Tag("long")
     void withTlsAndScram() throws Exception {
         ClusterKeys keys = new ClusterKeys(directory.resolve("tls"));
         keys.issueNode("node", "127.0.0.1");

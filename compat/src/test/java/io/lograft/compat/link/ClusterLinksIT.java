@@ -271,6 +271,11 @@ final class ClusterLinksIT {
                 0,
                 1,
                 TimeUnit.MILLISECONDS);
+        // On a busy machine the copy can take longer to start than the load takes.
+        eventually()
+                .ignoreExceptions()
+                .until(() -> latest(TopicContents.read(cluster.bootstrapServer(), "orders", COMMITTED))
+                        .containsKey("order0"));
         eventually().until(() -> acknowledged.size() > 5_000);
         primary.nodes().stream()
                 .flatMap(node -> NodeProcess.of(node).stream())
@@ -286,7 +291,8 @@ final class ClusterLinksIT {
         long firstWriteMs = (System.nanoTime() - lostNs) / 1_000_000;
         Set<String> copied = latest(TopicContents.read(cluster.bootstrapServer(), "orders", COMMITTED))
                 .keySet();
-        assertTrue(copied.contains("first") && copied.contains("order0"));
+        assertTrue(copied.contains("first"), "the standby has its own first record");
+        assertTrue(copied.contains("order0"), "the promotion keeps what was copied");
         System.out.printf(
                 "drill: %d of %d acknowledged records missing, first write after %d ms%n",
                 acknowledged.stream().filter(key -> !copied.contains(key)).count(), acknowledged.size(), firstWriteMs);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.client.NewTopic;
 import io.lograft.compat.service.Workspace;
 import io.lograft.junit.LograftCluster;
 import io.lograft.proto.v1.AlterLinkRequest;
@@ -18,6 +19,7 @@ import io.lograft.proto.v1.SchemaVersion;
 import io.lograft.serde.RestRegistry;
 import java.io.InputStream;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
@@ -29,6 +31,7 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,8 +41,9 @@ final class LinkAdminIT {
     private static LograftCluster copy;
 
     @BeforeAll
-    static void start() {
-        source = LograftCluster.start();
+    static void start(@TempDir Path store) {
+        source = LograftCluster.start(
+                1, Map.of("remote.storage.url", store.toUri().toString()));
         copy = LograftCluster.start();
     }
 
@@ -63,6 +67,23 @@ final class LinkAdminIT {
         assertThrows(
                 CompletionException.class,
                 () -> copy.admin().describeTopic("twice-not").join());
+    }
+
+    @Test
+    void aCheckWarnsThatATieredTopicsCopyWouldBeLocal() {
+        Workspace.eventually()
+                .ignoreExceptions()
+                .until(() -> source.admin()
+                                .createTopic(new NewTopic("tiered", 1, 1, Map.of("remote.storage.enable", "true")))
+                                .join()
+                        != null);
+
+        CheckLinkResponse report = copy.admin()
+                .links()
+                .check(CheckLinkRequest.newBuilder().setLink(link("tiered")).build())
+                .join();
+
+        assertTrue(report.getWarningsList().toString().contains("is tiered at the source"), report::toString);
     }
 
     @Test
@@ -101,6 +122,20 @@ sasl.mechanism          | OAUTHBEARER                            | use PLAIN
                 .putSourceConfig("sasl.mechanism", "PLAIN")
                 .putSourceConfig(key, value));
         assertTrue(message.contains(expected) && !message.contains("secret"), message);
+    }
+
+    @Test
+    void mirrorsExistBeforeAClientCanCreateTopicsInTheirPlace() {
+        source.createTopic("early", 3);
+
+        copy.admin()
+                .links()
+                .create(CreateLinkRequest.newBuilder()
+                        .setLink(link("early").setName("early"))
+                        .build())
+                .join();
+
+        assertEquals(3, copy.admin().describeTopic("early").join().partitions().size());
     }
 
     @Test

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -174,6 +175,7 @@ final class RegistryProcessesIT {
 
     @Test
     @Order(3)
+    @Tag("long")
     void noIdHasTwoMeaningsWhenTheControllerIsKilled() throws Exception {
         Queue<Acknowledged> acknowledged = new ConcurrentLinkedQueue<>();
         AtomicBoolean stopping = new AtomicBoolean();

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -162,6 +163,13 @@ final class TieredStorageIT {
         }
     }
 
+    /** Accepts this many records of a topic, most of which are only in the store. */
+    private List<String> work(int count) throws Exception {
+        return Files.readAllLines(workspace
+                .run("./lograft consume compressed --queue mailer --max-messages " + count)
+                .out());
+    }
+
     private List<Integer> numbers(String topic, String isolation) {
         return read(topic, isolation).values().stream()
                 .map(record -> Integer.valueOf(record.split(" ", 4)[2]))
@@ -175,6 +183,8 @@ final class TieredStorageIT {
 
     private void loseAndRestore() throws Exception {
         Map<String, Object> before = contents();
+        List<String> worked = new ArrayList<>(work(100));
+        workspace.run("./lograft queue config mailer share.delivery.count.limit=7");
         try (Admin admin = admin()) {
             admin.alterConsumerGroupOffsets("billing", Map.of(FIRST, new OffsetAndMetadata(100)))
                     .all()
@@ -200,6 +210,15 @@ final class TieredStorageIT {
             group.subscribe(List.of("plain"));
             assertEquals(unread, TopicContents.rest(group, "plain"));
         }
+        assertTrue(workspace
+                .run("./lograft queue config mailer")
+                .output()
+                .matches("(?s).*share.delivery.count.limit +7.*"));
+        List<Integer> all = numbers("compressed", COMMITTED);
+        worked.addAll(work(all.size() - worked.size()));
+        assertEquals(
+                all.stream().map(number -> "value " + number).sorted().toList(),
+                worked.stream().sorted().toList());
         workspace.run("echo more | ./lograft produce plain");
     }
 
@@ -210,7 +229,10 @@ final class TieredStorageIT {
         return topics.size() == SourceLoad.TOPICS.size()
                 && topics.stream()
                         .allMatch(topic -> topic.get("completeUntilMs").getAsLong() > atMs + 2_000)
-                && topics.stream().anyMatch(topic -> topic.get("groups").getAsInt() == 1);
+                && topics.stream()
+                                .filter(topic -> topic.get("groups").getAsInt() == 1)
+                                .count()
+                        == 2;
     }
 
     /** Each topic's settings and records; of the compacted one, the latest of each key. */

@@ -1,0 +1,441 @@
+package io.lograft.compat.embedded;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
+import io.lograft.base.TopicPartition;
+import io.lograft.client.ConfigTarget;
+import io.lograft.client.LograftClient;
+import io.lograft.client.NewTopic;
+import io.lograft.client.OffsetAndMetadata;
+import io.lograft.client.Producer;
+import io.lograft.client.ProducerConfig;
+import io.lograft.client.ProducerRecord;
+import io.lograft.client.QueueDelivery;
+import io.lograft.client.QueueDescription;
+import io.lograft.client.QueueWorker;
+import io.lograft.client.WorkerConfig;
+import io.lograft.diagnostics.lag.QueueCauses;
+import io.lograft.proto.v1.AlterQuotaRequest;
+import io.lograft.proto.v1.QuotaEntity;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+/** Queues as applications use them, with Lograft's worker and Kafka's share consumer. */
+@NullMarked
+class QueuesTest extends TransactionFixture {
+    private void configure(String... settings) {
+        Map<String, String> set = new HashMap<>(Map.of("share.auto.offset.reset", "earliest"));
+        for (String setting : settings) {
+            set.put(setting.substring(0, setting.indexOf('=')), setting.substring(setting.indexOf('=') + 1));
+        }
+        cluster.admin().alterConfig(ConfigTarget.group(topic), set, List.of()).join();
+    }
+
+    private ProducerRecord record(String value) {
+        return new ProducerRecord(topic, value.substring(0, 1).getBytes(UTF_8), value.getBytes(UTF_8)).withPartition(0);
+    }
+
+    private void send(String... values) {
+        send(Stream.of(values).map(this::record));
+    }
+
+    private void send(Stream<ProducerRecord> records) {
+        try (Producer producer = cluster.client().producer()) {
+            records.map(producer::send).toList().forEach(CompletableFuture::join);
+        }
+    }
+
+    private QueueWorker worker(int recordsMax) {
+        return cluster.client().worker(WorkerConfig.of(topic, topic).withRecordsMax(recordsMax));
+    }
+
+    private static QueueDelivery next(QueueWorker worker, String value, int count) {
+        QueueDelivery delivery = worker.poll(LIMIT).orElseThrow();
+        assertEquals(
+                value + " " + count, new String(delivery.record().value(), UTF_8) + " " + delivery.deliveryCount());
+        return delivery;
+    }
+
+    /** Waiting, in flight, delayed and dead. */
+    private void awaitFigures(long... expected) {
+        await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> {
+            QueueDescription queue = cluster.admin().queues().describe(topic).join();
+            assertArrayEquals(expected, new long[] {queue.waiting(), queue.inFlight(), queue.delayed(), queue.dead()});
+        });
+    }
+
+    private static ErrorCode refusal(CompletableFuture<?> result) {
+        return ((LograftException)
+                        assertThrows(CompletionException.class, result::join).getCause())
+                .code();
+    }
+
+    private KafkaShareConsumer<String, String> shareConsumer(String mode) {
+        return shareConsumer(Map.of("share.acknowledgement.mode", mode));
+    }
+
+    private KafkaShareConsumer<String, String> shareConsumer(Map<String, String> settings) {
+        Map<String, Object> all = new HashMap<>(settings);
+        all.putAll(Map.of("bootstrap.servers", cluster.bootstrapServers(), "group.id", topic));
+        KafkaShareConsumer<String, String> consumer =
+                new KafkaShareConsumer<>(all, new StringDeserializer(), new StringDeserializer());
+        consumer.subscribe(List.of(topic));
+        return consumer;
+    }
+
+    @Test
+    void moreWorkersThanPartitionsOfBothKindsGetEachRecordOnce() throws Exception {
+        configure();
+        Queue<String> handled = new ConcurrentLinkedQueue<>();
+        Set<String> busy = ConcurrentHashMap.newKeySet();
+        AtomicBoolean over = new AtomicBoolean();
+        ExecutorService threads = Executors.newCachedThreadPool();
+        List<QueueWorker> workers = List.of(worker(1), worker(5), worker(50));
+        List<Future<?>> running = new ArrayList<>();
+        for (int i = 0; i < workers.size(); i++) {
+            int index = i;
+            running.add(threads.submit(() -> workers.get(index).run(delivery -> {
+                handled.add(new String(delivery.record().value(), UTF_8));
+                busy.add("worker " + index);
+            })));
+            running.add(threads.submit(() -> {
+                try (var consumer = shareConsumer("implicit")) {
+                    while (!over.get()) {
+                        consumer.poll(Duration.ofMillis(100)).forEach(record -> {
+                            handled.add(record.value());
+                            busy.add("consumer " + index);
+                        });
+                    }
+                }
+            }));
+        }
+        List<String> sent = new ArrayList<>();
+        try {
+            await().atMost(LIMIT).pollInSameThread().until(() -> {
+                List<String> more = IntStream.range(sent.size(), sent.size() + 20)
+                        .mapToObj(Integer::toString)
+                        .toList();
+                send(more.stream().map(value -> record(value).withPartition(value.hashCode() & 1)));
+                sent.addAll(more);
+                return busy.size() == 6;
+            });
+            awaitFigures(0, 0, 0, 0);
+        } finally {
+            over.set(true);
+            workers.forEach(QueueWorker::close);
+            threads.shutdown();
+        }
+        for (Future<?> each : running) {
+            each.get();
+        }
+        assertEquals(sent.stream().sorted().toList(), handled.stream().sorted().toList());
+    }
+
+    @Test
+    void rejectedAndExhaustedRecordsBecomeDeadLetters() {
+        String dead = topic + "-dead";
+        cluster.admin()
+                .createTopic(new NewTopic(dead, 1, 3, Map.of("errors.deadletterqueue.group.enable", "true")))
+                .join();
+        configure(
+                "share.delivery.count.limit=2",
+                "errors.deadletterqueue.topic.name=" + dead,
+                "errors.deadletterqueue.copy.record.enable=true");
+        send("a", "b", "c");
+        try (QueueWorker worker = worker(1)) {
+            next(worker, "a", 1).reject().join();
+            next(worker, "b", 1).release().join();
+            next(worker, "b", 2).release().join();
+            next(worker, "c", 1).accept().join();
+        }
+        awaitFigures(0, 0, 0, 2);
+        await().atMost(LIMIT).untilAsserted(() -> assertEquals(List.of("a", "b"), read(dead, readCommitted())));
+    }
+
+    @Test
+    void theClustersDeliveryLimitAppliesUnlessTheQueueHasItsOwn() {
+        String key = "group.share.delivery.count.limit";
+        cluster.admin()
+                .alterConfig(ConfigTarget.cluster(), Map.of(key, "1"), List.of())
+                .join();
+        configure("share.delivery.count.limit=3");
+        // Its leader has seen both settings, since it is created after them.
+        String jobs = cluster.createTopic(topic + "-jobs", 1).name();
+        send(Stream.of("a", "b").map(value -> new ProducerRecord(jobs, value.getBytes(UTF_8))));
+        try (QueueWorker inheriting = cluster.client().worker(WorkerConfig.of(jobs, jobs));
+                QueueWorker own = cluster.client().worker(WorkerConfig.of(topic, jobs))) {
+            next(inheriting, "a", 1).release().join();
+            next(inheriting, "b", 1).accept().join();
+            next(own, "a", 1).release().join();
+            next(own, "a", 2).accept().join();
+        } finally {
+            cluster.admin()
+                    .alterConfig(ConfigTarget.cluster(), Map.of(), List.of(key))
+                    .join();
+        }
+    }
+
+    @Test
+    void aFetchWaitsForItsMinimumAndLocksNothingMeanwhile() {
+        configure();
+        send("a", "b");
+        try (var patient = shareConsumer(Map.of("fetch.min.bytes", "10000", "fetch.max.wait.ms", "25000"))) {
+            await().atMost(LIMIT)
+                    .pollInSameThread()
+                    .ignoreException(CompletionException.class)
+                    .until(() -> {
+                        assertEquals(0, patient.poll(Duration.ofMillis(100)).count());
+                        return !cluster.admin()
+                                .queues()
+                                .describe(topic)
+                                .join()
+                                .partitions()
+                                .isEmpty();
+                    });
+            try (QueueWorker worker = worker(1)) {
+                next(worker, "a", 1).accept().join();
+            }
+            send("c".repeat(10_000));
+            assertEquals(2, patient.poll(Duration.ofSeconds(15)).count());
+        }
+    }
+
+    @Test
+    void quotasPauseWorkersOfBothKinds() throws IOException {
+        configure();
+        for (String id : List.of("grpc", "kafka")) {
+            cluster.admin()
+                    .security()
+                    .alterQuota(AlterQuotaRequest.newBuilder()
+                            .setEntity(QuotaEntity.newBuilder().setClientId(topic + id))
+                            .putSet("consumer_byte_rate", 10_000)
+                            .build())
+                    .join();
+        }
+        try (LograftClient limited = LograftClient.builder()
+                        .bootstrapServers(cluster.bootstrapServers())
+                        .clientId(topic + "grpc")
+                        .connect(LIMIT);
+                QueueWorker worker = limited.worker(WorkerConfig.of(topic, topic))) {
+            awaitPause(() -> worker.poll(Duration.ofMillis(100))
+                    .ifPresent(delivery -> delivery.accept().join()));
+        }
+        try (var consumer = shareConsumer(Map.of("client.id", topic + "kafka"))) {
+            awaitPause(() -> consumer.poll(Duration.ofMillis(100)));
+        }
+    }
+
+    private void awaitPause(Runnable work) throws IOException {
+        double before = quotaDelaySeconds();
+        await().atMost(LIMIT).pollInSameThread().until(() -> {
+            send("a".repeat(5_000));
+            work.run();
+            return quotaDelaySeconds() > before;
+        });
+    }
+
+    private double quotaDelaySeconds() throws IOException {
+        double seconds = 0;
+        for (int id = 1; id <= cluster.brokers(); id++) {
+            try (InputStream page = URI.create("http://" + cluster.httpAddress(id) + "/metrics")
+                    .toURL()
+                    .openStream()) {
+                seconds += new String(page.readAllBytes(), UTF_8)
+                        .lines()
+                        .filter(line -> line.startsWith("lograft_quota_delay_seconds_total "))
+                        .mapToDouble(line -> Double.parseDouble(line.substring(line.indexOf(' '))))
+                        .sum();
+            }
+        }
+        return seconds;
+    }
+
+    @Test
+    void aKeyWaitsForItsPredecessorThroughABackoff() {
+        configure("share.key.order.enable=true", "share.retry.backoff.ms=3600000");
+        send("a1", "a2", "b1", "b2");
+        try (QueueWorker worker = worker(10)) {
+            next(worker, "a1", 1).release().join();
+            next(worker, "b1", 1).accept().join();
+            next(worker, "b2", 1).accept().join();
+            awaitFigures(1, 0, 1, 0);
+        }
+    }
+
+    @Test
+    void aHotKeyIsDiagnosed() {
+        configure("share.key.order.enable=true", "share.partition.max.record.locks=100");
+        send(IntStream.range(0, 150).mapToObj(i -> record("a" + i)));
+        try (QueueWorker worker = worker(10)) {
+            next(worker, "a0", 1);
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertEquals(
+                            List.of("hot-key"),
+                            QueueCauses.of(cluster.admin()
+                                            .queues()
+                                            .describe(topic)
+                                            .join())
+                                    .stream()
+                                    .map(cause -> cause.cause())
+                                    .toList()));
+        }
+    }
+
+    @Test
+    void delayedRecordsAreOvertakenAndBadDelaysRefused() {
+        send(Stream.of(
+                record("late").withHeader("lograft-delay-ms", "3600000".getBytes(UTF_8)),
+                record("soon").withHeader("lograft-delay-ms", "300".getBytes(UTF_8))));
+        try (QueueWorker worker = worker(1);
+                Producer producer = cluster.client().producer()) {
+            next(worker, "soon", 1).accept().join();
+            awaitFigures(0, 0, 1, 0);
+            for (String bad : List.of("1s", "-1", "604800000")) {
+                assertEquals(
+                        ErrorCode.INVALID_BATCH,
+                        refusal(producer.send(record("x").withHeader("lograft-delay-ms", bad.getBytes(UTF_8)))));
+            }
+        }
+    }
+
+    @Test
+    void locksAreRenewedUntilHoldMax() {
+        configure("share.record.lock.duration.ms=1000");
+        send("a");
+        try (QueueWorker stuck =
+                cluster.client().worker(WorkerConfig.of(topic, topic).withHoldMax(Duration.ZERO))) {
+            QueueDelivery stale = next(stuck, "a", 1);
+            try (QueueWorker slow = worker(1)) {
+                QueueDelivery held = next(slow, "a", 2);
+                assertEquals(ErrorCode.RECORD_LOCKED, refusal(stale.reject()));
+                assertEquals(Optional.empty(), stuck.poll(Duration.ofSeconds(3)));
+                held.accept().join();
+                assertEquals(ErrorCode.INVALID_REQUEST, refusal(held.release()));
+            }
+        }
+        awaitFigures(0, 0, 0, 0);
+    }
+
+    @Test
+    void neitherAClosingWorkerNorAStoppingNodeCostsAnAttempt() {
+        configure("share.delivery.count.limit=1");
+        send("a", "b", "c");
+        QueueWorker closing = worker(2);
+        next(closing, "a", 1).accept().thenRun(closing::close).join();
+        awaitFigures(2, 0, 0, 0);
+        try (QueueWorker worker = worker(1)) {
+            next(worker, "b", 1);
+            for (int id = 1; id <= cluster.brokers(); id++) {
+                cluster.stopBroker(id);
+                cluster.startBroker(id);
+            }
+            // A delivery from between two restarts has lost its lock.
+            await().atMost(LIMIT)
+                    .pollInSameThread()
+                    .until(() -> next(worker, "b", 1)
+                            .accept()
+                            .handle((confirmed, failed) -> failed == null
+                                    || ((LograftException) failed.getCause()).code() != ErrorCode.LOCK_LOST)
+                            .join());
+        }
+        awaitFigures(1, 0, 0, 0);
+    }
+
+    @Test
+    void readCommittedSkipsAbortedRecords() {
+        configure("share.isolation.level=read_committed");
+        try (Producer producer = cluster.client().producer(ProducerConfig.of(Map.of("transactional.id", topic)));
+                var consumer = shareConsumer("explicit")) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(record("aborted")).join();
+            producer.abortTransaction();
+            producer.beginTransaction();
+            producer.send(record("committed")).join();
+            producer.commitTransaction();
+            var received = consumer.poll(LIMIT).iterator().next();
+            assertEquals("committed", received.value());
+            consumer.acknowledge(received, AcknowledgeType.RENEW);
+            assertEquals(
+                    List.of(Optional.empty()), List.copyOf(consumer.commitSync().values()));
+            consumer.acknowledge(consumer.poll(LIMIT).iterator().next());
+            assertEquals(
+                    List.of(Optional.empty()), List.copyOf(consumer.commitSync().values()));
+            awaitFigures(0, 0, 0, 0);
+        }
+    }
+
+    @Test
+    void aQueueIsResetAndDeletedOnlyWithoutWorkers() {
+        send("a", "b", "c");
+        Map<TopicPartition, OffsetAndMetadata> start = Map.of(first, new OffsetAndMetadata(0));
+        try (QueueWorker worker = worker(3)) {
+            next(worker, "a", 1).accept().join();
+            assertEquals(
+                    ErrorCode.GROUP_NOT_EMPTY, refusal(cluster.admin().queues().reset(topic, start)));
+            assertEquals(ErrorCode.GROUP_NOT_EMPTY, refusal(cluster.admin().deleteGroup(topic)));
+        }
+        try (QueueWorker worker = worker(1)) {
+            next(worker, "b", 1).accept().join();
+        }
+        await().atMost(LIMIT)
+                .until(() ->
+                        cluster.admin().describeGroup(topic).join().members().isEmpty());
+        cluster.admin().queues().reset(topic, start).join();
+        try (QueueWorker worker = worker(1)) {
+            next(worker, "a", 1).accept().join();
+        }
+        await().atMost(LIMIT)
+                .until(() ->
+                        cluster.admin().describeGroup(topic).join().members().isEmpty());
+        cluster.admin().deleteGroup(topic).join();
+        assertEquals(ErrorCode.UNKNOWN_GROUP, refusal(cluster.admin().queues().describe(topic)));
+    }
+
+    @Test
+    void aWorkerFailsOnAnUnknownTopicAndOnAConsumerGroup() {
+        cluster.admin()
+                .alterGroupOffsets(topic, Map.of(first, new OffsetAndMetadata(0)))
+                .join();
+        try (QueueWorker lost = cluster.client().worker(WorkerConfig.of("q", "absent"));
+                QueueWorker misplaced = worker(1)) {
+            assertEquals(
+                    ErrorCode.UNKNOWN_TOPIC,
+                    assertThrows(LograftException.class, () -> lost.poll(LIMIT)).code());
+            assertEquals(
+                    ErrorCode.INVALID_REQUEST,
+                    assertThrows(LograftException.class, () -> misplaced.poll(LIMIT))
+                            .code());
+        }
+    }
+}

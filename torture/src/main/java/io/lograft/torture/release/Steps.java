@@ -31,11 +31,18 @@ final class Steps {
 
     /** These scenarios add load of their own. */
     private static final Map<String, String> ARGUMENTS = Map.of(
-            "client-soak", " --minutes 60 --rate 500",
-            "group-races", " --rounds 6 --rate 1000 --warm-up 3",
-            "hostile-members", " --rate 500 --warm-up 3",
-            "throttled", " --rate 1000",
-            "transactions", " --rate 500 --warm-up 3");
+            "client-soak",
+            " --minutes 60 --rate 500",
+            "group-races",
+            " --rounds 6 --rate 1000 --warm-up 3",
+            "hostile-members",
+            " --rate 500 --warm-up 3",
+            "throttled",
+            " --rate 1000",
+            "queues",
+            " --rate 500 --warm-up 3",
+            "transactions",
+            " --rate 500 --warm-up 3");
 
     private static final int USUAL_MINUTES = 3;
 
@@ -77,9 +84,12 @@ final class Steps {
         Canary.all(root).forEach(all::addCanary);
         all.addSimulations();
         for (String test : longTests(root)) {
-            all.addLongTest(test);
+            if (test.equals("ManyClientsIT")) {
+                all.addLongTest(test, "-Dlograft.consumers=2000", "-Dtest.jvm.tuning=-XX:+UseParallelGC -Xmx8g");
+            } else {
+                all.addLongTest(test);
+            }
         }
-        all.addLongTest("ManyClientsIT", "-Dlograft.consumers=2000", "-Dtest.jvm.tuning=-XX:+UseParallelGC -Xmx8g");
         all.steps.add(new Step(
                 Section.LONG_TESTS,
                 "kubernetes",
@@ -163,6 +173,7 @@ final class Steps {
         addSimulation("seeds.kafka.twice", 1, "--kafka --twice --seeds 1..8");
         addSimulation("seeds.links", 8, "--links --seeds 1.." + SEEDS);
         addSimulation("seeds.tiered", 40, "--tiered --seeds 1.." + 5 * SEEDS);
+        addSimulation("seeds.queues", 8, "--queues --seeds 1.." + SEEDS);
     }
 
     private void addSimulation(String name, int minutes, String options) {

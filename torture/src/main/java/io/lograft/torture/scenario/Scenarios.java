@@ -41,6 +41,7 @@ import io.lograft.torture.scenario.power.LastReplica;
 import io.lograft.torture.scenario.power.PausesAndPowerCut;
 import io.lograft.torture.scenario.power.PowerCut;
 import io.lograft.torture.scenario.power.UnsyncedLoss;
+import io.lograft.torture.scenario.queue.Queues;
 import io.lograft.torture.scenario.stress.ClientSoak;
 import io.lograft.torture.scenario.stress.CompactionRaces;
 import io.lograft.torture.scenario.stress.Exhaustion;
@@ -103,6 +104,7 @@ public final class Scenarios {
             new CompactionRaces(),
             new GroupRaces(),
             new Transactions(),
+            new Queues(),
             new HostileMembers(),
             new HostilePeers(),
             new AddBroker(),

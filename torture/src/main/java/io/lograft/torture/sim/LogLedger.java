@@ -118,6 +118,11 @@ final class LogLedger {
         return shown;
     }
 
+    /** These records were lost, and their offsets may be used again. Earlier ones keep their outcome. */
+    void forgetFrom(long offset) {
+        records.tailMap(offset).clear();
+    }
+
     /** A link has adopted the partition in this leader epoch. Transactions whose end is dropped are open again. */
     void truncate(long commonEnd, int epoch) {
         sinceEpoch = epoch;

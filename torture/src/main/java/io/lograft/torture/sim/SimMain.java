@@ -74,6 +74,9 @@ public final class SimMain implements Callable<Integer> {
             description = "Run a cluster with a faulty object store and check the rules of tiered storage.")
     private boolean tiered;
 
+    @Option(names = "--queues", description = "Run the workers of a queue and check its rules.")
+    private boolean queues;
+
     @Option(names = "--no-faults", description = "Inject no faults.")
     private boolean noFaults;
 
@@ -135,6 +138,12 @@ public final class SimMain implements Callable<Integer> {
         }
         links |= canary != null && canary.startsWith("link-");
         tiered |= canary != null && canary.startsWith("tier-");
+        queues |= canary != null && canary.startsWith("queue-");
+        if (queues && (tiered || links || kafka || transactions)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--queues has its own workload; leave out --tiered, --links, --kafka and --transactions");
+        }
         if (tiered && (links || kafka || transactions)) {
             throw new ParameterException(
                     spec.commandLine(), "--tiered has its own workload; leave out --links, --kafka and --transactions");
@@ -264,6 +273,9 @@ public final class SimMain implements Callable<Integer> {
         if (tiered) {
             return TierSimulation.plan(seed);
         }
+        if (queues) {
+            return QueueSimulation.plan(seed);
+        }
         return transactions ? TransactionSimulation.plan(seed) : Simulation.plan(seed);
     }
 
@@ -273,6 +285,9 @@ public final class SimMain implements Callable<Integer> {
         }
         if (tiered) {
             return TierSimulation.run(seed, faults, events);
+        }
+        if (queues) {
+            return QueueSimulation.run(seed, faults, events);
         }
         return transactions
                 ? TransactionSimulation.run(seed, faults, events, kafka)
@@ -298,7 +313,8 @@ public final class SimMain implements Callable<Integer> {
     }
 
     private String again(long seed, List<Fault> plan, List<Fault> faults) {
-        return (links ? "--links " : "") + (tiered ? "--tiered " : "") + (kafka ? "--kafka " : "")
+        return (links ? "--links " : "") + (tiered ? "--tiered " : "") + (queues ? "--queues " : "")
+                + (kafka ? "--kafka " : "")
                 + (transactions ? "--transactions " : "")
                 + "--seeds " + seed + choosing(faults, plan)
                 + (canary == null ? " --trace" : " --canary " + canary + " --trace");

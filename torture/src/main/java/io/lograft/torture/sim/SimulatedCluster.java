@@ -33,6 +33,7 @@ final class SimulatedCluster {
     private ClusterImage newest = ClusterImage.EMPTY;
     private boolean sourceUpgraded;
     private boolean runsLinks;
+    private boolean runsGateways;
     private final SimulatedStore store;
     private SimulatedStore restorable;
 
@@ -51,7 +52,17 @@ final class SimulatedCluster {
     /** A cluster with tiered storage, whose restores read the other store. */
     static SimulatedCluster tiered(
             SimScheduler scheduler, String prefix, SimulatedStore store, SimulatedStore restorable) {
-        SimulatedCluster cluster = new SimulatedCluster(scheduler, false, prefix, null, store);
+        return tiered(scheduler, prefix, store, restorable, null);
+    }
+
+    /** As above, on the neighbour's network unless that is null. */
+    static SimulatedCluster tiered(
+            SimScheduler scheduler,
+            String prefix,
+            SimulatedStore store,
+            SimulatedStore restorable,
+            SimulatedCluster neighbour) {
+        SimulatedCluster cluster = new SimulatedCluster(scheduler, false, prefix, neighbour, store);
         cluster.runsLinks = true;
         cluster.restorable = restorable;
         return cluster;
@@ -101,6 +112,17 @@ final class SimulatedCluster {
 
     boolean runsLinks() {
         return runsLinks;
+    }
+
+    /** Its nodes also serve gRPC's high-level calls. */
+    static SimulatedCluster withGateways(SimScheduler scheduler) {
+        SimulatedCluster cluster = new SimulatedCluster(scheduler, false);
+        cluster.runsGateways = true;
+        return cluster;
+    }
+
+    boolean runsGateways() {
+        return runsGateways;
     }
 
     /** A message is Kafka's frame, or one of gRPC. */

@@ -12,9 +12,9 @@ import io.lograft.base.sim.UnsyncedFate;
 import io.lograft.broker.BrokerApi;
 import io.lograft.broker.ClusterAccess;
 import io.lograft.broker.audit.ChangeLog;
+import io.lograft.broker.background.Steps;
 import io.lograft.broker.link.LinkResources;
 import io.lograft.broker.link.Source;
-import io.lograft.broker.link.Steps;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Authorizer;
@@ -29,6 +29,8 @@ import io.lograft.dataplane.ReplicaPeek;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.replica.Partition;
 import io.lograft.dataplane.tier.RemoteStorage;
+import io.lograft.gateway.Gateway;
+import io.lograft.gateway.GatewaySettings;
 import io.lograft.kafka.KafkaFrontEnd;
 import io.lograft.kafka.source.KafkaSource;
 import io.lograft.metadata.balance.Balancer;
@@ -218,6 +220,11 @@ final class SimulatedNode {
         deferred.defer(nodePort, Rpc.RUN_TRANSACTION_STEPS);
         deferred.defer(nodePort, Rpc.LINK_PROGRESS);
         deferred.defer(nodePort, Rpc.MIRROR_OFFSETS);
+        if (cluster.runsGateways()) {
+            List.of(Rpc.PRODUCE, Rpc.FETCH, Rpc.LEASE, Rpc.WATCH_METADATA, Rpc.JOIN_GROUP)
+                    .forEach(type -> deferred.defer(nodePort, type));
+            GrpcFrontEnd.GATEWAY_CALLS.forEach(type -> deferred.defer(nodePort, type));
+        }
         nodePort.start();
         view = newView;
         session.startFollowing();
@@ -300,7 +307,15 @@ final class SimulatedNode {
                     .start(new LinkResources(id, loop, made, sources, (properties, dryRun) -> Steps.done()), deferred);
             broker.tiers().start(new TierResources(id, loop, remote, "simulated", url -> cluster.restorable()));
         }
-        new GrpcFrontEnd(broker, Listener.DEFAULT).serveClients(clientPort);
+        GrpcFrontEnd frontEnd = new GrpcFrontEnd(broker, Listener.DEFAULT);
+        frontEnd.serveClients(clientPort);
+        if (cluster.runsGateways()) {
+            new GrpcFrontEnd(broker, Listener.NODE).serveGateways(deferred);
+            GatewaySettings settings = new GatewaySettings(
+                    List.of(nodeAddress()), IN_FLIGHT_BYTES, memory.subscriberResponses(), (int) IN_FLIGHT_BYTES);
+            new Gateway(settings, (principal, subject, host) -> net, false, node.rng("gateway"), new Uncounted())
+                    .serve(clientPort, frontEnd.acceptor(Rpc.INIT_PRODUCER));
+        }
         AcceptedConnection.serve(
                 clientPort, new KafkaFrontEnd(broker, id, Listener.DEFAULT, (api, latencyNs, error) -> {}));
         clientPort.start();

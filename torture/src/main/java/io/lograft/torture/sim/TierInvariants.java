@@ -28,6 +28,7 @@ final class TierInvariants {
     private final Region region;
     private final SimulatedStore store;
     private final Map<TopicIdPartition, Manifest> manifests = new HashMap<>();
+    private final Map<TopicIdPartition, Long> endsAfterLoss = new HashMap<>();
     private List<TopicIdPartition> partitions = List.of();
 
     TierInvariants(Region region, SimulatedStore store) {
@@ -48,6 +49,14 @@ final class TierInvariants {
 
     Manifest manifest(TopicIdPartition id) {
         return manifests.getOrDefault(id, Manifest.getDefaultInstance());
+    }
+
+    /** The logs are lost. Each continues at its manifest's end, with the markers of the transactions that span it. */
+    void onLoss() {
+        for (TopicIdPartition id : partitions) {
+            endsAfterLoss.put(id, manifest(id).getEndOffset() + manifest(id).getTransactionsCount());
+            region.invariants().ledger(id).forgetFrom(manifest(id).getEndOffset());
+        }
     }
 
     private static String folder(TopicIdPartition id) {
@@ -89,7 +98,8 @@ final class TierInvariants {
                             "ManifestWins",
                             id + " ends at " + after.getEndOffset() + " after " + before.getEndOffset());
         }
-        if (after.getEndOffset() > region.invariants().ledger(id).stableEnd()) {
+        if (after.getEndOffset()
+                > endsAfterLoss.getOrDefault(id, region.invariants().ledger(id).stableEnd())) {
             throw region.invariants()
                     .violated("UploadsOnlyStableRecords", id + " has uploaded up to " + after.getEndOffset());
         }

@@ -9,6 +9,7 @@ import io.lograft.dataplane.replica.ReplicaState;
 import io.lograft.dataplane.tier.PartitionObjects;
 import io.lograft.metadata.op.TierConfigs;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.tier.v1.Manifest;
 import io.lograft.proto.v1.RestoreRequest;
 import io.lograft.proto.v1.RestoreResponse;
 import java.util.HashMap;
@@ -26,9 +27,6 @@ final class TierSimulation {
     private static final long PHASE_MS = 12_000;
     private static final long RESTORE_MS_MAX = 120_000;
     private static final long FAULT_MS_MAX = 3_000;
-
-    /** After a lost reply of the quorum, which is injected at all times. A backup waits for the controller. */
-    private static final long CONTROLLER_STALL_MS = 6_000;
 
     private static final String READERS = "readers";
     private static final long INTERVAL_MS = SimulatedStore.SETTINGS.uploadIntervalMs();
@@ -100,7 +98,7 @@ final class TierSimulation {
         }
     }
 
-    private static void awaitStore(Region region) {
+    static void awaitStore(Region region) {
         region.await(
                 "Progress",
                 () -> region.cluster().isHealed()
@@ -141,7 +139,7 @@ final class TierSimulation {
         region.await("Progress", region.cluster()::isHealed);
         checkProducers(victim);
         awaitStoreChecks();
-        region.invariants().checkReplicas("ReadsAsWithoutTiering", region.ledgers()::get);
+        checkReads(region, "ReadsAsWithoutTiering", region.ledgers());
         region.await("OrphansAreDeleted", () -> !invariants.hasOrphans());
         invariants.watch(List.of());
         region.deleteTopic();
@@ -180,7 +178,7 @@ final class TierSimulation {
 
     private void replaceAllDisks() {
         List<LogLedger> written = region.ledgers();
-        List<Long> uploaded = lose();
+        List<Manifest> uploaded = lose();
         region.cluster().nodes().forEach(node -> node.disk().replace(rng));
         store.setFaultsPerMille(50);
         region.cluster().nodes().forEach(SimulatedNode::restart);
@@ -189,15 +187,15 @@ final class TierSimulation {
         store.setFaultsPerMille(0);
         requireEnds("ManifestWins", region, uploaded);
         awaitStoreChecks();
-        region.invariants().checkReplicas("ReadsAsWithoutTiering", written::get);
+        checkReads(region, "ReadsAsWithoutTiering", written);
     }
 
     private void restore() {
         long offset = rng.between(0, region.ends().get(0));
         awaitStore(region);
         region.commit(READERS, offset);
-        scheduler.runFor(INTERVAL_MS + SimulatedStore.LATE_MS_MAX + CONTROLLER_STALL_MS);
-        List<Long> uploaded = lose();
+        scheduler.runFor(INTERVAL_MS + SimulatedStore.LATE_MS_MAX);
+        List<Manifest> uploaded = lose();
         long changes = store.changes();
         SimulatedStore fresh = new SimulatedStore(scheduler, "new");
         Region restored = new Region(SimulatedCluster.tiered(scheduler, "b", fresh, store), 'b');
@@ -217,8 +215,9 @@ final class TierSimulation {
         restored.await("Progress", restored.cluster()::isHealed);
         requireEnds("RestoreIsComplete", restored, uploaded);
         awaitStoreChecks();
-        restored.invariants().checkReplicas("RestoreIsComplete", region.ledgers()::get);
-        if (restored.committed(READERS) != Math.min(offset, uploaded.get(0)) || store.changes() != changes) {
+        checkReads(restored, "RestoreIsComplete", region.ledgers());
+        if (restored.committed(READERS) != Math.min(offset, uploaded.get(0).getEndOffset())
+                || store.changes() != changes) {
             throw restored.invariants()
                     .violated(
                             "RestoreIsComplete",
@@ -227,8 +226,8 @@ final class TierSimulation {
         }
     }
 
-    /** Kills all nodes, in half of the seeds after a quiet time. Returns the ends of the manifests. */
-    private List<Long> lose() {
+    /** Kills all nodes, in half of the seeds after a quiet time. Returns the manifests. */
+    private List<Manifest> lose() {
         if (rng.chance(500)) {
             quiet();
             awaitUploads();
@@ -240,12 +239,20 @@ final class TierSimulation {
         region.cluster().killClients();
         followsLog = false;
         scheduler.runFor(SimulatedStore.LATE_MS_MAX + 1);
-        return region.partitions().stream()
-                .map(id -> invariants.manifest(id).getEndOffset())
-                .toList();
+        invariants.onLoss();
+        return region.partitions().stream().map(invariants::manifest).toList();
     }
 
-    private static void requireEnds(String invariant, Region region, List<Long> ends) {
+    private static void checkReads(Region region, String invariant, List<LogLedger> expected) {
+        region.invariants().checkReplicas(invariant, expected::get);
+        UncommittedScan.ofAllReplicas(region, invariant, expected);
+    }
+
+    /** Each log has its manifest's records, and a marker for each transaction that spans their end. */
+    private static void requireEnds(String invariant, Region region, List<Manifest> manifests) {
+        List<Long> ends = manifests.stream()
+                .map(manifest -> manifest.getEndOffset() + manifest.getTransactionsCount())
+                .toList();
         region.cluster().scheduler().runFor(500);
         region.cluster()
                 .nodes()

@@ -47,4 +47,9 @@ class SimulationTest {
         assertNull(SeedRange.parse("-1..3"));
         assertNull(SeedRange.parse("a"));
     }
+
+    @Test
+    void queuesKeepTheirInvariantsAndRepeatExactly() {
+        assertEquals(0, SimMain.run("--queues", "--seeds", "1..6", "--twice", "--no-shrink"));
+    }
 }

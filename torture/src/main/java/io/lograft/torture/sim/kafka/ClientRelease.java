@@ -37,6 +37,7 @@ public enum ClientRelease {
             case LIST_OFFSETS -> 6;
             case OFFSET_FETCH -> 7;
             case METADATA -> 11;
+            case SHARE_FETCH -> 2;
             default -> throw new IllegalArgumentException("no simulated client sends " + api);
         };
         return (short) version;

@@ -1,0 +1,255 @@
+package io.lograft.torture.sim;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.sim.SimFailure;
+import io.lograft.base.sim.SimScheduler;
+import io.lograft.dataplane.log.ReplicaLog;
+import io.lograft.dataplane.replica.ReplicaState;
+import io.lograft.metadata.image.QueueSettings;
+import io.lograft.proto.Rpc;
+import io.lograft.proto.batch.RecordBatch;
+import io.lograft.proto.batch.RecordCursor;
+import io.lograft.proto.v1.AlterConfigRequest;
+import io.lograft.proto.v1.AlterConfigResponse;
+import io.lograft.proto.v1.ConfigResource;
+import io.lograft.proto.v1.CreateTopicRequest;
+import io.lograft.proto.v1.CreateTopicResponse;
+import io.lograft.proto.v1.DescribeGroupRequest;
+import io.lograft.proto.v1.DescribeGroupResponse;
+import io.lograft.torture.queue.QueueHistory;
+import io.lograft.torture.sim.kafka.ClientHost;
+import io.lograft.torture.sim.kafka.ClientRelease;
+import io.lograft.torture.sim.kafka.ShareWorker;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** One seed of a queue with dead letters, and by seed with key order or backoff, under faults. {@link QueueHistory} has its invariants. */
+@NullMarked
+final class QueueSimulation {
+    static final String QUEUE = "workers";
+    private static final String DEAD = "dead";
+    private static final long PHASE_MS = 12_000;
+    private static final long FAULT_MS_MAX = 3_000;
+    private static final long STOP_MS_MAX = 1_000;
+    /** The faults that destroy a disk spare the last copy of the workload's topic only. */
+    private static final Set<Fault.Kind> LEFT_OUT =
+            EnumSet.of(Fault.Kind.WIPE, Fault.Kind.LOSE, Fault.Kind.RELAPSE, Fault.Kind.CONFIG);
+
+    private final SimScheduler scheduler;
+    private final Region region;
+    private final QueueHistory history = new QueueHistory();
+
+    private QueueSimulation(SimScheduler scheduler) {
+        this.scheduler = scheduler;
+        this.region = new Region(SimulatedCluster.withGateways(scheduler), 'q');
+    }
+
+    static List<Fault> plan(long seed) {
+        // One node is cut off from the others until it has been replaced, while clients still reach it.
+        int alone = Math.floorMod(seed, Simulation.NODES);
+        Stream<Fault> isolation = IntStream.range(0, Simulation.NODES)
+                .filter(other -> other != alone && !hasKeyOrder(seed))
+                .mapToObj(other -> new Fault(PHASE_MS / 4, Fault.Kind.CUT, alone, other, FAULT_MS_MAX, seed));
+        return Stream.concat(FaultPlan.of(seed, Simulation.NODES, PHASE_MS).stream(), isolation)
+                .filter(fault -> !LEFT_OUT.contains(fault.kind()))
+                .sorted(Comparator.comparingLong(Fault::atMs))
+                .toList();
+    }
+
+    static Simulation.Outcome run(long seed, List<Fault> faults, @Nullable Consumer<String> trace) {
+        SimScheduler scheduler = new SimScheduler(seed);
+        if (trace != null) {
+            scheduler.traceTo(trace);
+        }
+        QueueSimulation simulation = new QueueSimulation(scheduler);
+        Simulation.Violation violation = null;
+        try {
+            simulation.run(faults);
+        } catch (SimFailure failure) {
+            violation = Simulation.Violation.of(failure);
+        }
+        return new Simulation.Outcome(
+                seed, simulation.region.coverage(scheduler.executed()), scheduler.digest(), violation);
+    }
+
+    private void run(List<Fault> faults) {
+        scheduler.afterEachEvent(region.invariants()::check);
+        region.start();
+        create();
+        List<QueueWorkerLoad> workers = IntStream.range(0, 4)
+                .mapToObj(i -> new QueueWorkerLoad(new SimulatedClient(region.cluster(), "worker-" + i), history))
+                .toList();
+        KafkaHosts hosts = new KafkaHosts(region.cluster());
+        ClientHost host = hosts.add("share-consumer", ClientRelease.KAFKA_4_3);
+        List<AcknowledgeType> choices =
+                List.of(AcknowledgeType.RELEASE, AcknowledgeType.REJECT, AcknowledgeType.ACCEPT);
+        ShareWorker.start(
+                host,
+                Simulation.NODES,
+                Workload.TOPIC,
+                QUEUE,
+                history,
+                place -> choices.get(Math.min(2, host.rng().nextInt(10))));
+        if (!hasKeyOrder()) {
+            // It waits for no write, so it goes on reading from a leader that is cut off.
+            ShareWorker.start(
+                    hosts.add("silent-consumer", ClientRelease.KAFKA_4_3),
+                    Simulation.NODES,
+                    Workload.TOPIC,
+                    QUEUE,
+                    history,
+                    place -> AcknowledgeType.RENEW);
+        }
+        hosts.start(faults);
+        region.startWriting();
+        region.inject(faults);
+        scheduler.runFor(PHASE_MS);
+        region.heal();
+        region.await("Progress", region.cluster()::isHealed);
+        scheduler.runFor(FAULT_MS_MAX);
+        region.stopWriting();
+        workers.forEach(QueueWorkerLoad::calm);
+        region.await("QueueDrains", this::isEmpty);
+        List<CompletableFuture<Void>> ends =
+                workers.stream().map(QueueWorkerLoad::finish).toList();
+        scheduler.runFor(STOP_MS_MAX);
+        if (!ends.stream().allMatch(CompletableFuture::isDone)) {
+            throw region.invariants().violated("Progress", "a worker has not stopped after " + STOP_MS_MAX + " ms");
+        }
+        List<QueueHistory.Job> jobs = new ArrayList<>();
+        Set<QueueHistory.Place> dead = new HashSet<>();
+        read(
+                Workload.TOPIC,
+                (partition, record) -> jobs.add(new QueueHistory.Job(
+                        new QueueHistory.Place(partition, record.offset()),
+                        hasKeyOrder() ? Arrays.toString(record.key()) : null)));
+        read(DEAD, (partition, record) -> dead.add(QueueHistory.named(record.headers())));
+        if (jobs.size() < region.acknowledged()) {
+            throw region.invariants()
+                    .violated(
+                            "AtLeastOnce", jobs.size() + " records are left of " + region.acknowledged() + " batches");
+        }
+        history.check(jobs, dead).ifPresent(broken -> {
+            throw region.invariants().violated(broken.invariant(), broken.example());
+        });
+        hosts.killAll();
+    }
+
+    private boolean hasKeyOrder() {
+        return hasKeyOrder(scheduler.seed());
+    }
+
+    private static boolean hasKeyOrder(long seed) {
+        return seed % 4 < 2;
+    }
+
+    private void create() {
+        region.createTopic(
+                Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1", "flush", "ack"));
+        region.call(
+                Rpc.CREATE_TOPIC,
+                CreateTopicRequest.newBuilder()
+                        .setName(DEAD)
+                        .setPartitions(1)
+                        .setReplicationFactor(Simulation.NODES)
+                        .putConfigs(QueueSettings.DEAD_LETTER_CONSENT, "true")
+                        .build(),
+                CreateTopicResponse::getError);
+        region.call(
+                Rpc.ALTER_CONFIG,
+                AlterConfigRequest.newBuilder()
+                        .setResource(ConfigResource.newBuilder().setGroup(QUEUE))
+                        .putSet(QueueSettings.KEY_ORDER, Boolean.toString(hasKeyOrder()))
+                        .putSet(QueueSettings.OFFSET_RESET, "earliest")
+                        .putSet(QueueSettings.LOCK, "1000")
+                        .putSet(QueueSettings.WINDOW, "100")
+                        .putSet(QueueSettings.DELIVERY_LIMIT, hasKeyOrder() ? "3" : "8")
+                        .putSet(QueueSettings.BACKOFF, scheduler.seed() % 2 == 0 ? "0" : "30")
+                        .putSet(QueueSettings.DEAD_LETTER_TOPIC, DEAD)
+                        .build(),
+                AlterConfigResponse::getError);
+        region.await("Progress", region.cluster()::isHealed);
+    }
+
+    private boolean isEmpty() {
+        return region
+                        .call(
+                                Rpc.DESCRIBE_GROUP,
+                                DescribeGroupRequest.newBuilder()
+                                        .setGroup(QUEUE)
+                                        .build(),
+                                DescribeGroupResponse::getError)
+                        .getQueuePartitionsList()
+                        .stream()
+                        .filter(partition -> partition.getWaiting() == 0
+                                && partition.getStartOffset() >= region.ends().get(partition.getPartition()))
+                        .count()
+                == Region.PARTITIONS;
+    }
+
+    /** Reads the leaders' logs. */
+    private void read(String topic, BiConsumer<Integer, RecordCursor> sink) {
+        region.await("Progress", region.cluster()::isHealed);
+        List<Scan> scans = new ArrayList<>();
+        region.cluster()
+                .nodes()
+                .forEach(node -> node.visitPartitions(replica -> {
+                    if (replica.metadata().topic().equals(topic) && replica.role() == ReplicaState.LEADING) {
+                        Scan scan = new Scan(replica.log(), sink);
+                        scans.add(scan);
+                        scan.onBatches(List.of(), 0);
+                    }
+                }));
+        scheduler.runFor(100);
+        region.await("Progress", () -> scans.stream().allMatch(scan -> scan.done));
+    }
+
+    private final class Scan implements ReplicaLog.ReadCallback {
+        private final ReplicaLog log;
+        private final BiConsumer<Integer, RecordCursor> sink;
+        private boolean done;
+
+        private Scan(ReplicaLog log, BiConsumer<Integer, RecordCursor> sink) {
+            this.log = log;
+            this.sink = sink;
+        }
+
+        @Override
+        public void onBatches(List<ByteBuffer> buffers, long nextOffset) {
+            RecordBatch batch = new RecordBatch();
+            RecordCursor records = new RecordCursor();
+            for (ByteBuffer buffer : buffers) {
+                for (int at = buffer.position(); at < buffer.limit(); at = batch.endPosition()) {
+                    records.reset(batch.wrap(buffer, at));
+                    while (!batch.isControl() && records.next()) {
+                        sink.accept(log.id().partition(), records);
+                    }
+                }
+            }
+            done = nextOffset >= log.endOffset();
+            if (!done) {
+                log.read(nextOffset, log.endOffset(), 1 << 20, this);
+            }
+        }
+
+        @Override
+        public void onError(ErrorCode code, String message) {
+            throw region.invariants().violated("Progress", log.id() + " cannot be read: " + message);
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.lograft.torture.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lograft.base.sim.SimScheduler;
+import io.lograft.broker.request.Messages;
+import io.lograft.dataplane.tier.PartitionObjects;
+import io.lograft.metadata.op.TierConfigs;
+import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.RestoreRequest;
+import io.lograft.proto.v1.RestoreResponse;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What a cluster and a restore do with a store whose objects are missing, damaged or newer. */
+@NullMarked
+class BackupFaultsTest {
+    private final SimScheduler scheduler = new SimScheduler(3);
+    private final SimulatedStore store = new SimulatedStore(scheduler, "old");
+    private final Region old = start('a', store);
+
+    private Region start(char name, SimulatedStore own) {
+        Region region = new Region(SimulatedCluster.tiered(scheduler, String.valueOf(name), own, store), name);
+        scheduler.afterEachEvent(region.invariants()::check);
+        region.start();
+        TierSimulation.awaitStore(region);
+        return region;
+    }
+
+    @BeforeEach
+    void upload() {
+        old.createTopic(Map.of(TierConfigs.ENABLE, "true"));
+        old.writeBatches(30);
+        scheduler.runFor(10_000);
+        old.cluster().nodes().forEach(SimulatedNode::kill);
+        old.cluster().killClients();
+    }
+
+    private void damage(String folder) throws IOException {
+        for (String key : List.copyOf(store.below(folder).keySet())) {
+            store.put(key, List.of(ByteBuffer.allocate(40)));
+        }
+    }
+
+    /** Returns the error's message, which is empty on success. */
+    private String restore() {
+        Region fresh = start('b', new SimulatedStore(scheduler, "new"));
+        RestoreRequest.Builder request = RestoreRequest.newBuilder().setFrom("old");
+        RestoreResponse step;
+        do {
+            step = fresh.call(
+                    Rpc.RESTORE,
+                    request.build(),
+                    response -> Messages.code(response.getError()).retriable()
+                            ? response.getError()
+                            : io.lograft.proto.v1.Error.getDefaultInstance());
+            request.setCursor(step.getCursor());
+        } while (!step.getCursor().isEmpty());
+        return step.getError().getMessage();
+    }
+
+    @Test
+    void aMissingManifestIsNoEmptyPartition() throws IOException {
+        store.delete(store.below(PartitionObjects.TOPICS).keySet().stream()
+                .filter(key -> key.endsWith("/0/manifest"))
+                .findFirst()
+                .orElseThrow());
+        String refusal = restore();
+        assertTrue(refusal.contains("the manifest of partition 0 is missing"), refusal);
+    }
+
+    @Test
+    void damagedCoverageIsIgnored() throws IOException {
+        damage("coverage/");
+        assertEquals("", restore());
+    }
+
+    @Test
+    void damagedOffsetsAreNamed() throws IOException {
+        damage("offsets/");
+        String refusal = restore();
+        assertTrue(refusal.contains("offsets/0") && refusal.endsWith("delete that object"), refusal);
+    }
+
+    @Test
+    void aClusterOnOlderDisksLeavesTheStoreAlone() throws IOException {
+        // The same seed gives the same cluster, which runs on.
+        BackupFaultsTest later = new BackupFaultsTest();
+        later.upload();
+        later.old.cluster().nodes().forEach(SimulatedNode::restart);
+        later.scheduler.runFor(10_000);
+        for (var object : later.store.below("").entrySet()) {
+            store.put(object.getKey(), List.of(object.getValue().content()));
+        }
+
+        long changes = store.changes();
+        old.cluster().nodes().forEach(SimulatedNode::restart);
+        scheduler.runFor(30_000);
+        assertEquals(changes, store.changes());
+
+        store.delete("metadata");
+        old.await("Progress", () -> !store.below("metadata").isEmpty());
+    }
+}

@@ -13,16 +13,21 @@
   <name>Lograft :: bench :: kafka</name>
   <description>The libraries of a real Apache Kafka.</description>
 
+  <properties>
+    <kafka.version>4.3.1</kafka.version>
+    <kafka.directory>lib</kafka.directory>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
-      <version>4.3.1</version>
+      <version>${kafka.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-tools</artifactId>
-      <version>4.3.1</version>
+      <version>${kafka.version}</version>
     </dependency>
     <dependency>
       <!-- Its release has it beside these, for without it a node logs nothing. -->
@@ -39,7 +44,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.11.0</version>
         <configuration>
-          <outputDirectory>${project.build.directory}/lib</outputDirectory>
+          <outputDirectory>${project.build.directory}/${kafka.directory}</outputDirectory>
         </configuration>
       </plugin>
     </plugins>

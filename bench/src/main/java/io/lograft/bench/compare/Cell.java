@@ -26,6 +26,8 @@ enum Cell {
     TAIL_100("tail-100", Load.FAN_OUT, 1_024, 6),
     CATCH_UP("catch-up", Load.CATCH_UP, 1_024, 6),
     COLD_READ("cold-read", Load.COLD_READ, 1_024, 6),
+    QUEUE_1("queue-1", Load.QUEUE, 100, 6),
+    QUEUE_100("queue-100", Load.QUEUE, 100, 6),
     RSS("rss", Load.TAIL, 1_024, 6),
     TRANSACTIONS_1("transactions-1", Load.TRANSACTIONS, 100, 3, 1),
     TRANSACTIONS_32("transactions-32", Load.TRANSACTIONS, 100, 3, 32);
@@ -65,6 +67,8 @@ enum Cell {
         CATCH_UP,
         /** See {@link FanOut}. */
         FAN_OUT,
+        /** One producer, and the workers of a queue. */
+        QUEUE,
         /** See {@link ColdRead}. */
         COLD_READ,
         /** Callers of the gateway, which Kafka does not have. */

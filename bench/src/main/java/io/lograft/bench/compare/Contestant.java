@@ -59,6 +59,9 @@ interface Contestant extends Closeable {
 
     LoadConsumer consumerFromNow(String topic);
 
+    /** Accepts every record of the topic, in a queue of the same name. Each call of it has connections of its own. */
+    QueueWork.Worker queueWorker(String topic);
+
     /** Ends clients; the cluster is its owner's. */
     @Override
     void close();

@@ -7,9 +7,15 @@ import io.lograft.cli.load.LoadConsumer;
 import io.lograft.cli.load.LoadProducer;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.NullMarked;
 
@@ -81,5 +87,33 @@ abstract class KafkaClientContestant implements Contestant {
     @Override
     public LoadConsumer consumerFromNow(String topic) {
         return KafkaLoadConsumer.fromNow(bootstrap(), topic);
+    }
+
+    @Override
+    public QueueWork.Worker queueWorker(String topic) {
+        try (Admin admin = Admin.create(bootstrap())) {
+            var earliest =
+                    new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
+            admin.incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.GROUP, topic), List.of(earliest)))
+                    .all()
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .join();
+        }
+        return (stops, accepted) -> {
+            try (var consumer = new KafkaShareConsumer<>(
+                    load.kafka(Map.of("group.id", topic)), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+                consumer.setAcknowledgementCommitCallback((offsets, failure) -> {
+                    if (failure == null) {
+                        offsets.values().forEach(confirmed -> accepted.add(confirmed.size()));
+                    }
+                });
+                consumer.subscribe(List.of(topic));
+                while (!stops.getAsBoolean()) {
+                    consumer.poll(QueueWork.POLL);
+                }
+            }
+        };
     }
 }

@@ -22,6 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,7 @@ public final class LograftCluster implements Closeable {
     private static final int NODES = 3;
     private static final int FROM_PORT = 24_000;
     private static final int TO_PORT = 31_000;
+    private static final Pattern LIVE_BYTES = Pattern.compile("Total +\\d+ +(\\d+)");
     private static final int STEP = 100;
     private static final long READY_LIMIT_MS = 120_000;
     private static final Duration END_LIMIT = Duration.ofSeconds(30);
@@ -38,6 +41,7 @@ public final class LograftCluster implements Closeable {
     private final LocalCluster cluster;
     private final Map<String, String> adminLogin;
     private final NodePages pages;
+    private final NodeStarter starter;
     private final Thread lastResort = new Thread(this::killAll, "end-of-lograft");
 
     /** @param directory an absent directory of the cluster's own; whoever named it deletes it */
@@ -48,22 +52,28 @@ public final class LograftCluster implements Closeable {
     /** With keys, all ports use TLS and ACLs are enforced. */
     public LograftCluster(Path directory, Path distribution, Clock clock, @Nullable ClusterKeys keys)
             throws IOException {
-        this(directory, clock, keys, distribution.resolve("bin").resolve("lograft"));
+        this(directory, clock, keys, distribution.resolve("bin").resolve("lograft"), List.of());
     }
 
     /** Nodes with the JVM options of {@code lograft server} and this heap option, instead of those of {@code lograft up}. */
     public static LograftCluster withHeap(
-            String heapOption, Path directory, Path distribution, Clock clock, @Nullable ClusterKeys keys)
+            String heapOption,
+            Path directory,
+            Path distribution,
+            Clock clock,
+            @Nullable ClusterKeys keys,
+            String... options)
             throws IOException {
         Path launcher = Files.writeString(
                 Path.of(directory + "-launcher"),
                 "#!/bin/sh\nunset lograft_size\nexport LOGRAFT_HEAP_OPTS=" + heapOption + "\nexec '"
                         + distribution.toAbsolutePath().toString().replace("'", "'\\''") + "/bin/lograft' \"$@\"\n");
         Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
-        return new LograftCluster(directory, clock, keys, launcher);
+        return new LograftCluster(directory, clock, keys, launcher, List.of(options));
     }
 
-    private LograftCluster(Path directory, Clock clock, @Nullable ClusterKeys keys, Path launcher) throws IOException {
+    private LograftCluster(Path directory, Clock clock, @Nullable ClusterKeys keys, Path launcher, List<String> options)
+            throws IOException {
         this.directory = directory;
         this.adminLogin = keys == null ? Map.of() : keys.certificateLogin(ClusterKeys.ADMIN);
         this.pages = keys == null ? NodePages.PLAINTEXT : new NodePages(keys.tls(ClusterKeys.ADMIN));
@@ -73,13 +83,20 @@ public final class LograftCluster implements Closeable {
                 .orElseThrow(() -> new IOException("no free ports within " + FROM_PORT + ".." + TO_PORT));
         cluster = LocalCluster.planned(directory, NODES, basePort);
         cluster.record();
-        if (keys != null) {
-            for (LocalNode node : cluster.nodes()) {
+        for (LocalNode node : cluster.nodes()) {
+            Files.write(node.configFile(), options, StandardOpenOption.APPEND);
+            if (keys != null) {
                 secure(node, keys);
             }
         }
         Runtime.getRuntime().addShutdownHook(lastResort);
-        new NodeStarter(launcher, clock).bringUp(cluster.nodes(), READY_LIMIT_MS, state -> {});
+        starter = new NodeStarter(launcher, clock);
+        startStopped();
+    }
+
+    /** Starts the nodes that do not run, and waits until all are ready. */
+    public void startStopped() throws IOException {
+        starter.bringUp(cluster.nodes(), READY_LIMIT_MS, state -> {});
     }
 
     private static void secure(LocalNode node, ClusterKeys keys) throws IOException {
@@ -129,7 +146,7 @@ public final class LograftCluster implements Closeable {
     }
 
     /** The sum of a figure on the nodes' metrics pages. */
-    double figure(String name) throws IOException {
+    public double figure(String name) throws IOException {
         double sum = 0;
         for (LocalNode node : cluster.nodes()) {
             sum += figure(node.httpAddress(), name);
@@ -146,6 +163,27 @@ public final class LograftCluster implements Closeable {
                     .findFirst()
                     .orElseThrow(() -> new IOException(http + " has no figure " + name));
         }
+    }
+
+    /** The heaps of all nodes after a full collection. */
+    public long liveHeapBytes() throws IOException {
+        long bytes = 0;
+        for (ProcessHandle node : processes()) {
+            Process jcmd = new ProcessBuilder(
+                            Path.of(System.getProperty("java.home"), "bin", "jcmd")
+                                    .toString(),
+                            Long.toString(node.pid()),
+                            "GC.class_histogram")
+                    .redirectErrorStream(true)
+                    .start();
+            String output = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            Matcher total = LIVE_BYTES.matcher(output);
+            if (!total.find()) {
+                throw new IOException("jcmd gave no histogram: " + output);
+            }
+            bytes += Long.parseLong(total.group(1));
+        }
+        return bytes;
     }
 
     private void killAll() {

@@ -10,6 +10,8 @@ import io.lograft.client.NewTopic;
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerConfig;
 import io.lograft.client.ProducerRecord;
+import io.lograft.client.QueueWorker;
+import io.lograft.client.WorkerConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -159,5 +161,20 @@ final class LograftContestant implements Contestant {
     public void close() {
         client.close();
         operator.close();
+    }
+
+    @Override
+    public QueueWork.Worker queueWorker(String topic) {
+        return (stops, accepted) -> {
+            try (LograftClient own = load.connect();
+                    QueueWorker worker =
+                            own.worker(WorkerConfig.of(topic, topic).withRecordsMax(QueueWork.RECORDS_HELD))) {
+                while (!stops.getAsBoolean()) {
+                    worker.poll(QueueWork.POLL).ifPresent(delivery -> {
+                        var unused = delivery.accept().thenRun(accepted::increment);
+                    });
+                }
+            }
+        };
     }
 }

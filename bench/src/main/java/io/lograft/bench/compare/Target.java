@@ -42,6 +42,8 @@ record Target(
             target("Catch-up read", Cell.CATCH_UP, Figure.NODE_CPU, 1, 0.5),
             target("100 tailing consumers", Cell.TAIL_100, Figure.MIB, 1.2, 2),
             information("100 tailing consumers", Cell.TAIL_100, Figure.NODE_CPU),
+            target("A queue with 1 worker", Cell.QUEUE_1, Figure.RECORDS, 1.5, 3),
+            target("A queue with 100 workers", Cell.QUEUE_100, Figure.RECORDS, 1.5, 3),
             target("Produce during a cold read", Cell.COLD_READ, Figure.P99, 0.8, 0.25),
             target("The paced cold read", Cell.COLD_READ, Figure.COLD_READ, 0.95, 1),
             target("Equal load and heap limit", Cell.RSS, Figure.RSS, 0.8, 0.5),

@@ -58,6 +58,7 @@ final class Workloads {
                 case END_TO_END, TAIL -> new OneProducer(roundTopic(), cell, payload, perSecond, 1);
                 case TAIL_3 -> new OneProducer(roundTopic(), cell, payload, perSecond, 3);
                 case FAN_OUT -> new FanOut(roundTopic(), cell, payload);
+                case QUEUE -> new QueueWork(roundTopic(), cell, payload, cell == Cell.QUEUE_1 ? 1 : 100);
                 case CATCH_UP -> new CatchUp(backlog());
                 case COLD_READ -> {
                     Topic filled = backlog();

@@ -1,0 +1,169 @@
+package io.lograft.bench.queue;
+
+import io.lograft.base.real.SystemClock;
+import io.lograft.bench.WorkingDirectory;
+import io.lograft.bench.compare.LograftCluster;
+import io.lograft.bench.kafka.KafkaJava;
+import io.lograft.client.Admin;
+import io.lograft.client.ConfigTarget;
+import io.lograft.client.LograftClient;
+import io.lograft.client.NewTopic;
+import io.lograft.client.Producer;
+import io.lograft.client.ProducerRecord;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code bench/queues}: a backlog that is worked off through the kill of leaders, or by many workers. */
+@Command(
+        name = "bench/queues",
+        mixinStandardHelpOptions = true,
+        showDefaultValues = true,
+        description = "Measure a queue on three nodes. bench/compare has its throughput beside Kafka's.")
+public final class QueuesMain implements Callable<Integer> {
+    private static final String TOPIC = "jobs";
+    private static final int PARTITIONS = 6;
+    private static final int NODES = 3;
+    private static final int BACKLOG_RECORDS = 2_000_000;
+    private static final int FAILOVER_WORKERS = 6;
+    private static final long FAILOVER_HANDLE_MS = 5;
+    private static final long CROWD_HANDLE_MS = 500;
+    private static final long CALM_SECONDS = 8;
+    private static final long KILLED_SECONDS = 4;
+    private static final long ROUND_SECONDS = 10;
+
+    private enum Cell {
+        FAILOVER,
+        WORKERS
+    }
+
+    @Parameters(
+            description =
+                    "failover: the longest pause of a partition after a kill -9; workers: many workers on 256 MB heaps.")
+    private Cell cell = Cell.FAILOVER;
+
+    @Option(names = "--client", description = "grpc or kafka.")
+    private Workers.Protocol protocol = Workers.Protocol.GRPC;
+
+    @Option(names = "--workers", description = "Their number in the cell workers.")
+    private int crowd = 1_000;
+
+    @Option(names = "--rounds", description = "Kills, or rounds of 10 s.")
+    private int rounds = 6;
+
+    @Option(names = "--warm-up", description = "Seconds before the first round.")
+    private int warmUpSeconds = 30;
+
+    @Option(names = "--dir", description = "A directory to create and delete.")
+    private Path directory = Path.of("bench/target/queues");
+
+    public static void main(String[] args) {
+        System.exit(new CommandLine(new QueuesMain())
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .execute(args));
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        boolean kills = cell == Cell.FAILOVER;
+        try (WorkingDirectory work = WorkingDirectory.make(directory);
+                LograftCluster cluster = LograftCluster.withHeap(
+                        kills ? KafkaJava.HEAP_LIMIT : "-Xmx256m",
+                        work.path().resolve("lograft"),
+                        Path.of(System.getProperty("lograft.distribution")),
+                        new SystemClock(),
+                        null);
+                LograftClient client = cluster.admin().connect()) {
+            fill(client);
+            Workers workers =
+                    new Workers(cluster.admin(), TOPIC, PARTITIONS, kills ? FAILOVER_HANDLE_MS : CROWD_HANDLE_MS);
+            workers.start(protocol, kills ? FAILOVER_WORKERS : crowd);
+            TimeUnit.SECONDS.sleep(warmUpSeconds);
+            if (kills) {
+                killInTurn(cluster, client.admin(), workers);
+            } else {
+                watch(cluster, workers);
+            }
+            workers.stop();
+        }
+        return 0;
+    }
+
+    private static void fill(LograftClient client) {
+        client.admin().createTopic(new NewTopic(TOPIC, PARTITIONS, NODES)).join();
+        client.admin()
+                .alterConfig(ConfigTarget.group(TOPIC), Map.of("share.auto.offset.reset", "earliest"), List.of())
+                .join();
+        byte[] value = new byte[100];
+        try (Producer producer = client.producer()) {
+            for (int i = 0; i < BACKLOG_RECORDS; i++) {
+                var unused = producer.send(new ProducerRecord(TOPIC, null, value).withPartition(i % PARTITIONS));
+            }
+        }
+    }
+
+    private void killInTurn(LograftCluster cluster, Admin admin, Workers workers) throws Exception {
+        List<Long> gapsMs = new ArrayList<>();
+        for (int round = 0; round < rounds; round++) {
+            while (admin.describeTopic(TOPIC).join().partitions().stream()
+                    .anyMatch(partition -> partition.isr().size() < NODES)) {
+                TimeUnit.MILLISECONDS.sleep(100);
+            }
+            admin.electLeaders(TOPIC, IntStream.range(0, PARTITIONS).boxed().toList())
+                    .join();
+            TimeUnit.SECONDS.sleep(CALM_SECONDS);
+            int victim = round % NODES + 1;
+            boolean controller = admin.describeCluster().join().controllerId() == victim;
+            workers.endPeriod();
+            cluster.processes().get(victim - 1).destroyForcibly();
+            TimeUnit.SECONDS.sleep(KILLED_SECONDS);
+            Workers.Period period = workers.endPeriod();
+            gapsMs.add(period.gapMs());
+            System.out.printf(
+                    Locale.ROOT,
+                    "kill of node %d%s: pause %d ms, %d repeats%n",
+                    victim,
+                    controller ? ", the controller" : "",
+                    period.gapMs(),
+                    period.repeats());
+            cluster.startStopped();
+        }
+        List<Long> sorted = gapsMs.stream().sorted().toList();
+        System.out.printf(
+                Locale.ROOT,
+                "median %d ms, worst %d ms%n",
+                (sorted.get((rounds - 1) / 2) + sorted.get(rounds / 2)) / 2,
+                sorted.get(rounds - 1));
+    }
+
+    private void watch(LograftCluster cluster, Workers workers) throws Exception {
+        System.out.printf(
+                Locale.ROOT, "warm-up: %d repeats%n", workers.endPeriod().repeats());
+        for (int round = 1; round <= rounds; round++) {
+            TimeUnit.SECONDS.sleep(ROUND_SECONDS);
+            Workers.Period period = workers.endPeriod();
+            System.out.printf(
+                    Locale.ROOT,
+                    "round %d: %.0f of at most %d records/s, %d workers had records, %d repeats%n",
+                    round,
+                    period.perSecond(),
+                    crowd * 1_000L / CROWD_HANDLE_MS,
+                    period.busyWorkers(),
+                    period.repeats());
+        }
+        System.out.printf(
+                Locale.ROOT,
+                "live heap of the %d running nodes: %d MiB%n",
+                cluster.processes().size(),
+                cluster.liveHeapBytes() >> 20);
+    }
+}

@@ -22,10 +22,10 @@ import io.lograft.client.core.MetadataSettings;
 import io.lograft.client.core.MetadataWatch;
 import io.lograft.client.core.OffsetLookup;
 import io.lograft.client.core.ProducerCore;
-import io.lograft.client.core.QueueReceiver;
 import io.lograft.client.core.RecordDeletion;
 import io.lograft.client.core.TransactionListing;
 import io.lograft.client.core.WaitListener;
+import io.lograft.client.core.queue.QueueReceiver;
 import io.lograft.client.grpc.GrpcNet;
 import io.lograft.client.grpc.MethodTable;
 import io.lograft.client.grpc.NettyLoops;
@@ -245,7 +245,14 @@ public final class LograftClient implements AutoCloseable {
                 .setClientId(shell.clientId())
                 .build();
         QueueReceiver receiver = new QueueReceiver(
-                start, config.recordsMax(), TimeUnit.MILLISECONDS.convert(config.holdMax()), net, loop, metadata, rng);
+                start,
+                config.recordsMax(),
+                TimeUnit.MILLISECONDS.convert(config.holdMax()),
+                net,
+                loop,
+                metadata,
+                rng,
+                counters);
         Runnable closer = receiver::abort;
         closers.add(closer);
         loop.run(receiver::start);

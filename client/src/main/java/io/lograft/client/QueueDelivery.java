@@ -1,10 +1,11 @@
 package io.lograft.client;
 
 import io.lograft.base.TopicPartition;
-import io.lograft.client.core.QueueReceiver;
+import io.lograft.client.core.queue.QueueReceiver;
 import io.lograft.proto.batch.RecordHeader;
 import io.lograft.proto.v1.QueueOutcome;
 import io.lograft.proto.v1.QueueRecord;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
@@ -31,11 +32,13 @@ public final class QueueDelivery {
                 -1,
                 message.hasKey() ? message.getKey().toByteArray() : null,
                 message.hasValue() ? message.getValue().toByteArray() : null,
-                message.getHeadersList().stream()
-                        .map(header -> new RecordHeader(
-                                header.getName(),
-                                header.hasValue() ? header.getValue().toByteArray() : null))
-                        .toList());
+                message.getHeadersCount() == 0
+                        ? List.of()
+                        : message.getHeadersList().stream()
+                                .map(header -> new RecordHeader(
+                                        header.getName(),
+                                        header.hasValue() ? header.getValue().toByteArray() : null))
+                                .toList());
     }
 
     /** Its leader epoch is -1. */

@@ -3,7 +3,7 @@ package io.lograft.client;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Timer;
 import io.lograft.client.core.Failures;
-import io.lograft.client.core.QueueReceiver;
+import io.lograft.client.core.queue.QueueReceiver;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

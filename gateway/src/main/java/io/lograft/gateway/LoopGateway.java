@@ -18,7 +18,7 @@ import io.lograft.client.core.ProducerSettings;
 import io.lograft.client.core.SequencedBatches;
 import io.lograft.client.core.TransactionCalls;
 import io.lograft.client.core.WaitListener;
-import io.lograft.dataplane.api.group.GroupType;
+import io.lograft.client.core.queue.QueueMember;
 import io.lograft.proto.batch.BatchSizes;
 import io.lograft.proto.batch.Compression;
 import io.lograft.proto.v1.Acks;
@@ -156,33 +156,22 @@ final class LoopGateway {
      * @param onNews told, on the loop, when the group says something
      */
     GroupMember newMember(SubscribeGroup group, String host, Runnable onNews) {
-        return newMember(group, "", host, onNews);
-    }
-
-    /** As above, of a queue. */
-    GroupMember newWorker(QueueStart start, String host, Runnable onNews) {
-        return newMember(
-                SubscribeGroup.newBuilder()
-                        .setName(start.getQueue())
-                        .setClientId(start.getClientId())
-                        .build(),
-                GroupType.QUEUE_ASSIGNOR,
-                host,
-                onNews);
-    }
-
-    private GroupMember newMember(SubscribeGroup group, String assignor, String host, Runnable onNews) {
         GroupSettings member = new GroupSettings(
                 group.getName(),
                 group.getInstanceId(),
                 group.getClientId(),
                 "",
-                assignor,
+                "",
                 SESSION_TIMEOUT_MS,
                 REBALANCE_TIMEOUT_MS,
                 BACKOFF,
                 host);
         return new GroupMember(member, net, loop, metadata, rng, counters, onNews);
+    }
+
+    /** A member of a queue; its user has it leave. */
+    QueueMember newWorker(QueueStart start, String host, QueueMember.Worker worker) {
+        return new QueueMember(start, host, net, loop, metadata, rng, counters, worker);
     }
 
     void opened(GatewayStream stream) {

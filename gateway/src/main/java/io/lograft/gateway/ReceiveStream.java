@@ -5,25 +5,22 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.LograftException;
-import io.lograft.base.Timer;
-import io.lograft.base.TopicId;
 import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.client.core.Failures;
-import io.lograft.client.core.GroupMember;
-import io.lograft.client.core.GroupNews;
-import io.lograft.client.core.GroupSubscription;
 import io.lograft.client.core.TopicView;
-import io.lograft.proto.v1.LeaseResponse;
+import io.lograft.client.core.queue.Lease;
+import io.lograft.client.core.queue.Leases;
+import io.lograft.client.core.queue.QueueMember;
+import io.lograft.proto.v1.AcknowledgementResult;
+import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.QueueAcknowledgement;
 import io.lograft.proto.v1.QueueOutcome;
 import io.lograft.proto.v1.QueueRecord;
 import io.lograft.proto.v1.QueueStart;
 import io.lograft.proto.v1.ReceiveRequest;
 import io.lograft.proto.v1.ReceiveResponse;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -32,14 +29,12 @@ import org.jspecify.annotations.Nullable;
  * cannot take at once is handed back. Owned by its connection's loop.
  */
 @NullMarked
-final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream, Lease.Owner {
+final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream, QueueMember.Worker {
     private static final long CREDIT_MAX = 1_000_000;
     private static final long MESSAGE_BYTES = 256 << 10;
 
     /** What a record is assumed to take before it is seen. The transport charges the real size. */
     private static final long RECORD_BYTES = 16 << 10;
-
-    private static final long LEAVE_MS = 5_000;
 
     private final Gateway gateway;
     private final LoopGateway here;
@@ -47,8 +42,8 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
     private final String host;
     private final SendPermit permit;
     private final long openedNs;
-    private @Nullable GroupMember member;
-    private @Nullable Leases leases;
+    private @Nullable QueueMember member;
+    private ReceiveResponse.Builder outgoing = ReceiveResponse.newBuilder();
     private long credit;
     private int unanswered;
 
@@ -98,18 +93,31 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
             started = true;
             find(request.getStart());
         }
-        List<QueueAcknowledgement> lost = new ArrayList<>();
-        for (QueueAcknowledgement acknowledgement : request.getAcknowledgementsList()) {
-            Lease lease = leases == null ? null : leases.of(acknowledgement.getPartition());
-            if (lease == null) {
-                lost.add(acknowledgement);
-            } else {
-                unanswered++;
-                lease.acknowledge(acknowledgement);
-            }
-        }
-        refuse(lost, ErrorCode.LOCK_LOST, ErrorCode.LOCK_LOST.text());
+        request.getAcknowledgementsList().forEach(this::acknowledge);
         pumpSoon();
+    }
+
+    private void acknowledge(QueueAcknowledgement sent) {
+        Lease lease = member == null ? null : member.leaseOf(sent.getPartition());
+        unanswered++;
+        if (lease == null) {
+            onResult(sent, Errors.of(ErrorCode.LOCK_LOST, ErrorCode.LOCK_LOST.text()));
+        } else {
+            lease.acknowledge(
+                    sent.getPartition(),
+                    sent.getOffset(),
+                    sent.getDeliveryCount(),
+                    sent.getOutcome(),
+                    error -> onResult(sent, error));
+        }
+    }
+
+    private void onResult(QueueAcknowledgement sent, Error error) {
+        AcknowledgementResult.Builder result =
+                AcknowledgementResult.newBuilder().setAcknowledgement(sent);
+        outgoing.addResults(Failures.code(error) == ErrorCode.NONE ? result : result.setError(error));
+        unanswered--;
+        unsentResults++;
     }
 
     private @Nullable String problem(ReceiveRequest request) {
@@ -130,13 +138,12 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
     }
 
     private void find(QueueStart start) {
+        QueueMember joining = here.newWorker(start, host, this);
+        member = joining;
         here.topics().find(start.getTopic(), new TopicDirectory.Found() {
             @Override
             public void onTopic(TopicView topic) {
-                if (!ended) {
-                    member = here.newWorker(start, host, () -> here.loop().execute(() -> onNews(start, topic.id())));
-                    member.subscribe(GroupSubscription.to(List.of(start.getTopic())));
-                }
+                joining.join(topic.id());
             }
 
             @Override
@@ -146,87 +153,35 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
         });
     }
 
-    private void onNews(QueueStart start, TopicId topic) {
-        GroupMember joined = Objects.requireNonNull(member);
-        GroupNews news = ended ? null : joined.inbox().take();
-        if (news != null && news.failure() != null) {
-            end(news.failure().code(), String.valueOf(news.failure().getMessage()));
-        } else if (news != null && news.assignment() != null) {
-            joined.settle(news.assignment());
-            if (leases == null) {
-                leases = new Leases(
-                        here,
-                        start,
-                        topic,
-                        this,
-                        () -> end(
-                                ErrorCode.UNKNOWN_TOPIC,
-                                "topic '" + start.getTopic() + "' was deleted, or may no longer be described"));
-                leases.open();
-            }
-        }
+    @Override
+    public int onRecords(Lease from, List<QueueRecord> records) {
+        int taken = ending != null || stopping ? 0 : (int) Math.min(credit, records.size());
+        credit -= taken;
+        outgoing.addAllRecords(records.subList(0, taken));
+        send();
+        return taken;
     }
 
-    @Override
-    public void onResponse(Lease from, LeaseResponse response) {
-        if (ended) {
-            return;
-        }
-        List<QueueRecord> records = response.getRecordsList();
-        int taken = ending != null || stopping ? 0 : (int) Math.min(credit, records.size());
-        ReceiveResponse.Builder passed = ReceiveResponse.newBuilder().addAllRecords(records.subList(0, taken));
-        response.getResultsList().stream().filter(from::settles).forEach(passed::addResults);
-        credit -= taken;
-        unanswered -= passed.getResultsCount();
-        unsentResults += passed.getResultsCount();
-        if (taken < records.size()) {
-            from.giveBack(records.subList(taken, records.size()));
-        }
-        if (taken + passed.getResultsCount() > 0) {
-            ReceiveResponse message = passed.build();
+    private void send() {
+        if (outgoing.getRecordsCount() + outgoing.getResultsCount() > 0) {
+            ReceiveResponse message = outgoing.build();
+            outgoing = ReceiveResponse.newBuilder();
             gateway.listener().onBytes(RequestKind.SUBSCRIBE, message.getSerializedSize());
             link.send(message);
         }
-        if (Failures.code(response.getError()) == ErrorCode.NOT_ALLOWED) {
-            end(ErrorCode.NOT_ALLOWED, response.getError().getMessage());
-        } else if (response.hasError()) {
-            here.metadata().hedge();
-        }
-        pumpSoon();
+    }
+
+    /** The worker learns it from the results of its acknowledgements. */
+    @Override
+    public void onLost(Lease lease) {}
+
+    @Override
+    public void onFailed(LograftException why) {
+        end(why.code(), String.valueOf(why.getMessage()));
     }
 
     @Override
-    public void onLost(Lease lease, Closed cause, List<QueueAcknowledgement> open) {
-        if (ended) {
-            return;
-        }
-        unanswered -= open.size();
-        refuse(
-                open,
-                ErrorCode.UNKNOWN_OUTCOME,
-                "the connection to the leader was lost; the record may be delivered again");
-        if (cause.code() == ErrorCode.NOT_ALLOWED
-                || cause.code() == ErrorCode.INVALID_REQUEST
-                || cause.code() == ErrorCode.INVALID_GROUP) {
-            end(cause.code(), cause.message());
-        } else {
-            Objects.requireNonNull(leases).onLost(lease);
-            pumpSoon();
-        }
-    }
-
-    private void refuse(List<QueueAcknowledgement> acknowledgements, ErrorCode code, String message) {
-        if (!acknowledgements.isEmpty()) {
-            unsentResults += acknowledgements.size();
-            ReceiveResponse.Builder response = ReceiveResponse.newBuilder();
-            acknowledgements.forEach(
-                    one -> response.addResultsBuilder().setAcknowledgement(one).setError(Errors.of(code, message)));
-            link.send(response.build());
-        }
-    }
-
-    @Override
-    public void onResumed() {
+    public void onChanged() {
         pumpSoon();
     }
 
@@ -247,11 +202,13 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
         if (ended) {
             return;
         }
+        send();
         // A worker that is behind, or over its quota, can still acknowledge what it holds.
         if (link.isReady()) {
             unsentResults = 0;
         }
         link.setReading(unanswered + unsentResults < GatewayLimits.RECORDS_MAX);
+        Leases leases = member == null ? null : member.leases();
         if (leases != null) {
             long usable = ending == null && !stopping && link.isReady() ? credit : 0;
             boolean pulls = leases.wouldPull(usable);
@@ -269,7 +226,7 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
             stopped = true;
             link.send(ReceiveResponse.newBuilder().setStopped(true).build());
         }
-        if (ending != null && unanswered == 0 && quiet) {
+        if (ending != null && quiet) {
             end(ending, "the node is stopping; receive at another node");
         }
     }
@@ -299,6 +256,7 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
         }
         cleanUp(code, code == ErrorCode.NONE ? link::close : () -> {});
         if (code != ErrorCode.NONE) {
+            send();
             link.closeWithError(code, message);
         }
     }
@@ -310,21 +268,13 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
         ended = true;
         here.ended(this);
         permit.release();
-        if (leases != null) {
-            if (code == ErrorCode.SHUTTING_DOWN) {
-                leases.returnAll();
-            }
-            leases.close();
-        }
         if (member == null) {
             onLeft.run();
         } else {
-            Timer late = here.loop().schedule(LEAVE_MS, member::close);
-            var unused = member.leave()
-                    .whenComplete((left, failed) -> here.loop().run(() -> {
-                        late.cancel();
-                        onLeft.run();
-                    }));
+            if (code == ErrorCode.SHUTTING_DOWN) {
+                member.leases().returnAll();
+            }
+            var unused = member.leave().thenRun(onLeft);
         }
         gateway.work().end();
         gateway.listener().onAnswered(RequestKind.SUBSCRIBE, here.loop().clock().monotonicNs() - openedNs, code);

@@ -14,6 +14,14 @@ import java.util.Map;
  * @param memory covers the batches; the receiver releases it
  */
 public record Fetched(List<Part> parts, Map<TopicIdPartition, Refusal> refused, MemoryPool.Reservation memory) {
+    /** The size of the batches. */
+    public long bytes() {
+        return parts.stream()
+                .flatMap(part -> part.batches().stream())
+                .mapToLong(ByteBuffer::remaining)
+                .sum();
+    }
+
     /** Records of one partition, and the batches that hold them, one to a buffer. */
     public record Part(TopicIdPartition id, List<ByteBuffer> batches, List<Taken.Delivery> records, int lockMs) {}
 }

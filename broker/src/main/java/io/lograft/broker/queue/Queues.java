@@ -44,17 +44,11 @@ public final class Queues {
     }
 
     /**
-     * A session on the caller's loop. Throws {@link LograftException} below the feature level.
+     * A session on the caller's loop. Throws {@link LograftException} for an invalid name.
      *
      * @param earliestByDefault where a new queue begins while {@code share.auto.offset.reset} is unset
      */
     public ShareSession open(String group, boolean earliestByDefault, EventLoop loop) {
-        if (node.image().level().number() < FeatureLevel.QUEUES) {
-            throw new LograftException(
-                    ErrorCode.UNSUPPORTED_VERSION,
-                    "queues need feature level " + FeatureLevel.QUEUES
-                            + "; once all nodes are upgraded, run: lograft feature upgrade");
-        }
         if (group.isEmpty() || group.length() > GroupNames.CHARACTERS_MAX) {
             throw new LograftException(ErrorCode.INVALID_GROUP, GroupNames.refusal(group));
         }
@@ -65,6 +59,10 @@ public final class Queues {
         return chain.admit(caller, kind, Resource.group(group), 0, loop);
     }
 
+    Request admitUncounted(Caller caller, String group, EventLoop loop) {
+        return chain.admitUncounted(caller, RequestKind.COMMIT_OFFSETS, new Resource.Group(group), loop);
+    }
+
     /** Why the partition cannot be read now; null if it can. A fetch can wait for long, so its rights are checked each time. */
     @Nullable
     Refusal refusal(Request request, String group, TopicIdPartition id) {
@@ -73,6 +71,13 @@ public final class Queues {
         ClusterImage image = node.image();
         if (denied != null) {
             return denied;
+        }
+        if (image.level().number() < FeatureLevel.QUEUES) {
+            // Retriable: the coordinator refuses members below that level, so this node is only behind.
+            return new Refusal(
+                    ErrorCode.NOT_LEADER,
+                    "queues need feature level " + FeatureLevel.QUEUES + ", and this node has seen "
+                            + image.level().number() + "; retry, and check: lograft feature describe");
         }
         if (image.partition(id) == null) {
             return new Refusal(

@@ -8,7 +8,6 @@ import io.lograft.broker.queue.window.Limit;
 import io.lograft.broker.queue.window.Taken;
 import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.Request;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -246,10 +245,7 @@ final class ShareFetch {
         state = State.DONE;
         timer.cancel();
         session.onFetched();
-        request.transferred(read.stream()
-                .flatMap(part -> part.batches().stream())
-                .mapToLong(ByteBuffer::remaining)
-                .sum());
+
         request.answered(
                 refused.isEmpty()
                         ? ErrorCode.NONE

@@ -199,7 +199,8 @@ final class SharePartition {
             return;
         }
         Window window = open.window();
-        window.advance(led.nowMs());
+        long nowMs = led.nowMs();
+        window.advance(nowMs);
         ErrorCode common = !atomic
                 ? ErrorCode.NONE
                 : acknowledgements.stream()
@@ -211,7 +212,7 @@ final class SharePartition {
         for (Acknowledgement one : acknowledgements) {
             ErrorCode code = atomic ? common : check(window, worker, one);
             if (code == ErrorCode.NONE) {
-                window.apply(one, led.nowMs());
+                window.apply(one, nowMs);
             }
             codes.add(code);
         }
@@ -228,16 +229,9 @@ final class SharePartition {
                 : window.check(worker, acknowledgement);
     }
 
-    /** Decides about records on the worker's behalf, as far as it still holds them. */
     void settle(Attachment worker, List<Taken.Delivery> records, QueueOutcome outcome) {
-        for (Taken.Delivery record : records) {
-            if (holds(worker, record)) {
-                Objects.requireNonNull(open)
-                        .window()
-                        .apply(
-                                new Acknowledgement(record.offset(), record.offset(), record.count(), outcome),
-                                led.nowMs());
-            }
+        if (open != null) {
+            open.window().settle(worker, records, outcome, led.nowMs());
         }
         pumpSoon();
     }
@@ -247,19 +241,6 @@ final class SharePartition {
             open.window().returnAll(worker);
             pumpSoon();
         }
-    }
-
-    private boolean holds(Attachment worker, Taken.Delivery record) {
-        return open != null
-                && open.window()
-                                .check(
-                                        worker,
-                                        new Acknowledgement(
-                                                record.offset(),
-                                                record.offset(),
-                                                record.count(),
-                                                QueueOutcome.QUEUE_OUTCOME_RENEW))
-                        == ErrorCode.NONE;
     }
 
     void flush() {
@@ -275,7 +256,8 @@ final class SharePartition {
             // The locks of one acquisition end together.
             if (!read.failed()
                     && !read.found().isEmpty()
-                    && holds(worker, read.found().get(0))) {
+                    && open != null
+                    && open.window().holds(worker, read.found().get(0))) {
                 settle(worker, read.found(), QueueOutcome.QUEUE_OUTCOME_RENEW);
                 then.accept(read.batches(), read.found());
                 return;

@@ -127,6 +127,11 @@ public final class ShareSession {
         unflushed.add(attachment);
     }
 
+    /** Authorizes acknowledgements without counting them, for a transport that does not pause them: a refusal would repeat finished work. */
+    public Request admitDecisions(Caller caller) {
+        return queues.admitUncounted(caller, group, loop);
+    }
+
     /** The message for a code that {@link #acknowledge} gave. */
     public static String explain(ErrorCode code) {
         return switch (code) {
@@ -145,7 +150,7 @@ public final class ShareSession {
     }
 
     /**
-     * Locks and reads records; answers later, and not if the session closes first. One at a time.
+     * Locks and reads records; answers later, and not if the session closes first. One at a time. The caller counts the bytes that it sends.
      *
      * @param waitMs how long to wait for a record, or for {@code bytesMin}; {@link Long#MAX_VALUE} until {@link #stopWaiting}
      */

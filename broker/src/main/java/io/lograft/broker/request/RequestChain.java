@@ -26,6 +26,11 @@ public record RequestChain(
         return new Request(caller, kind, loop, this, check(caller, kind, resources, recordBytes));
     }
 
+    /** As {@link #admit}, without the quota. */
+    public Request admitUncounted(Caller caller, RequestKind kind, Resource resource, EventLoop loop) {
+        return new Request(caller, kind, loop, this, authorize(caller, kind, resource));
+    }
+
     private @Nullable Refusal check(Caller caller, RequestKind kind, List<Resource> resources, long recordBytes) {
         for (Resource resource : resources) {
             Refusal denied = authorize(caller, kind, resource);

@@ -5,7 +5,12 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
+import io.grpc.StatusException;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
@@ -22,7 +27,16 @@ import io.lograft.client.QueueWorker;
 import io.lograft.client.WorkerConfig;
 import io.lograft.diagnostics.lag.QueueCauses;
 import io.lograft.proto.v1.AlterQuotaRequest;
+import io.lograft.proto.v1.LeaseDecisions;
+import io.lograft.proto.v1.LeaseFetch;
+import io.lograft.proto.v1.LeasePartitions;
+import io.lograft.proto.v1.LeaseRequest;
+import io.lograft.proto.v1.LeaseResult;
+import io.lograft.proto.v1.QueueOutcome;
+import io.lograft.proto.v1.QueueServiceGrpc;
+import io.lograft.proto.v1.QueueStart;
 import io.lograft.proto.v1.QuotaEntity;
+import io.lograft.proto.v1.ReceiveRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -41,7 +55,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
@@ -255,6 +271,61 @@ class QueuesTest extends TransactionFixture {
         }
     }
 
+    /** A client under a quota, and a topic with the values, whose leader has seen the quota because it is created later. */
+    private void underQuota(
+            String quota, double limit, Stream<String> values, int recordsMax, Consumer<QueueWorker> work) {
+        cluster.admin()
+                .security()
+                .alterQuota(AlterQuotaRequest.newBuilder()
+                        .setEntity(QuotaEntity.newBuilder().setClientId(topic))
+                        .putSet(quota, limit)
+                        .build())
+                .join();
+        String jobs = cluster.createTopic(topic + "-jobs", 1).name();
+        try (Producer producer =
+                cluster.client().producer(ProducerConfig.of(Map.of("linger.ms", "1000", "batch.size", "400000")))) {
+            for (String value : values.toList()) {
+                var unused = producer.send(new ProducerRecord(jobs, value.getBytes(UTF_8)));
+            }
+        }
+        try (LograftClient limited = LograftClient.builder()
+                        .bootstrapServers(cluster.bootstrapServers())
+                        .clientId(topic)
+                        .connect(LIMIT);
+                QueueWorker worker = limited.worker(WorkerConfig.of(topic, jobs).withRecordsMax(recordsMax))) {
+            work.accept(worker);
+        }
+    }
+
+    @Test
+    void aWorkerOverItsQuotaGetsNothingButKeepsItsLocks() {
+        configure("share.record.lock.duration.ms=6000");
+        String large = "a".repeat(500_000);
+        underQuota("consumer_byte_rate", 1_000, Stream.of(large, "b"), 2, worker -> {
+            QueueDelivery held = next(worker, large, 1);
+            assertEquals(Optional.empty(), worker.poll(Duration.ofSeconds(7)));
+            held.accept().join();
+        });
+    }
+
+    /** The whole batch would use up five minutes of the quota. */
+    @Test
+    void theQuotaCountsTheDeliveredRecordsAndNotTheirBatch() {
+        underQuota("consumer_byte_rate", 1_000, Stream.of("a", "b", "c".repeat(300_000)), 1, worker -> {
+            next(worker, "a", 1).accept().join();
+            next(worker, "b", 1).accept().join();
+        });
+    }
+
+    @Test
+    void aRequestQuotaRefusesNoAcknowledgement() {
+        underQuota("request_rate", 3, Stream.generate(() -> "a").limit(200), 1_000, worker -> {
+            for (int i = 0; i < 200; i++) {
+                next(worker, "a", 1).accept().join();
+            }
+        });
+    }
+
     private void awaitPause(Runnable work) throws IOException {
         double before = quotaDelaySeconds();
         await().atMost(LIMIT).pollInSameThread().until(() -> {
@@ -364,11 +435,99 @@ class QueuesTest extends TransactionFixture {
                     .pollInSameThread()
                     .until(() -> next(worker, "b", 1)
                             .accept()
-                            .handle((confirmed, failed) -> failed == null
-                                    || ((LograftException) failed.getCause()).code() != ErrorCode.LOCK_LOST)
+                            .handle((confirmed, failed) ->
+                                    failed == null || ((LograftException) failed).code() != ErrorCode.LOCK_LOST)
                             .join());
         }
         awaitFigures(1, 0, 0, 0);
+    }
+
+    @Test
+    void theShutdownOfAStubsNodeCostsNoAttempt() throws Exception {
+        configure("share.delivery.count.limit=1");
+        send("a", "b");
+        int other = leaderOfFirst() % cluster.brokers() + 1;
+        ManagedChannel channel = channelTo(other);
+        try {
+            var stream = QueueServiceGrpc.newBlockingV2Stub(channel).receive();
+            stream.write(ReceiveRequest.newBuilder()
+                    .setStart(QueueStart.newBuilder().setQueue(topic).setTopic(topic))
+                    .setCredit(1)
+                    .build());
+            assertEquals(
+                    "a",
+                    stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS)
+                            .getRecords(0)
+                            .getValue()
+                            .toStringUtf8());
+            cluster.stopBroker(other);
+            cluster.startBroker(other);
+        } finally {
+            channel.shutdownNow();
+        }
+        awaitFigures(2, 0, 0, 0);
+    }
+
+    @Test
+    void aLeaderAnswersEachDecisionAndRefusesUnequalLists() throws Exception {
+        configure();
+        send("a", "b");
+        ManagedChannel channel = channelTo(leaderOfFirst());
+        try {
+            var stream = QueueServiceGrpc.newBlockingV2Stub(channel).lease();
+            try (QueueWorker worker = worker(1)) {
+                next(worker, "a", 1).giveBack().join();
+            }
+            awaitFigures(2, 0, 0, 0);
+            stream.write(LeaseRequest.newBuilder()
+                    .setStart(QueueStart.newBuilder().setQueue(topic))
+                    .setPartitions(LeasePartitions.newBuilder()
+                            .setTopicId(ByteString.copyFrom(cluster.admin()
+                                    .describeTopic(topic)
+                                    .join()
+                                    .id()
+                                    .toBytes()))
+                            .addPartitions(0))
+                    .setFetch(LeaseFetch.newBuilder().setRecordsMax(1).setWait(true))
+                    .build());
+            assertEquals(
+                    0,
+                    stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS)
+                            .getRecords(0)
+                            .getOffset());
+            LeaseDecisions.Builder decisions = LeaseDecisions.newBuilder().setId(7);
+            for (long offset : List.of(1L, 0L, 0L, 99L)) {
+                decisions.addOffsets(offset).addDeliveryCounts(1).addOutcomes(QueueOutcome.QUEUE_OUTCOME_ACCEPT);
+            }
+            stream.write(LeaseRequest.newBuilder().addDecisions(decisions).build());
+            LeaseResult result =
+                    stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS).getResults(0);
+            Map<Integer, ErrorCode> codes = new HashMap<>();
+            result.getErrorsMap().forEach((index, error) -> codes.put(index, ErrorCode.of(error.getCodeValue())));
+            assertEquals(7, result.getId());
+            assertEquals(
+                    Map.of(0, ErrorCode.LOCK_LOST, 2, ErrorCode.RECORD_FINISHED, 3, ErrorCode.INVALID_REQUEST), codes);
+
+            stream.write(LeaseRequest.newBuilder()
+                    .addDecisions(decisions.addOffsets(1))
+                    .build());
+            String refusal = assertThrows(StatusException.class, () -> stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                    .getMessage();
+            assertTrue(refusal.contains("5 offsets, 4 delivery counts and 4 outcomes"), refusal);
+        } finally {
+            channel.shutdownNow();
+        }
+        awaitFigures(1, 0, 0, 0);
+    }
+
+    private int leaderOfFirst() {
+        return cluster.admin().describeTopic(topic).join().partitions().get(0).leader();
+    }
+
+    private ManagedChannel channelTo(int broker) {
+        return ManagedChannelBuilder.forTarget(cluster.bootstrapServers().split(",", -1)[broker - 1])
+                .usePlaintext()
+                .build();
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.lograft.kafka.share;
 
-import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.queue.ShareSession;
@@ -124,6 +123,7 @@ public final class ShareConnection implements ConnectionState {
                     message.maxWaitMs(),
                     result -> {
                         request.whenFinished(result.memory()::release);
+                        admitted.transferred(result.bytes());
                         response.add(result);
                         fetched.complete(null);
                     });
@@ -185,11 +185,7 @@ public final class ShareConnection implements ConnectionState {
             try {
                 session = request.broker().queues().open(group, false, request.loop());
             } catch (LograftException refused) {
-                return new AdminError(
-                        refused.code() == ErrorCode.UNSUPPORTED_VERSION
-                                ? Errors.UNSUPPORTED_VERSION
-                                : Errors.INVALID_REQUEST,
-                        refused.getMessage());
+                return new AdminError(Errors.INVALID_REQUEST, refused.getMessage());
             }
             memberId = member;
         } else if (session == null || !session.group().equals(group) || !memberId.equals(member)) {

@@ -85,9 +85,10 @@ public final class GrpcFrontEnd {
 
     private <Q, P> void serveStream(NetServer port, StreamType<Q, P> type, Streams<Q, P> streams) {
         port.serve(type, (link, peer, loop) -> {
-            PacedLink<P> paced = new PacedLink<>(link, loop, true);
+            boolean leases = type.name().equals(Rpc.LEASE.name());
+            PacedLink<P> paced = new PacedLink<>(link, loop, !leases);
             Caller caller = caller(peer, paced);
-            if (type.name().equals(Rpc.FETCH.name())) {
+            if (leases || type.name().equals(Rpc.FETCH.name())) {
                 paced.fetchesFor(caller, broker.quotas());
             }
             return paced.serve(streams.open(paced, caller, loop));

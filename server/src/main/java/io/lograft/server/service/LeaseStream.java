@@ -15,20 +15,20 @@ import io.lograft.broker.queue.window.Acknowledgement;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Messages;
 import io.lograft.broker.request.Request;
-import io.lograft.proto.v1.AcknowledgementResult;
+import io.lograft.proto.v1.LeaseDecisions;
 import io.lograft.proto.v1.LeaseFetch;
 import io.lograft.proto.v1.LeasePartitions;
 import io.lograft.proto.v1.LeaseRequest;
 import io.lograft.proto.v1.LeaseResponse;
-import io.lograft.proto.v1.QueueAcknowledgement;
+import io.lograft.proto.v1.LeaseResult;
 import io.lograft.proto.v1.QueueOutcome;
+import io.lograft.proto.v1.QueueRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,14 @@ final class LeaseStream implements LinkHandler<LeaseRequest> {
     private @Nullable ShareSession session;
     private @Nullable TopicId topic;
     private LeaseResponse.Builder outgoing = LeaseResponse.newBuilder();
+    /** Held back while the worker is behind, or over its quota. */
+    private @Nullable LeaseFetch nextFetch;
+
     private int unanswered;
+
+    /** Results and responses since the link was last ready. */
+    private int unsent;
+
     private boolean sendDue;
     private boolean over;
 
@@ -62,11 +69,13 @@ final class LeaseStream implements LinkHandler<LeaseRequest> {
         if (over) {
             return;
         }
-        try {
+        orClose(() -> {
             require(request.hasStart() == (session == null), "the first request, and only that, must have a start");
             require(
                     Math.max(
-                                    request.getAcknowledgementsCount(),
+                                    request.getDecisionsList().stream()
+                                            .mapToInt(LeaseDecisions::getOffsetsCount)
+                                            .sum(),
                                     request.getPartitions().getPartitionsCount())
                             <= LIST_MAX,
                     "a request may have " + LIST_MAX + " acknowledgements and partitions");
@@ -74,6 +83,12 @@ final class LeaseStream implements LinkHandler<LeaseRequest> {
                 session = broker.queues().open(request.getStart().getQueue(), true, loop);
             }
             take(request, session);
+        });
+    }
+
+    private void orClose(Runnable step) {
+        try {
+            step.run();
         } catch (LograftException refused) {
             onClosed(Closed.normally());
             link.closeWithError(refused.code(), String.valueOf(refused.getMessage()));
@@ -84,32 +99,58 @@ final class LeaseStream implements LinkHandler<LeaseRequest> {
         if (request.hasPartitions()) {
             want(request.getPartitions(), open);
         }
-        if (request.getAcknowledgementsCount() > 0) {
-            Request admitted = open.admit(caller, false);
-            unanswered += request.getAcknowledgementsCount();
-            request.getAcknowledgementsList().stream()
-                    .collect(Collectors.groupingBy(
-                            QueueAcknowledgement::getPartition, TreeMap::new, Collectors.toList()))
-                    .forEach((index, sent) -> acknowledge(open, admitted, partition(index), sent));
-            gateReading();
+        if (request.getDecisionsCount() > 0) {
+            Request admitted = open.admitDecisions(caller);
+            request.getDecisionsList().forEach(decisions -> acknowledge(open, admitted, decisions));
         }
         if (request.getReturnAll()) {
             open.returnAll();
         }
         if (request.getCancel()) {
             open.stopWaiting();
+            endHeldFetch();
         }
         if (request.hasFetch()) {
-            LeaseFetch fetch = request.getFetch();
-            require(!open.isFetching() && fetch.getRecordsMax() > 0, "send one fetch at a time, for 1 record or more");
+            require(
+                    !open.isFetching()
+                            && nextFetch == null
+                            && request.getFetch().getRecordsMax() > 0,
+                    "send one fetch at a time, for 1 record or more");
+            nextFetch = request.getFetch();
+        }
+        if (request.equals(LeaseRequest.getDefaultInstance())) {
+            unsent++;
+            link.send(LeaseResponse.getDefaultInstance());
+        }
+        fetchIfReady(open);
+        if (nextFetch != null && !nextFetch.getWait()) {
+            // The worker can use its credit at another leader.
+            endHeldFetch();
+        }
+        gateReading();
+    }
+
+    private void endHeldFetch() {
+        if (nextFetch != null) {
+            nextFetch = null;
+            outgoing.setFetched(true);
+            send();
+        }
+    }
+
+    private void fetchIfReady(ShareSession open) {
+        LeaseFetch fetch = nextFetch;
+        if (fetch != null && link.isReady()) {
+            nextFetch = null;
+            Request admitted = open.admit(caller, true);
             open.fetch(
-                    open.admit(caller, true),
+                    admitted,
                     fetch.getRecordsMax(),
                     1,
                     MESSAGE_BYTES,
                     false,
                     fetch.getWait() ? Long.MAX_VALUE : 0,
-                    fetched -> onFetched(open, fetched));
+                    fetched -> onFetched(open, admitted, fetched));
         }
     }
 
@@ -132,32 +173,41 @@ final class LeaseStream implements LinkHandler<LeaseRequest> {
         return new TopicIdPartition(Objects.requireNonNull(topic), index);
     }
 
-    private void acknowledge(
-            ShareSession open, Request admitted, TopicIdPartition id, List<QueueAcknowledgement> sent) {
-        List<Acknowledgement> decisions = new ArrayList<>(sent.size());
-        for (QueueAcknowledgement one : sent) {
-            require(
-                    one.getOutcome() != QueueOutcome.QUEUE_OUTCOME_UNSPECIFIED
-                            && one.getOutcome() != QueueOutcome.UNRECOGNIZED,
-                    "an acknowledgement has the outcome " + one.getOutcomeValue());
+    private void acknowledge(ShareSession open, Request admitted, LeaseDecisions sent) {
+        int count = sent.getOffsetsCount();
+        require(
+                count > 0 && sent.getDeliveryCountsCount() == count && sent.getOutcomesCount() == count,
+                "decisions have " + count + " offsets, " + sent.getDeliveryCountsCount() + " delivery counts and "
+                        + sent.getOutcomesCount() + " outcomes");
+        List<Acknowledgement> decisions = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            QueueOutcome outcome = sent.getOutcomes(i);
+            if (outcome == QueueOutcome.QUEUE_OUTCOME_UNSPECIFIED || outcome == QueueOutcome.UNRECOGNIZED) {
+                throw invalid("an acknowledgement has the outcome " + sent.getOutcomesValue(i));
+            }
             decisions.add(
-                    new Acknowledgement(one.getOffset(), one.getOffset(), one.getDeliveryCount(), one.getOutcome()));
+                    new Acknowledgement(sent.getOffsets(i), sent.getOffsets(i), sent.getDeliveryCounts(i), outcome));
         }
-        open.acknowledge(admitted, id, decisions, false, codes -> {
-            for (int i = 0; i < codes.size(); i++) {
-                AcknowledgementResult.Builder result =
-                        outgoing.addResultsBuilder().setAcknowledgement(sent.get(i));
+        long id = sent.getId();
+        unanswered += count;
+        open.acknowledge(admitted, partition(sent.getPartition()), decisions, false, codes -> {
+            LeaseResult.Builder result = outgoing.addResultsBuilder().setId(id);
+            for (int i = 0; i < count; i++) {
                 if (codes.get(i) != ErrorCode.NONE) {
-                    result.setError(Messages.error(codes.get(i), ShareSession.explain(codes.get(i))));
+                    result.putErrors(i, Messages.error(codes.get(i), ShareSession.explain(codes.get(i))));
                 }
             }
-            unanswered -= codes.size();
+            unanswered -= count;
+            unsent += result.getErrorsCount() + 1;
             sendSoon();
         });
     }
 
-    private void onFetched(ShareSession open, Fetched fetched) {
-        outgoing.addAllRecords(open.decode(fetched, MESSAGE_BYTES)).setFetched(true);
+    private void onFetched(ShareSession open, Request request, Fetched fetched) {
+        List<QueueRecord> records = open.decode(fetched, MESSAGE_BYTES);
+        request.transferred(
+                records.stream().mapToLong(QueueRecord::getSerializedSize).sum());
+        outgoing.addAllRecords(records).setFetched(true);
         // An error that a retry cannot mend matters most.
         fetched.refused().values().stream()
                 .min(Comparator.comparing(refusal -> refusal.code().refreshMetadata()))
@@ -178,17 +228,26 @@ final class LeaseStream implements LinkHandler<LeaseRequest> {
         LeaseResponse response = outgoing.build();
         outgoing = LeaseResponse.newBuilder();
         if (!over && (response.getFetched() || response.getResultsCount() > 0)) {
+            unsent++;
             link.send(response);
             gateReading();
         }
     }
 
+    /** A worker that is behind, or over its quota, can still acknowledge and renew what it holds. */
     private void gateReading() {
-        link.setReading(link.isReady() && unanswered < LIST_MAX);
+        if (link.isReady()) {
+            unsent = 0;
+        }
+        link.setReading(unanswered + unsent < LIST_MAX);
     }
 
     @Override
     public void onReady() {
+        if (session != null && !over) {
+            ShareSession open = session;
+            orClose(() -> fetchIfReady(open));
+        }
         gateReading();
     }
 
@@ -202,7 +261,11 @@ final class LeaseStream implements LinkHandler<LeaseRequest> {
 
     private static void require(boolean condition, String problem) {
         if (!condition) {
-            throw new LograftException(ErrorCode.INVALID_REQUEST, problem + "; see queue.proto");
+            throw invalid(problem);
         }
+    }
+
+    private static LograftException invalid(String problem) {
+        return new LograftException(ErrorCode.INVALID_REQUEST, problem + "; see queue.proto");
     }
 }

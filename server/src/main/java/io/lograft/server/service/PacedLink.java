@@ -24,7 +24,7 @@ final class PacedLink<P> implements Link<P>, Pacer {
     private boolean reading = true;
     private boolean longest;
 
-    /** {@code pausesReading} is false for a subscriber, whose acknowledgements must not wait. */
+    /** {@code pausesReading} is false for a subscriber or a worker, whose acknowledgements must not wait. */
     PacedLink(Link<P> link, EventLoop loop, boolean pausesReading) {
         this.link = link;
         this.pause = new QuotaPause(loop, this::resume);

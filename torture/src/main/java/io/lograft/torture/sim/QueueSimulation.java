@@ -16,6 +16,7 @@ import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.CreateTopicResponse;
 import io.lograft.proto.v1.DescribeGroupRequest;
 import io.lograft.proto.v1.DescribeGroupResponse;
+import io.lograft.proto.v1.QueueStart;
 import io.lograft.torture.queue.QueueHistory;
 import io.lograft.torture.sim.kafka.ClientHost;
 import io.lograft.torture.sim.kafka.ClientRelease;
@@ -42,6 +43,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class QueueSimulation {
     static final String QUEUE = "workers";
+    static final QueueStart START =
+            QueueStart.newBuilder().setQueue(QUEUE).setTopic(Workload.TOPIC).build();
     private static final String DEAD = "dead";
     private static final long PHASE_MS = 12_000;
     private static final long FAULT_MS_MAX = 3_000;
@@ -91,9 +94,10 @@ final class QueueSimulation {
         scheduler.afterEachEvent(region.invariants()::check);
         region.start();
         create();
-        List<QueueWorkerLoad> workers = IntStream.range(0, 4)
+        List<QueueWorkerLoad> workers = IntStream.range(0, 3)
                 .mapToObj(i -> new QueueWorkerLoad(new SimulatedClient(region.cluster(), "worker-" + i), history))
                 .toList();
+        QueueStubLoad stub = new QueueStubLoad(new SimulatedClient(region.cluster(), "stub"), history);
         KafkaHosts hosts = new KafkaHosts(region.cluster());
         ClientHost host = hosts.add("share-consumer", ClientRelease.KAFKA_4_3);
         List<AcknowledgeType> choices =
@@ -124,6 +128,7 @@ final class QueueSimulation {
         scheduler.runFor(FAULT_MS_MAX);
         region.stopWriting();
         workers.forEach(QueueWorkerLoad::calm);
+        stub.calm();
         region.await("QueueDrains", this::isEmpty);
         List<CompletableFuture<Void>> ends =
                 workers.stream().map(QueueWorkerLoad::finish).toList();

@@ -1,9 +1,9 @@
 package io.lograft.torture.sim;
 
 import io.lograft.base.sim.SimRng;
-import io.lograft.client.core.QueueReceiver;
+import io.lograft.client.core.ClientCounters;
+import io.lograft.client.core.queue.QueueReceiver;
 import io.lograft.proto.v1.QueueOutcome;
-import io.lograft.proto.v1.QueueStart;
 import io.lograft.torture.queue.QueueHistory;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -38,16 +38,14 @@ final class QueueWorkerLoad {
 
     private QueueReceiver connect() {
         QueueReceiver fresh = new QueueReceiver(
-                QueueStart.newBuilder()
-                        .setQueue(QueueSimulation.QUEUE)
-                        .setTopic(Workload.TOPIC)
-                        .build(),
+                QueueSimulation.START,
                 1 + rng.nextInt(rng.chance(500) ? 4 : 60),
                 rng.between(0, 2_000),
                 client.net(),
                 client.loop(),
                 client.metadata(),
-                rng);
+                rng,
+                new ClientCounters());
         client.loop().execute(fresh::start);
         return fresh;
     }

@@ -4,6 +4,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.broker.queue.window.Slot.State;
 import io.lograft.metadata.image.QueueSettings;
 import io.lograft.proto.group.v1.ShareWindow;
+import io.lograft.proto.v1.QueueOutcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The unfinished records of a queue in one partition. Every other record below {@link #endOffset} is finished, so one stuck record holds up no other.
@@ -275,19 +277,43 @@ public final class Window {
         int index = indexOf(acknowledgement.firstOffset());
         for (Slot slot : slots.subList(
                 index, index + 1 + (int) (acknowledgement.lastOffset() - acknowledgement.firstOffset()))) {
-            switch (acknowledgement.outcome()) {
-                case QUEUE_OUTCOME_ACCEPT -> finish(slot);
-                case QUEUE_OUTCOME_RELEASE -> fail(slot, nowMs);
-                case QUEUE_OUTCOME_REJECT -> kill(slot, State.REJECTED);
-                case QUEUE_OUTCOME_RENEW -> setDue(slot, nowMs + settings.lockMs());
-                case QUEUE_OUTCOME_RETURN -> {
-                    slot.deliveries--;
-                    offer(slot, 0);
-                }
-                default -> throw new IllegalArgumentException("no outcome: " + acknowledgement);
+            apply(slot, acknowledgement.outcome(), nowMs);
+        }
+    }
+
+    private void apply(Slot slot, QueueOutcome outcome, long nowMs) {
+        switch (outcome) {
+            case QUEUE_OUTCOME_ACCEPT -> finish(slot);
+            case QUEUE_OUTCOME_RELEASE -> fail(slot, nowMs);
+            case QUEUE_OUTCOME_REJECT -> kill(slot, State.REJECTED);
+            case QUEUE_OUTCOME_RENEW -> setDue(slot, nowMs + settings.lockMs());
+            case QUEUE_OUTCOME_RETURN -> {
+                slot.deliveries--;
+                offer(slot, 0);
             }
+            default -> throw new IllegalArgumentException("no outcome: " + outcome);
         }
         changes++;
+    }
+
+    public boolean holds(Object holder, Taken.Delivery record) {
+        return heldSlot(holder, record) != null;
+    }
+
+    private @Nullable Slot heldSlot(Object holder, Taken.Delivery record) {
+        int index = indexOf(record.offset());
+        Slot slot = index < 0 ? null : slots.get(index);
+        return slot != null && holder.equals(slot.holder) && slot.deliveries == record.count() ? slot : null;
+    }
+
+    /** Decides about records on a worker's behalf, as far as it still holds them. */
+    public void settle(Object holder, List<Taken.Delivery> records, QueueOutcome outcome, long nowMs) {
+        for (Taken.Delivery record : records) {
+            Slot slot = heldSlot(holder, record);
+            if (slot != null) {
+                apply(slot, outcome, nowMs);
+            }
+        }
     }
 
     /** The worker is gone, and each of its deliveries has failed. */

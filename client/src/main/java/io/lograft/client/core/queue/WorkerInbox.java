@@ -1,4 +1,4 @@
-package io.lograft.client.core;
+package io.lograft.client.core.queue;
 
 import io.lograft.base.EventLoop;
 import java.util.ArrayDeque;
@@ -6,15 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Passes a worker's records from the loop to the application's threads, and their decisions back. While the application has records left and the
  * loop awaits a result, decisions and credit collect, up to half of the worker's records. Thread-safe.
  */
-@NullMarked
-final class Handover<T> {
+final class WorkerInbox<T> {
     private final EventLoop loop;
     private final int batchRecords;
     private final Runnable onCalled;
@@ -27,7 +25,7 @@ final class Handover<T> {
     private boolean closed;
 
     /** {@code onCalled} runs on the loop, and must call {@link #runDecisions} and then {@link #grant}. */
-    Handover(EventLoop loop, int recordsMax, Runnable onCalled) {
+    WorkerInbox(EventLoop loop, int recordsMax, Runnable onCalled) {
         this.loop = loop;
         this.batchRecords = (recordsMax + 1) / 2;
         this.onCalled = onCalled;

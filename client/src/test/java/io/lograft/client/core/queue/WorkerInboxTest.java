@@ -1,4 +1,4 @@
-package io.lograft.client.core;
+package io.lograft.client.core.queue;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,26 +11,26 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class HandoverTest {
+class WorkerInboxTest {
     private final SimScheduler scheduler = new SimScheduler(1);
     private final List<Integer> decided = new ArrayList<>();
-    private final Handover<Integer> handover =
-            new Handover<>(new SimNode(scheduler, "client").newLoop("loop"), 10, this::collect);
+    private final WorkerInbox<Integer> inbox =
+            new WorkerInbox<>(new SimNode(scheduler, "client").newLoop("loop"), 10, this::collect);
 
     private void collect() {
-        handover.runDecisions();
-        handover.grant(0, true);
+        inbox.runDecisions();
+        inbox.grant(0, true);
     }
 
     private void offer(int count) {
-        handover.offer(IntStream.range(0, count).boxed().toList());
+        inbox.offer(IntStream.range(0, count).boxed().toList());
     }
 
     /** Returns the number of decisions that the loop has seen. */
     private int handle(int count) {
         for (int i = 0; i < count; i++) {
-            Integer record = handover.take(0);
-            handover.decide(() -> decided.add(record));
+            Integer record = inbox.take(0);
+            inbox.decide(() -> decided.add(record));
             scheduler.runFor(1);
         }
         return decided.size();
@@ -45,19 +45,19 @@ class HandoverTest {
     @Test
     void creditIsWithheldOnlyWhileRecordsAreLeft() {
         offer(1);
-        assertEquals(0, handover.grant(4, true));
-        assertEquals(5, handover.grant(5, true));
-        handover.take(0);
-        assertEquals(1, handover.grant(1, true));
+        assertEquals(0, inbox.grant(4, true));
+        assertEquals(5, inbox.grant(5, true));
+        inbox.take(0);
+        assertEquals(1, inbox.grant(1, true));
     }
 
     @Test
     void closingRunsCollectedDecisionsAndRefusesLaterOnes() {
         offer(10);
         assertEquals(1, handle(3));
-        handover.close();
+        inbox.close();
         assertEquals(List.of(0, 1, 2), decided);
-        assertFalse(handover.decide(decided::clear));
-        assertNull(handover.take(0));
+        assertFalse(inbox.decide(decided::clear));
+        assertNull(inbox.take(0));
     }
 }

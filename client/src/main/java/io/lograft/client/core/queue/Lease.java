@@ -1,0 +1,297 @@
+package io.lograft.client.core.queue;
+
+import com.google.protobuf.ByteString;
+import io.lograft.base.Address;
+import io.lograft.base.Closed;
+import io.lograft.base.ErrorCode;
+import io.lograft.base.EventLoop;
+import io.lograft.base.Link;
+import io.lograft.base.LinkHandler;
+import io.lograft.base.Net;
+import io.lograft.base.TopicId;
+import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.Error;
+import io.lograft.proto.v1.LeaseDecisions;
+import io.lograft.proto.v1.LeaseRequest;
+import io.lograft.proto.v1.LeaseResponse;
+import io.lograft.proto.v1.LeaseResult;
+import io.lograft.proto.v1.QueueOutcome;
+import io.lograft.proto.v1.QueueRecord;
+import io.lograft.proto.v1.QueueStart;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** A worker's stream to one leader. Its locks end with it. Owned by the worker's loop. */
+public final class Lease {
+    /** The records that one request may ask for, or decide about. */
+    static final int RECORDS_MAX = 10_000;
+
+    private static final long PAUSE_MS = 50;
+
+    /** A larger response may have been cut short by its size. */
+    private static final int SMALL_BYTES = 64 << 10;
+
+    private static final long PING_MS = 5_000;
+    private static final long SILENCE_MS = 15_000;
+
+    /** Told on the loop, and not after {@link #close}. */
+    interface Owner {
+        /** After the response's results. */
+        void onResponse(Lease from, LeaseResponse response);
+
+        /** Before the results of the open acknowledgements. */
+        void onLost(Lease lease, Closed cause);
+
+        /** The lease can fetch again. */
+        void onResumed();
+    }
+
+    private record Decisions(LeaseDecisions.Builder message, List<Consumer<Error>> receivers) {}
+
+    private final EventLoop loop;
+    private final Owner owner;
+    private final Address leader;
+    private final Link<LeaseRequest> link;
+
+    /** By partition. */
+    private final Map<Integer, Decisions> unsent = new LinkedHashMap<>();
+
+    /** By the ID of their decisions, sent or not. */
+    private final Map<Long, List<Consumer<Error>>> unanswered = new LinkedHashMap<>();
+
+    private LeaseRequest.Builder outgoing;
+    private List<Integer> partitions = List.of();
+    private int unsentRecords;
+    private long lastId;
+
+    /** The records that the fetch in progress asks for; 0 without one. */
+    private int asked;
+
+    /** A leader gets no pull until it has shown that it has records, so one that is silent holds little credit. */
+    private boolean dry = true;
+
+    private boolean waits;
+    private boolean cancelled;
+
+    private boolean paused;
+    private boolean answered;
+    private boolean closed;
+    private long heardMs;
+    private long pingedMs = -1;
+    private long turn;
+
+    Lease(Net net, EventLoop loop, Address leader, QueueStart start, Owner owner) {
+        this.loop = loop;
+        this.owner = owner;
+        this.leader = leader;
+        this.heardMs = loop.clock().monotonicMs();
+        this.outgoing = LeaseRequest.newBuilder().setStart(start);
+        this.link = net.open(leader, Rpc.LEASE, new Responses(), loop);
+    }
+
+    void read(TopicId topic, List<Integer> led) {
+        if (!led.equals(partitions)) {
+            partitions = led;
+            outgoing.getPartitionsBuilder()
+                    .clear()
+                    .setTopicId(ByteString.copyFrom(topic.toBytes()))
+                    .addAllPartitions(led);
+        }
+    }
+
+    /** Whether it can fetch now. */
+    boolean isIdle() {
+        return asked == 0 && !paused && !partitions.isEmpty();
+    }
+
+    boolean isQuiet() {
+        return asked == 0 && !awaitsResult();
+    }
+
+    boolean awaitsResult() {
+        return !unanswered.isEmpty();
+    }
+
+    /** Whether its last fetch took all that there was. */
+    boolean isDry() {
+        return dry;
+    }
+
+    boolean hasAnswered() {
+        return answered;
+    }
+
+    /** The records that it is about to bring. */
+    int promised() {
+        return waits ? 0 : asked;
+    }
+
+    /** The credit that its wait holds. A wait for one record holds none. */
+    int reserved() {
+        return waits && !cancelled && asked > 1 ? asked : 0;
+    }
+
+    /** The number that its last pull had. */
+    long turn() {
+        return turn;
+    }
+
+    void pull(int recordsMax, long number) {
+        turn = number;
+        fetch(recordsMax, false);
+    }
+
+    void await(int recordsMax) {
+        fetch(recordsMax, true);
+    }
+
+    private void fetch(int recordsMax, boolean wait) {
+        asked = recordsMax;
+        waits = wait;
+        cancelled = false;
+        outgoing.getFetchBuilder().setRecordsMax(recordsMax).setWait(wait);
+    }
+
+    /** Ends a fetch that waits for records, or for a quota. */
+    void stopWaiting() {
+        if (asked > 0 && !cancelled) {
+            cancelled = true;
+            outgoing.setCancel(true);
+        }
+    }
+
+    /** {@code then} gets the result later: an error, or the empty one. The lease must not be lost or closed. */
+    public void acknowledge(int partition, long offset, int deliveryCount, QueueOutcome outcome, Consumer<Error> then) {
+        Decisions decisions = unsent.get(partition);
+        if (decisions == null) {
+            decisions = new Decisions(
+                    LeaseDecisions.newBuilder().setId(++lastId).setPartition(partition), new ArrayList<>());
+            unsent.put(partition, decisions);
+            unanswered.put(lastId, decisions.receivers());
+        }
+        decisions.message().addOffsets(offset).addDeliveryCounts(deliveryCount).addOutcomes(outcome);
+        decisions.receivers().add(then);
+        if (++unsentRecords == RECORDS_MAX) {
+            flush();
+        }
+    }
+
+    /** Hands back records that the worker cannot take. */
+    void giveBack(List<QueueRecord> records) {
+        records.forEach(record -> acknowledge(
+                record.getPartition(),
+                record.getOffset(),
+                record.getDeliveryCount(),
+                QueueOutcome.QUEUE_OUTCOME_RETURN,
+                result -> {}));
+    }
+
+    void returnAll() {
+        outgoing.setReturnAll(true);
+    }
+
+    /** Sends what has been collected as one message, so that the leader stores it with one write. */
+    void flush() {
+        unsent.values().forEach(decisions -> outgoing.addDecisions(decisions.message()));
+        unsent.clear();
+        unsentRecords = 0;
+        if (outgoing.getDecisionsCount() > 0
+                || outgoing.hasFetch()
+                || outgoing.getCancel()
+                || outgoing.hasPartitions()
+                || outgoing.hasStart()
+                || outgoing.getReturnAll()) {
+            LeaseRequest request = outgoing.build();
+            outgoing = LeaseRequest.newBuilder();
+            link.send(request);
+        }
+    }
+
+    /** Ends the lease if its node has stopped answering. */
+    void check(boolean fenced) {
+        long nowMs = loop.clock().monotonicMs();
+        if (closed) {
+            return;
+        }
+        if (fenced || (pingedMs >= 0 && nowMs - pingedMs > SILENCE_MS)) {
+            link.close();
+            lose(new Closed(ErrorCode.UNREACHABLE, false, leader + " does not respond"));
+        } else if (pingedMs < 0 && nowMs - heardMs > PING_MS) {
+            pingedMs = nowMs;
+            flush();
+            link.send(LeaseRequest.getDefaultInstance());
+        }
+    }
+
+    private void lose(Closed cause) {
+        if (!closed) {
+            closed = true;
+            owner.onLost(this, cause);
+            failOpenResults();
+        }
+    }
+
+    void close() {
+        if (!closed) {
+            closed = true;
+            flush();
+            link.close();
+            failOpenResults();
+        }
+    }
+
+    private void failOpenResults() {
+        Error unknown = Error.newBuilder()
+                .setCodeValue(ErrorCode.UNKNOWN_OUTCOME.number())
+                .setRetriable(ErrorCode.UNKNOWN_OUTCOME.retriable())
+                .setMessage("the connection to the leader ended before the result; the record may be delivered again")
+                .build();
+        List<List<Consumer<Error>>> open = List.copyOf(unanswered.values());
+        unanswered.clear();
+        open.forEach(receivers -> receivers.forEach(receiver -> receiver.accept(unknown)));
+    }
+
+    private final class Responses implements LinkHandler<LeaseResponse> {
+        @Override
+        public void onMessage(LeaseResponse response) {
+            heardMs = loop.clock().monotonicMs();
+            pingedMs = -1;
+            answered = true;
+            response.getResultsList().forEach(this::onResult);
+            // A result's receiver may have ended the worker.
+            if (closed) {
+                return;
+            }
+            if (response.getFetched()) {
+                dry = response.getRecordsCount() < asked && response.getSerializedSize() < SMALL_BYTES;
+                asked = 0;
+                if (response.getRecordsCount() == 0 && response.hasError()) {
+                    paused = true;
+                    loop.schedule(PAUSE_MS, () -> {
+                        paused = false;
+                        if (!closed) {
+                            owner.onResumed();
+                        }
+                    });
+                }
+            }
+            owner.onResponse(Lease.this, response);
+        }
+
+        private void onResult(LeaseResult result) {
+            List<Consumer<Error>> receivers = unanswered.remove(result.getId());
+            Map<Integer, Error> errors = result.getErrorsMap();
+            for (int i = 0; receivers != null && i < receivers.size(); i++) {
+                receivers.get(i).accept(errors.getOrDefault(i, Error.getDefaultInstance()));
+            }
+        }
+
+        @Override
+        public void onClosed(Closed cause) {
+            lose(cause);
+        }
+    }
+}

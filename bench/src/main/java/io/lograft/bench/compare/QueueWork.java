@@ -17,8 +17,8 @@ import org.jspecify.annotations.NullMarked;
 /** One producer, kept a little ahead of a queue's workers. It counts the records whose acceptance was confirmed. */
 @NullMarked
 final class QueueWork implements Workload {
-    /** The default of max.poll.records. */
-    static final int RECORDS_HELD = 500;
+    /** What Kafka's consumer takes at a time: the default of max.poll.records from each of three brokers. */
+    static final int RECORDS_HELD = 1_500;
 
     static final Duration POLL = Duration.ofMillis(200);
     private static final int WAITING_MAX = 100_000;

@@ -207,8 +207,15 @@ class FollowerFetchIT {
                 "-X",
                 "client.rack=" + RACK,
                 "-c",
-                Integer.toString(2 * ROUND_RECORDS)));
+                Integer.toString(3 * ROUND_RECORDS)));
         new Thread(kcat).start();
+        // While it moves to the follower, it can fetch from the leader once more, and is then served there.
+        await().atMost(LIMIT)
+                .until(() -> Arrays.stream(bytesByBroker()).sum()
+                                - Arrays.stream(before).sum()
+                        >= ROUND_RECORDS * PADDING.length());
+        before = bytesByBroker();
+        produce();
         await().atMost(LIMIT).untilAsserted(this::assertReadInOwnRack);
         removeReplicasFromOwnRack();
         produce();

@@ -48,6 +48,8 @@ class FullDiskIT {
                     .atMost(Duration.ofMinutes(1))
                     .until(() -> consumer.poll(Duration.ofMillis(100)).isEmpty()
                             && !consumer.assignment().isEmpty());
+            // Completes the poll's offset fetch, whose outdated result committed() would reuse.
+            consumer.position(ORDERS);
             consumer.commitSync(Map.of(ORDERS, new OffsetAndMetadata(0, "plain")));
             assertEquals("plain", consumer.committed(Set.of(ORDERS)).get(ORDERS).metadata());
 

@@ -57,7 +57,7 @@ final class ConnectIT {
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         workspace = new Workspace(directory);
-        cluster = workspace.planCluster(23_000);
+        cluster = workspace.planCluster(14_000);
         first = new LocalService(cluster, Service.CONNECT);
         Path config = Files.createDirectories(first.logFile().getParent()).resolve("connect.properties");
         Files.writeString(config, """

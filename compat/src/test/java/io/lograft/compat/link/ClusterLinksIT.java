@@ -49,7 +49,7 @@ final class ClusterLinksIT {
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         workspace = new Workspace(directory);
-        cluster = workspace.planCluster(21_000);
+        cluster = workspace.planCluster(11_000);
         workspace.run("./lograft up");
     }
 
@@ -145,8 +145,8 @@ final class ClusterLinksIT {
                                 topic + ", " + isolation));
             }
         }
-        assertSameAfterCompaction(source, COMMITTED);
-        assertSameAfterCompaction(source, "read_uncommitted");
+        eventually().untilAsserted(() -> assertSameAfterCompaction(source, COMMITTED));
+        eventually().untilAsserted(() -> assertSameAfterCompaction(source, "read_uncommitted"));
     }
 
     /** Each side compacts on its own, so they agree where both have a record, and on the latest record of each key. */
@@ -231,13 +231,20 @@ final class ClusterLinksIT {
     @Test
     void aLostClusterIsReplacedAndLaterTakesOverAgain(@TempDir Path directory) throws Exception {
         try (Workspace east = new Workspace(directory)) {
-            LocalCluster primary = east.planCluster(21_600);
+            LocalCluster primary = east.planCluster(11_600);
             try {
                 east.run("./lograft up; ./lograft topic create orders --partitions " + TopicContents.PARTITIONS);
                 workspace.run("./lograft link create east --topics orders --from " + primary.bootstrapServer());
                 failOver(primary);
                 east.run("./lograft up; ./lograft link create west --truncate --topics orders --from "
                         + cluster.bootstrapServer());
+                // A read that began before the truncation would wait for an end that is gone.
+                try (var standby = TopicContents.consumer(cluster.bootstrapServer(), Map.of());
+                        var returned = TopicContents.consumer(primary.bootstrapServer(), Map.of())) {
+                    var orders = TopicContents.partitions("orders");
+                    eventually()
+                            .untilAsserted(() -> assertEquals(standby.endOffsets(orders), returned.endOffsets(orders)));
+                }
                 Map<String, String> survivor = TopicContents.read(cluster.bootstrapServer(), "orders", COMMITTED);
                 eventually()
                         .untilAsserted(() -> assertEquals(

@@ -59,7 +59,7 @@ final class RegistryProcessesIT {
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         workspace = new Workspace(directory);
-        cluster = workspace.planCluster(26_300);
+        cluster = workspace.planCluster(15_800);
         workspace.run("./lograft up");
         nodes = cluster.nodes().stream()
                 .map(node -> new Rest(node.httpAddress().toString()))

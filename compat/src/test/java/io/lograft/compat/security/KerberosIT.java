@@ -138,7 +138,7 @@ final class KerberosIT {
     }
 
     private void startKdc(Workspace workspace) throws Exception {
-        int port = Workspace.freeBasePort(22_200);
+        int port = Workspace.freeBasePort(12_200);
         Path config = Files.writeString(workspace.file("krb5.conf"), """
 [libdefaults]
 default_realm = TEST

@@ -73,7 +73,7 @@ final class SecureServicesIT {
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         workspace = new Workspace(directory);
-        int base = Workspace.freeBasePort(25_400);
+        int base = Workspace.freeBasePort(15_200);
         workspace.run("./lograft up --secure --nodes 1 --base-port " + base);
         cluster = LocalCluster.load(workspace.file(".lograft/local")).orElseThrow();
         workspace.start("exec ./lograft connect worker --port " + (base + 14));

@@ -149,7 +149,7 @@ CREATE TABLE KNOCK_COUNTS AS SELECT K, COUNT(*) AS N FROM KNOCKS WINDOW TUMBLING
             awaitKept(1, 4, 5, 6, 7, 8, 9, 10);
             awaitError("kept", "topic brief, partition 0: the topic was recreated");
             eventually().until(() -> cluster.metrics().contains("input_gaps_total{query=\"" + id + "\"} 2.0"));
-            assertTrue(cluster.metrics().contains("query_up{query=\"" + id + "\"} 1.0"));
+            eventually().until(() -> cluster.metrics().contains("query_up{query=\"" + id + "\"} 1.0"));
         }
         cluster.rows("DROP STREAM kept DELETE TOPIC");
     }

@@ -246,6 +246,10 @@ record StatementScenarios(SqlCluster cluster) {
         INSERT INTO copied SELECT n FROM numbers;
         """);
         eventually().until(() -> cluster.queryOf("copied").get("state").asText().equals("FINISHED"));
+        // The transaction's markers follow its commit.
+        eventually()
+                .until(() ->
+                        Topics.values(cluster.local.bootstrapServer(), "copied").size() == 4);
         cluster.terminateQueryOf("copied");
         var client = cluster.client();
         client.rows("CREATE TEMPORARY VIEW flights AS SELECT n FROM copied; SET 'sql.dialect' = 'flink'");

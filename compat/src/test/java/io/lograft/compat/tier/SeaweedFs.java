@@ -10,7 +10,7 @@ final class SeaweedFs {
     static final String BUCKET = "s3://backups";
 
     private final Workspace workspace;
-    private final int port = Workspace.freeBasePort(22_700);
+    private final int port = Workspace.freeBasePort(13_400);
     private final Workspace.Running server;
 
     SeaweedFs(Workspace workspace) throws IOException, InterruptedException {

@@ -62,7 +62,7 @@ final class TieredStorageIT {
     }
 
     private void startCluster(String prefix) throws Exception {
-        cluster = workspace.planCluster(22_300);
+        cluster = workspace.planCluster(12_800);
         for (var node : cluster.nodes()) {
             Files.writeString(
                     node.configFile(),
@@ -226,7 +226,8 @@ final class TieredStorageIT {
         List<JsonObject> topics = report.getAsJsonArray("topics").asList().stream()
                 .map(JsonElement::getAsJsonObject)
                 .toList();
-        return topics.size() == SourceLoad.TOPICS.size()
+        return report.get("metadataAtMs").getAsLong() > atMs
+                && topics.size() == SourceLoad.TOPICS.size()
                 && topics.stream()
                         .allMatch(topic -> topic.get("completeUntilMs").getAsLong() > atMs + 2_000)
                 && topics.stream()

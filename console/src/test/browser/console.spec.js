@@ -195,6 +195,7 @@ test('a link is created, paused, promoted and deleted', async ({ page }) => {
     await review(page, 'link');
     await click(page, 'Pause');
     await click(page, 'Resume');
+    await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
     await click(page, 'Promote');
     await click(dialog, 'Promote');
     await expect(rows(page, 'Topics')).toContainText([/mirrored.*promoted/]);

@@ -488,7 +488,9 @@ final class CommandLineIT {
                 broker(shell.lograft("broker", "drain", "2", "--output", "json").expect(0), 2);
         assertEquals("drained", drained.get("maintenance"));
         assertEquals(0L, drained.get("leaders"));
-        shell.lograft("cluster", "health").expect(0);
+        Awaitility.await()
+                .atMost(LIMIT)
+                .untilAsserted(() -> shell.lograft("cluster", "health").expect(0));
         refused(1, "not counting the cordoned [2]", "topic", "create", "wide", "--replication-factor", "3");
         shell.lograft("broker", "resume", "2").expect(0);
         Result balanced = shell.lograft("cluster", "balance").expect(0);

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -103,7 +104,12 @@ final class ConsoleIT {
                 produce("codecs", lines, "--compression", codec, "--acks", acks).expect(0);
                 round++;
             }
-            assertEquals(lines.repeat(round), all("codecs"), codec);
+            // Nothing waits for the last round's append.
+            String expected = lines.repeat(round);
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .pollInSameThread()
+                    .untilAsserted(() -> assertEquals(expected, all("codecs"), codec));
         }
     }
 
@@ -196,9 +202,14 @@ final class ConsoleIT {
         Result on = shell.lograft("consume", "places", "--offset", "-3", "--max-messages", "3")
                 .expect(0);
         assertEquals("17\n18\n19\n", on.out());
-        Result since = shell.lograft("consume", "places", "--offset", "@1700000018000", "--timeout-ms", "2000")
+        Result since = shell.lograft("consume", "places", "--offset", "@1700000018000", "--max-messages", "2")
                 .expect(0);
         assertEquals("18\n19\n", since.out());
+        assertEquals(
+                "",
+                shell.lograft("consume", "places", "--offset", "end", "--timeout-ms", "2000")
+                        .expect(0)
+                        .out());
     }
 
     private String from(String topic, String offset) throws IOException, InterruptedException {

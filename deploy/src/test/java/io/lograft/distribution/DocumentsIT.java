@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +46,7 @@ final class DocumentsIT {
     /** Pages may end with this; it is done once, after all of them. */
     private static final String TIDY_UP = "./lograft status\n./lograft down --wipe";
 
+    private static final String HEALTH = "./lograft cluster health";
     private static final Duration BLOCK_LIMIT = Duration.ofMinutes(4);
 
     @TempDir
@@ -92,6 +94,13 @@ final class DocumentsIT {
             new Languages(shell).requirePython();
         }
         for (String block : blocks) {
+            if (block.lines().anyMatch(HEALTH::equals) && page.endsWith("tutorial.md")) {
+                // A reader takes longer than the restarted node needs to rejoin every ISR.
+                Awaitility.await()
+                        .atMost(BLOCK_LIMIT)
+                        .pollInSameThread()
+                        .until(() -> shell.bash(HEALTH).exitCode() == 0);
+            }
             if (block.equals(BUILD)) {
                 isWhatRunsNow();
             } else if (!block.equals(TIDY_UP)) {

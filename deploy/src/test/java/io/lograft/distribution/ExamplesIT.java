@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -123,26 +124,25 @@ final class ExamplesIT {
         String cluster = " --nodes " + addresses(1) + " --topic " + TOPIC;
         shell.lograft("queue", "config", "workers", "share.auto.offset.reset=earliest")
                 .expect(0);
-        Running python = shell.startBash("exec examples/python/work.py" + cluster + " --queue workers");
+        Running python;
         List<String> ofKafka = new ArrayList<>();
-        Map<String, Object> options = Map.of("bootstrap.servers", addresses(2), "group.id", "workers");
+        Map<String, Object> options =
+                Map.of("bootstrap.servers", addresses(2), "group.id", "workers", "max.poll.records", 10);
         try (var consumer = new KafkaShareConsumer<>(options, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of(TOPIC));
             Running publisher =
                     shell.startBash("examples/python/publish.py" + cluster + " --pause-ms 10 --count " + QUEUED);
-            Awaitility.await()
-                    .pollInSameThread()
-                    .pollInterval(Duration.ofMillis(1))
-                    .atMost(LIMIT)
-                    .until(() -> {
-                        consumer.poll(Duration.ofMillis(100)).forEach(record -> ofKafka.add(record.value()));
-                        return ofKafka.size() + values(python).size() >= QUEUED;
-                    });
-            // Closing would release the records of the last poll, and the other worker would get them too.
-            consumer.commitSync().values().forEach(error -> assertEquals(Optional.empty(), error));
-            publisher.await(LIMIT).expect(0);
-        } finally {
-            shell.bash("kill -9 " + python.pid());
+            pollUntil(consumer, ofKafka, () -> !ofKafka.isEmpty());
+            // Kafka's consumer pauses until the other has begun, so that neither gets all records.
+            python = shell.startBash("exec examples/python/work.py" + cluster + " --queue workers");
+            try {
+                Awaitility.await().atMost(LIMIT).until(() -> !values(python).isEmpty());
+                pollUntil(
+                        consumer, ofKafka, () -> ofKafka.size() + values(python).size() >= QUEUED);
+                publisher.await(LIMIT).expect(0);
+            } finally {
+                shell.bash("kill -9 " + python.pid());
+            }
         }
         assertTrue(!ofKafka.isEmpty() && ofKafka.size() < QUEUED, ofKafka.size() + " records went to Kafka's consumer");
         assertEquals(
@@ -303,5 +303,19 @@ final class ExamplesIT {
                 .orElse(null);
         assertNotNull(found, () -> "node " + id + " is not among " + nodes);
         return found;
+    }
+
+    /** Also accepts the records of the last poll. */
+    private static void pollUntil(
+            KafkaShareConsumer<String, String> consumer, List<String> into, Callable<Boolean> done) {
+        Awaitility.await()
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(1))
+                .atMost(LIMIT)
+                .until(() -> {
+                    consumer.poll(Duration.ofMillis(100)).forEach(record -> into.add(record.value()));
+                    return done.call();
+                });
+        consumer.commitSync().values().forEach(error -> assertEquals(Optional.empty(), error));
     }
 }

@@ -97,8 +97,7 @@ class GroupsTest {
         await().atMost(ThreeNodes.PATIENCE).until(() -> everythingIsRead());
         assertEquals(epoch, describe().groupEpoch(), "a rebalance");
         assertEquals(before, assigned());
-        assertTrue(nodes.all().stream()
-                .allMatch(node -> node.get("/metrics").contains("lograft_group_rebalances_total 0.0")));
+        assertTrue(nodes.all().stream().allMatch(node -> metrics(node).contains("lograft_group_rebalances_total 0.0")));
         for (MemberProcess alive : members.subList(1, 3)) {
             List<String> read = alive.read();
             assertEquals(new HashSet<>(read).size(), read.size(), "a living member got records twice");
@@ -166,8 +165,12 @@ class GroupsTest {
                     "one Kafka request fails");
         }
         Map<String, String> shown = new TreeMap<>();
-        nodes.all().forEach(node -> shown.putAll(PageNames.of(node.get("/metrics"))));
+        nodes.all().forEach(node -> shown.putAll(PageNames.of(metrics(node))));
         assertEquals(known, shown);
+    }
+
+    private static String metrics(NodeProcess node) {
+        return await().atMost(ThreeNodes.PATIENCE).until(() -> node.get("/metrics"), page -> page.startsWith("200"));
     }
 
     private void start() {

@@ -241,11 +241,14 @@ class MessagingTest {
         } finally {
             other.shutdownNow();
         }
-        assertTrue(figure("lograft_gateway_fetched_bytes") <= 34 << 20, () -> node.get("/metrics"));
+        assertTrue(
+                await().atMost(PATIENCE).until(() -> figure("lograft_gateway_fetched_bytes"), bytes -> bytes >= 0)
+                        <= 34 << 20,
+                () -> node.get("/metrics"));
         slow.forEach(call -> call.cancel("enough", null));
         stalled.shutdownNow();
         await().atMost(PATIENCE).until(() -> figure("lograft_gateway_open") == 0);
-        assertEquals(0, figure("lograft_gateway_fetched_bytes"));
+        await().atMost(PATIENCE).until(() -> figure("lograft_gateway_fetched_bytes") == 0);
     }
 
     private long figure(String name) {

@@ -143,8 +143,13 @@ class LagCausesTest {
                 .forEach(group -> diagnoses.put(
                         group,
                         CompletableFuture.supplyAsync(
-                                () -> node.get("/api/v1/group/diagnosis?seconds=5&name=" + group)
-                                        .json(),
+                                () -> await().atMost(Duration.ofMinutes(1))
+                                        .pollInSameThread()
+                                        .until(
+                                                () -> node.get("/api/v1/group/diagnosis?seconds=5&name=" + group)
+                                                        .json(),
+                                                found -> found.getAsJsonArray("unchecked")
+                                                        .isEmpty()),
                                 thread())));
         diagnoses.forEach((group, diagnosis) -> assertEquals(
                 expected.get(group),

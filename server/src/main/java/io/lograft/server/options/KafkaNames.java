@@ -37,11 +37,11 @@ final class KafkaNames {
     /** Kafka's families of keys. They leave out those of Lograft's options, so that typing errors are still refused. */
     private static final Pattern WITHOUT_EFFECT = Pattern.compile(
             "(log|num|socket|zookeeper|transaction|transactional|share|controller|controlled|inter|listener|auto"
-                    + "|default|delete|min|max|unclean|leader|broker|reserved|background|queued|compression|quota|remote"
+                    + "|default|delete|min|max|unclean|leader|broker|reserved|background|queued|compression|quota"
                     + "|kafka|confluent|metric|request|offset|offsets\\.(topic|commit|load)|metadata\\.(log|max)"
                     + "|replica\\.(fetch|socket|selector|high)|group\\.(initial|min|max|consumer|coordinator|share|streams))\\..+"
                     + "|offsets\\.retention\\.check.+|fetch\\.max\\.bytes"
-                    + "|.+\\.purgatory\\..+");
+                    + "|remote\\.(log|fetch|list|partition)\\..+|remote\\.storage\\.enable|.+\\.purgatory\\..+");
 
     private final Map<String, OptionSource> written;
     private final Map<String, OptionSource> options;

@@ -119,6 +119,7 @@ final class KafkaNamesTest {
                 "controller.quorum.voters=1@a:9093,2@b:9093 | write quorum.voters",
                 "broker.id=1 node.id=2 | keep one",
                 "max.connections.per.ip.overrides=10.0.0.5 | write HOST:NUMBER",
+                "remote.storage.ulr=s3://a | did you mean remote.storage.url",
                 "group.member.max=5 | did you mean group.members.max"
             })
     void whatCannotBeIgnoredIsRefused(String settings, String expected) {

@@ -91,6 +91,7 @@ final class ReleasedVersionIT {
             assertTrue(shell.bash(current + setting).expect(1).err().contains("lograft feature upgrade"));
             String transaction = current + "$cli transaction describe nobody";
             assertTrue(shell.bash(transaction).expect(1).err().contains("transactions need feature level 6"));
+
             output(shell, current + "$cli feature upgrade\n" + setting);
             assertTrue(shell.bash(transaction).expect(5).err().contains("nobody"));
             assertEquals(extended, output(shell, old + readAll));
@@ -123,6 +124,8 @@ final class ReleasedVersionIT {
                 kafka.assertWhole();
                 kafka.commitOpenTransaction();
                 assertEquals(acls, output(shell, current + "$cli acl list"));
+                String worker = current + "$cli consume lines --queue q --max-messages 1";
+                assertTrue(shell.bash(worker).expect(1).err().contains("queues need feature level 9"));
                 output(shell, current + CONTINUE_SERVICES);
                 awaitOutput(shell, current + COUNT, "{\"n\":3}\n");
                 awaitOutput(shell, old + READ_LINES, "one\ntwo\n");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,17 +27,20 @@ import io.lograft.client.QueueDescription;
 import io.lograft.client.QueueWorker;
 import io.lograft.client.WorkerConfig;
 import io.lograft.diagnostics.lag.QueueCauses;
+import io.lograft.proto.v1.AcknowledgementResult;
 import io.lograft.proto.v1.AlterQuotaRequest;
 import io.lograft.proto.v1.LeaseDecisions;
 import io.lograft.proto.v1.LeaseFetch;
 import io.lograft.proto.v1.LeasePartitions;
 import io.lograft.proto.v1.LeaseRequest;
 import io.lograft.proto.v1.LeaseResult;
+import io.lograft.proto.v1.QueueAcknowledgement;
 import io.lograft.proto.v1.QueueOutcome;
 import io.lograft.proto.v1.QueueServiceGrpc;
 import io.lograft.proto.v1.QueueStart;
 import io.lograft.proto.v1.QuotaEntity;
 import io.lograft.proto.v1.ReceiveRequest;
+import io.lograft.proto.v1.ReceiveResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -243,6 +247,8 @@ class QueuesTest extends TransactionFixture {
             }
             send("c".repeat(10_000));
             assertEquals(2, patient.poll(Duration.ofSeconds(15)).count());
+            // Closing waits for the fetch at each leader.
+            send(Stream.of(0, 1).map(record("d".repeat(10_000))::withPartition));
         }
     }
 
@@ -369,17 +375,82 @@ class QueuesTest extends TransactionFixture {
         send(IntStream.range(0, 150).mapToObj(i -> record("a" + i)));
         try (QueueWorker worker = worker(10)) {
             next(worker, "a0", 1);
-            await().atMost(LIMIT)
-                    .untilAsserted(() -> assertEquals(
-                            List.of("hot-key"),
-                            QueueCauses.of(cluster.admin()
-                                            .queues()
-                                            .describe(topic)
-                                            .join())
-                                    .stream()
-                                    .map(cause -> cause.cause())
-                                    .toList()));
+            awaitCause("hot-key");
         }
+    }
+
+    @Test
+    void aWindowFullOfDelayedRecordsIsDiagnosed() {
+        configure("share.retry.backoff.ms=600000", "share.partition.max.record.locks=100");
+        send(IntStream.range(0, 150).mapToObj(i -> record("a" + i)));
+        try (QueueWorker worker = worker(100)) {
+            IntStream.range(0, 100)
+                    .mapToObj(i -> next(worker, "a" + i, 1).release())
+                    .toList()
+                    .forEach(CompletableFuture::join);
+            awaitCause("full-window");
+        }
+    }
+
+    @Test
+    void aQueueThatReadsItsDeadLetterTopicKeepsItsDeadRecords() {
+        cluster.admin()
+                .alterConfig(
+                        ConfigTarget.topic(topic), Map.of("errors.deadletterqueue.group.enable", "true"), List.of())
+                .join();
+        configure("errors.deadletterqueue.topic.name=" + topic);
+        send("a");
+        try (QueueWorker worker = worker(1)) {
+            next(worker, "a", 1).reject().join();
+            awaitCause("dead-letters-blocked");
+        }
+        assertEquals(List.of("a"), read(topic, readCommitted()));
+    }
+
+    private void awaitCause(String name) {
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertEquals(
+                        List.of(name),
+                        QueueCauses.of(cluster.admin().queues().describe(topic).join()).stream()
+                                .map(cause -> cause.cause())
+                                .toList()));
+    }
+
+    @Test
+    void aStubThatStopsGetsItsResultsAndLeavesTheRest() throws Exception {
+        configure();
+        send("a", "b");
+        ManagedChannel channel = channelTo(1);
+        try {
+            var stream = QueueServiceGrpc.newBlockingV2Stub(channel).receive();
+            stream.write(ReceiveRequest.newBuilder()
+                    .setStart(QueueStart.newBuilder().setQueue(topic).setTopic(topic))
+                    .setCredit(1)
+                    .build());
+            assertEquals(
+                    0,
+                    stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS)
+                            .getRecords(0)
+                            .getOffset());
+            stream.write(ReceiveRequest.newBuilder().setStop(true).setCredit(5).build());
+            assertEquals(
+                    ReceiveResponse.newBuilder().setStopped(true).build(),
+                    stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS));
+            QueueAcknowledgement accept = QueueAcknowledgement.newBuilder()
+                    .setOutcome(QueueOutcome.QUEUE_OUTCOME_ACCEPT)
+                    .build();
+            stream.write(ReceiveRequest.newBuilder().addAcknowledgements(accept).build());
+            stream.halfClose();
+            assertEquals(
+                    List.of(AcknowledgementResult.newBuilder()
+                            .setAcknowledgement(accept)
+                            .build()),
+                    stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS).getResultsList());
+            assertNull(stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS));
+        } finally {
+            channel.shutdownNow();
+        }
+        awaitFigures(1, 0, 0, 0);
     }
 
     @Test

@@ -27,6 +27,9 @@ public final class Window {
     /** Further than any read goes. */
     private static final long GAP_BYTES = Integer.MAX_VALUE;
 
+    /** The deadline of an acquired record until it is ready to be sent, when a renewal starts its lock. */
+    private static final long UNSENT = Long.MAX_VALUE;
+
     private static final Comparator<Slot> BY_OFFSET = Comparator.comparingLong(slot -> slot.offset);
 
     /** By offset; finished ones stay until the next {@link #tidy}. */
@@ -239,8 +242,7 @@ public final class Window {
             slot.state = State.ACQUIRED;
             slot.holder = holder;
             slot.deliveries++;
-            // The lock starts with a renewal, once the record is ready to be sent.
-            slot.dueMs = Long.MAX_VALUE;
+            slot.dueMs = UNSENT;
             taken.add(new Taken.Delivery(slot.offset, slot.deliveries, false));
             changes++;
         }
@@ -264,7 +266,9 @@ public final class Window {
             if (slot.state == State.ACQUIRED && !holder.equals(slot.holder)) {
                 return ErrorCode.RECORD_LOCKED;
             }
+            // Before the record is sent, an acknowledgement can only be about a delivery of an earlier window.
             if (slot.state != State.ACQUIRED
+                    || slot.dueMs == UNSENT
                     || (acknowledgement.deliveryCount() != 0 && acknowledgement.deliveryCount() != slot.deliveries)) {
                 return ErrorCode.LOCK_LOST;
             }

@@ -12,6 +12,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.metadata.image.QueueSettings;
 import io.lograft.proto.group.v1.ShareWindow;
 import io.lograft.proto.v1.QueueOutcome;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -37,7 +38,9 @@ class WindowTest {
 
     private List<Long> take(String worker) {
         scan();
-        return offsets(window.acquire(worker, ALL));
+        Taken taken = window.acquire(worker, ALL);
+        window.settle(worker, taken.records(), QUEUE_OUTCOME_RENEW, 0);
+        return offsets(taken);
     }
 
     private static List<Long> offsets(Taken taken) {
@@ -82,11 +85,35 @@ class WindowTest {
 
     @Test
     void aLockRunsOnlyOnceTheRecordIsSent() {
-        take("a");
-        decide("a", 0, 1, QUEUE_OUTCOME_RENEW);
+        scan();
+        Taken taken = window.acquire("a", ALL);
+        window.settle("a", taken.records().subList(0, 1), QUEUE_OUTCOME_RENEW, 0);
         window.advance(10L * SETTINGS.lockMs());
         assertEquals(List.of(0L), take("b"));
+        assertTrue(window.holds("a", taken.records().get(1)));
+    }
+
+    @Test
+    void anAcknowledgementFromAnEarlierWindowDoesNotDecideAnUnsentRecord() {
+        scan();
+        Taken taken = window.acquire("a", ALL);
+        assertEquals(ErrorCode.LOCK_LOST, decide("a", 1, 1, QUEUE_OUTCOME_ACCEPT));
+        window.settle("a", taken.records(), QUEUE_OUTCOME_RENEW, 0);
         assertEquals(ErrorCode.NONE, decide("a", 1, 1, QUEUE_OUTCOME_ACCEPT));
+    }
+
+    @Test
+    void theBackoffDoublesUpToItsMaximum() {
+        window.configure(QueueSettings.of(Map.of(QueueSettings.BACKOFF, "100", QueueSettings.BACKOFF_MAX, "300")));
+        take("a");
+        List<Long> pauses = new ArrayList<>();
+        for (int count = 1; count <= 4; count++) {
+            decide("a", 0, count, QUEUE_OUTCOME_RELEASE);
+            pauses.add(window.nextDueMs());
+            window.advance(window.nextDueMs());
+            assertEquals(List.of(0L), take("a"));
+        }
+        assertEquals(List.of(100L, 200L, 300L, 300L), pauses);
     }
 
     @Test

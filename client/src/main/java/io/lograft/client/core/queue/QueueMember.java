@@ -86,6 +86,9 @@ public final class QueueMember {
     /** By broker: leases in a row that ended. */
     private final Map<Integer, Integer> losses = new HashMap<>();
 
+    /** By broker: the refusal that was last logged, until it answers. */
+    private final Map<Integer, ErrorCode> logged = new HashMap<>();
+
     private final Set<Integer> resting = new HashSet<>();
     private @Nullable TopicId topic;
     private @Nullable TopicView routed;
@@ -237,7 +240,10 @@ public final class QueueMember {
     private void reconnectLater(int broker, Lease lost, Closed cause) {
         int count = lost.hasAnswered() ? 1 : losses.getOrDefault(broker, 0) + 1;
         losses.put(broker, count);
-        if (count == 1 && WORTH_A_WARNING.contains(cause.code())) {
+        if (lost.hasAnswered()) {
+            logged.remove(broker);
+        }
+        if (WORTH_A_WARNING.contains(cause.code()) && logged.put(broker, cause.code()) != cause.code()) {
             LOG.warn("A worker of queue {} reconnects to broker {}: {}", start.getQueue(), broker, cause.message());
         }
         resting.add(broker);

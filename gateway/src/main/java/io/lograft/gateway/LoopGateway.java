@@ -94,10 +94,6 @@ final class LoopGateway {
         return loop;
     }
 
-    Net net() {
-        return net;
-    }
-
     MetadataWatch metadata() {
         return metadata;
     }

@@ -179,6 +179,12 @@ final class ExamplesIT {
                 shell.lograft("consume", "jobs", "--queue", "strict", "--exit-at-end", "--format", "%o\\n")
                         .expect(0)
                         .out());
+
+        shell.lograft("topic", "config", "set", "jobs", "cleanup.policy=compact")
+                .expect(0);
+        String refusal = shell.lograft("queue", "redrive", "strict").expect(1).err();
+        assertTrue(refusal.contains("topic jobs is compacted"), refusal);
+        shell.lograft("queue", "redrive", "strict", "--allow-compacted").expect(0);
     }
 
     @Test

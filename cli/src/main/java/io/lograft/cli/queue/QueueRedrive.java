@@ -1,5 +1,6 @@
 package io.lograft.cli.queue;
 
+import io.lograft.base.TopicPartition;
 import io.lograft.cli.common.Connection;
 import io.lograft.cli.common.ConnectionOptions;
 import io.lograft.cli.common.DryRunOption;
@@ -52,6 +53,11 @@ public final class QueueRedrive implements Callable<Integer> {
                     "Pass over letters whose record is gone, or whose topic the queue does not read. By default the run stops there.")
     private boolean skipMissing;
 
+    @Option(
+            names = "--allow-compacted",
+            description = "Also return letters to a compacted topic, where each replaces any newer value of its key.")
+    private boolean allowCompacted;
+
     @Override
     public Integer call() throws Exception {
         if (maxMessages < 0) {
@@ -72,6 +78,14 @@ public final class QueueRedrive implements Callable<Integer> {
                                     ExitCode.FAILED,
                                     "queue " + name
                                             + " has no dead-letter topic; set one with `lograft queue config --dead-letter-topic`"));
+            if (!allowCompacted) {
+                for (String source : queue.group().offsets().keySet().stream()
+                        .map(TopicPartition::topic)
+                        .distinct()
+                        .toList()) {
+                    requireUncompacted(admin, source);
+                }
+            }
             try (Redrive redrive = new Redrive(connection.client(), queue, dryRun.isSet(), terminal::say)) {
                 redrive.run(topic, maxMessages, skipMissing);
                 String what = redrive.returned() + " dead letters from topic " + topic;
@@ -84,5 +98,16 @@ public final class QueueRedrive implements Callable<Integer> {
             }
         }
         return ExitCode.DONE;
+    }
+
+    private static void requireUncompacted(Admin admin, String topic) throws CommandFailure {
+        if (admin.describeConfig(ConfigTarget.topic(topic)).join().stream()
+                .anyMatch(setting -> setting.name().equals("cleanup.policy")
+                        && setting.value().contains("compact"))) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "topic " + topic
+                            + " is compacted, so a returned letter would replace any newer value of its key; add --allow-compacted to accept that");
+        }
     }
 }

@@ -38,7 +38,8 @@ public record Address(String host, int port) implements Comparable<Address> {
         }
         if (!text.substring(0, end).equalsIgnoreCase("PLAINTEXT")) {
             throw new IllegalArgumentException(
-                    "'" + text + "' names another protocol than PLAINTEXT, and Lograft has neither TLS nor SASL yet");
+                    "'" + text
+                            + "' names a protocol other than PLAINTEXT; write host:port, and turn on TLS or SASL with their own settings");
         }
         return text.substring(end + "://".length());
     }

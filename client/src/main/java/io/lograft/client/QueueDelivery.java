@@ -1,11 +1,9 @@
 package io.lograft.client;
 
 import io.lograft.base.TopicPartition;
+import io.lograft.client.core.queue.LeasedRecord;
 import io.lograft.client.core.queue.QueueReceiver;
-import io.lograft.proto.batch.RecordHeader;
 import io.lograft.proto.v1.QueueOutcome;
-import io.lograft.proto.v1.QueueRecord;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,23 +20,17 @@ public final class QueueDelivery {
     private final ConsumerRecord record;
 
     QueueDelivery(QueueReceiver receiver, QueueReceiver.Held held, String topic) {
-        QueueRecord message = held.record();
+        LeasedRecord message = held.record();
         this.receiver = receiver;
         this.held = held;
         this.record = new ConsumerRecord(
-                new TopicPartition(topic, message.getPartition()),
-                message.getOffset(),
-                message.getTimestampMs(),
+                new TopicPartition(topic, message.partition()),
+                message.offset(),
+                message.timestampMs(),
                 -1,
-                message.hasKey() ? message.getKey().toByteArray() : null,
-                message.hasValue() ? message.getValue().toByteArray() : null,
-                message.getHeadersCount() == 0
-                        ? List.of()
-                        : message.getHeadersList().stream()
-                                .map(header -> new RecordHeader(
-                                        header.getName(),
-                                        header.hasValue() ? header.getValue().toByteArray() : null))
-                                .toList());
+                message.key(),
+                message.value(),
+                message.headers());
     }
 
     /** Its leader epoch is -1. */
@@ -48,7 +40,7 @@ public final class QueueDelivery {
 
     /** 1 for the first delivery. */
     public int deliveryCount() {
-        return held.record().getDeliveryCount();
+        return held.record().deliveryCount();
     }
 
     /** The record is done. */

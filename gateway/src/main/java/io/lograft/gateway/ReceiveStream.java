@@ -1,5 +1,6 @@
 package io.lograft.gateway;
 
+import com.google.protobuf.UnsafeByteOperations;
 import io.lograft.base.Closed;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.Link;
@@ -10,10 +11,13 @@ import io.lograft.broker.request.RequestKind;
 import io.lograft.client.core.Failures;
 import io.lograft.client.core.TopicView;
 import io.lograft.client.core.queue.Lease;
+import io.lograft.client.core.queue.LeasedRecord;
 import io.lograft.client.core.queue.Leases;
 import io.lograft.client.core.queue.QueueMember;
+import io.lograft.proto.batch.RecordHeader;
 import io.lograft.proto.v1.AcknowledgementResult;
 import io.lograft.proto.v1.Error;
+import io.lograft.proto.v1.Header;
 import io.lograft.proto.v1.QueueAcknowledgement;
 import io.lograft.proto.v1.QueueOutcome;
 import io.lograft.proto.v1.QueueRecord;
@@ -154,12 +158,34 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
     }
 
     @Override
-    public int onRecords(Lease from, List<QueueRecord> records) {
+    public int onRecords(Lease from, List<LeasedRecord> records) {
         int taken = ending != null || stopping ? 0 : (int) Math.min(credit, records.size());
         credit -= taken;
-        outgoing.addAllRecords(records.subList(0, taken));
+        records.subList(0, taken).forEach(record -> outgoing.addRecords(message(record)));
         send();
         return taken;
+    }
+
+    private static QueueRecord.Builder message(LeasedRecord record) {
+        QueueRecord.Builder message = QueueRecord.newBuilder()
+                .setPartition(record.partition())
+                .setOffset(record.offset())
+                .setDeliveryCount(record.deliveryCount())
+                .setLockMs(record.lockMs())
+                .setTimestampMs(record.timestampMs());
+        if (record.key() != null) {
+            message.setKey(UnsafeByteOperations.unsafeWrap(record.key()));
+        }
+        if (record.value() != null) {
+            message.setValue(UnsafeByteOperations.unsafeWrap(record.value()));
+        }
+        for (RecordHeader header : record.headers()) {
+            Header.Builder added = message.addHeadersBuilder().setName(header.key());
+            if (header.value() != null) {
+                added.setValue(UnsafeByteOperations.unsafeWrap(header.value()));
+            }
+        }
+        return message;
     }
 
     private void send() {

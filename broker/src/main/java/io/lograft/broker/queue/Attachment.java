@@ -10,7 +10,6 @@ import io.lograft.broker.queue.window.Taken;
 import io.lograft.broker.request.Refusal;
 import io.lograft.proto.v1.QueueOutcome;
 import java.nio.ByteBuffer;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -34,9 +33,9 @@ final class Attachment {
         void onEnded(Attachment attachment, Refusal why);
     }
 
-    /** {@code waits} says that the session is woken when there are further records. */
+    /** {@code waits} says that the session is woken when there are further records, and {@code contended} that others wait for that. */
     interface TakeReply {
-        void onTaken(Taken taken, int lockMs, boolean waits);
+        void onTaken(Taken taken, int lockMs, boolean waits, boolean contended);
     }
 
     final TopicIdPartition id;
@@ -78,10 +77,11 @@ final class Attachment {
                     Taken taken = at.take(this, limit, committed -> own.execute(() -> stored.onStored(committed)));
                     int lockMs = taken.isEmpty() ? 0 : at.lockMs();
                     boolean waits = taken.isEmpty() && at.awaitRecords(this);
+                    boolean contended = !taken.isEmpty() && at.hasWaitingWorkers();
                     last = taken;
-                    own.execute(() -> reply.onTaken(taken, lockMs, waits));
+                    own.execute(() -> reply.onTaken(taken, lockMs, waits, contended));
                 },
-                () -> reply.onTaken(Taken.NONE, 0, true));
+                () -> reply.onTaken(Taken.NONE, 0, true, false));
     }
 
     /** An attachment that has ended has nothing. */
@@ -133,7 +133,7 @@ final class Attachment {
     void acknowledge(List<Acknowledgement> acknowledgements, boolean atomic, Consumer<List<ErrorCode>> then) {
         post(
                 at -> at.acknowledge(this, acknowledgements, atomic, codes -> own.execute(() -> then.accept(codes))),
-                () -> then.accept(Collections.nCopies(acknowledgements.size(), ErrorCode.LOCK_LOST)));
+                () -> then.accept(List.of(ErrorCode.LOCK_LOST)));
     }
 
     private void post(Consumer<SharePartition> action, Runnable ifEnded) {

@@ -89,7 +89,7 @@ final class DeadLetters {
                             .filter(one -> one.offset() < read.logStartOffset())
                             .toList()
                     : read.missing();
-            if (led.isOver() || source == null || read.failure().equals(TakenRead.NO_MEMORY)) {
+            if (led.isOver() || source == null || read.lackedMemory()) {
                 end(RETRY_MS);
                 return;
             }

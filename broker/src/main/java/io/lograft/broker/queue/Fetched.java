@@ -11,9 +11,11 @@ import java.util.Map;
 /**
  * The result of a fetch: records that are locked for the session, and why partitions could not be read.
  *
+ * @param contended whether other workers were waiting at each of the partitions
  * @param memory covers the batches; the receiver releases it
  */
-public record Fetched(List<Part> parts, Map<TopicIdPartition, Refusal> refused, MemoryPool.Reservation memory) {
+public record Fetched(
+        List<Part> parts, Map<TopicIdPartition, Refusal> refused, boolean contended, MemoryPool.Reservation memory) {
     /** The size of the batches. */
     public long bytes() {
         return parts.stream()

@@ -9,15 +9,16 @@ import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.batch.BatchLayout;
 import io.lograft.proto.batch.DeadLetterHeaders;
 import io.lograft.proto.batch.DeliveryDelay;
+import io.lograft.proto.batch.RecordBatch;
+import io.lograft.proto.batch.RecordCursor;
 import io.lograft.proto.batch.RecordHeader;
-import io.lograft.proto.v1.Header;
-import io.lograft.proto.v1.QueueRecord;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The dead letters of some records, as one batch. Stops before a record that does not fit, and leaves out those that would go in a circle. Used once. */
 final class LetterBatch implements QueueRecords.Visitor {
@@ -25,6 +26,9 @@ final class LetterBatch implements QueueRecords.Visitor {
 
     /** More than a batch and the headers of a letter take, apart from the names of the group and of earlier topics. */
     private static final int OVERHEAD_BYTES = 1 << 10;
+
+    /** Takes three bytes, and stands for one or more bytes of a header's name that are not UTF-8. */
+    private static final int REPLACEMENT = 0xFFFD;
 
     private static final int ORIGINS_MAX = 16;
     private static final int TOPIC_CHARACTERS_MAX = 249;
@@ -69,7 +73,7 @@ final class LetterBatch implements QueueRecords.Visitor {
 
     @Override
     public void onAbsent(Taken.Delivery wanted) {
-        onRecord(wanted, QueueRecord.newBuilder(), 0);
+        add(wanted, null, 0);
     }
 
     @Override
@@ -78,22 +82,32 @@ final class LetterBatch implements QueueRecords.Visitor {
     }
 
     @Override
-    public boolean onRecord(Taken.Delivery dead, QueueRecord.Builder record, long bytes) {
+    public boolean onRecord(Taken.Delivery dead, RecordBatch batch, RecordCursor record, long bytes) {
+        return add(dead, record, bytes);
+    }
+
+    private boolean add(Taken.Delivery dead, @Nullable RecordCursor record, long bytes) {
+        List<RecordHeader> own = record == null ? List.of() : record.headers();
+
+        long growth = 2L
+                * own.stream()
+                        .flatMapToInt(header -> header.key().chars())
+                        .filter(c -> c == REPLACEMENT)
+                        .count();
         // A letter that the topic would refuse for its size only names the record.
-        boolean copied = copies && OVERHEAD_BYTES + bytes + led.group.getBytes(UTF_8).length <= letterBytesMax;
+        boolean copied = copies && OVERHEAD_BYTES + bytes + growth + led.group.getBytes(UTF_8).length <= letterBytesMax;
         List<RecordHeader> headers = new ArrayList<>();
         Set<String> origins = new LinkedHashSet<>();
-        for (Header header : record.getHeadersList()) {
-            if (header.getName().equals(DeadLetterHeaders.TOPIC)
-                    || header.getName().equals(DeadLetterHeaders.ORIGINS)) {
-                Stream.of(header.getValue().toStringUtf8().split(",", ORIGINS_MAX + 1))
+        for (RecordHeader header : own) {
+            if (header.key().equals(DeadLetterHeaders.TOPIC) || header.key().equals(DeadLetterHeaders.ORIGINS)) {
+                String names = header.value() == null ? "" : new String(header.value(), UTF_8);
+                Stream.of(names.split(",", ORIGINS_MAX + 1))
                         .filter(name -> name.length() <= TOPIC_CHARACTERS_MAX && origins.size() < ORIGINS_MAX)
                         .forEach(origins::add);
             } else if (copied
-                    && !header.getName().startsWith(DeadLetterHeaders.PREFIX)
-                    && !header.getName().equals(DeliveryDelay.HEADER)) {
-                headers.add(new RecordHeader(
-                        header.getName(), header.hasValue() ? header.getValue().toByteArray() : null));
+                    && !header.key().startsWith(DeadLetterHeaders.PREFIX)
+                    && !header.key().equals(DeliveryDelay.HEADER)) {
+                headers.add(header);
             }
         }
         if (source.equals(target.name())) {
@@ -117,8 +131,8 @@ final class LetterBatch implements QueueRecords.Visitor {
         closed = closed
                 || !builder.tryAppend(
                         led.loop().clock().wallMs(),
-                        copied && record.hasKey() ? record.getKey().toByteArray() : null,
-                        copied && record.hasValue() ? record.getValue().toByteArray() : null,
+                        copied && record != null ? record.key() : null,
+                        copied && record != null ? record.value() : null,
                         headers);
         if (!closed) {
             included.add(dead);

@@ -1,19 +1,15 @@
 package io.lograft.broker.queue;
 
-import com.google.protobuf.UnsafeByteOperations;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.broker.queue.window.Taken;
 import io.lograft.broker.request.Refusal;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordCursor;
-import io.lograft.proto.batch.RecordHeader;
-import io.lograft.proto.v1.Header;
-import io.lograft.proto.v1.QueueRecord;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Takes records out of their batches. Pure, but for the cursor. */
+/** Finds records in their batches. Pure, but for the cursor. */
 final class QueueRecords {
     /** What a record or a header takes of memory beside its bytes. */
     private static final int OVERHEAD_BYTES = 64;
@@ -22,8 +18,8 @@ final class QueueRecords {
 
     /** Told of each wanted record, in order. */
     interface Visitor {
-        /** Returns whether to go on. */
-        boolean onRecord(Taken.Delivery wanted, QueueRecord.Builder record, long bytes);
+        /** Returns whether to go on. {@code bytes} is what the record takes once it is decoded. */
+        boolean onRecord(Taken.Delivery wanted, RecordBatch batch, RecordCursor record, long bytes);
 
         /** It was compacted away. */
         void onAbsent(Taken.Delivery wanted);
@@ -47,7 +43,7 @@ final class QueueRecords {
                     }
                     if (next < wanted.size()
                             && wanted.get(next).offset() == cursor.offset()
-                            && !visit(cursor, wanted.get(next++), visitor)) {
+                            && !visit(batch, cursor, wanted.get(next++), visitor)) {
                         return next;
                     }
                 }
@@ -72,35 +68,14 @@ final class QueueRecords {
         return next;
     }
 
-    private static boolean visit(RecordCursor cursor, Taken.Delivery wanted, Visitor visitor) {
+    private static boolean visit(RecordBatch batch, RecordCursor cursor, Taken.Delivery wanted, Visitor visitor) {
         if (cursor.headerCount() > HEADERS_MAX) {
             String why = "the record at offset " + wanted.offset() + " has " + cursor.headerCount()
                     + " headers, and the limit for gRPC is " + HEADERS_MAX + "; use Kafka's share consumer";
             visitor.onUndecodable(new Undecodable(List.of(wanted), false, new Refusal(ErrorCode.BATCH_TOO_LARGE, why)));
             return true;
         }
-        QueueRecord.Builder record = QueueRecord.newBuilder()
-                .setOffset(cursor.offset())
-                .setDeliveryCount(wanted.count())
-                .setTimestampMs(cursor.timestamp());
-        if (cursor.keyLength() >= 0) {
-            record.setKey(UnsafeByteOperations.unsafeWrap(cursor.key()));
-        }
-        if (cursor.valueLength() >= 0) {
-            record.setValue(UnsafeByteOperations.unsafeWrap(cursor.value()));
-        }
-        long bytes = (long) OVERHEAD_BYTES
-                + record.getKey().size()
-                + record.getValue().size();
-        for (RecordHeader header : cursor.headers()) {
-            Header.Builder message = record.addHeadersBuilder().setName(header.key());
-            if (header.value() != null) {
-                message.setValue(UnsafeByteOperations.unsafeWrap(header.value()));
-            }
-            bytes += OVERHEAD_BYTES
-                    + message.getNameBytes().size()
-                    + message.getValue().size();
-        }
-        return visitor.onRecord(wanted, record, bytes);
+        return visitor.onRecord(
+                wanted, batch, cursor, cursor.recordBytes() + OVERHEAD_BYTES * (1L + cursor.headerCount()));
     }
 }

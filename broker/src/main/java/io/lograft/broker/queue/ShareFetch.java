@@ -34,7 +34,7 @@ final class ShareFetch {
         DONE
     }
 
-    private record Part(Attachment from, Taken taken, int lockMs) {}
+    private record Part(Attachment from, Taken taken, int lockMs, boolean contended) {}
 
     private final ShareSession session;
     private final Request request;
@@ -150,7 +150,7 @@ final class ShareFetch {
                                 limit.bytes() - bytes,
                                 limit.wholeBatches(),
                                 parts.isEmpty()),
-                        (taken, lockMs, waits) -> onTaken(new Part(next, taken, lockMs), waits),
+                        (taken, lockMs, waits, contended) -> onTaken(new Part(next, taken, lockMs, contended), waits),
                         committed -> onStored(next, committed));
                 return;
             }
@@ -251,7 +251,8 @@ final class ShareFetch {
                 refused.isEmpty()
                         ? ErrorCode.NONE
                         : refused.values().iterator().next().code());
-        then.accept(new Fetched(read, refused, memory.reservation()));
+        boolean contended = !parts.isEmpty() && parts.values().stream().allMatch(Part::contended);
+        then.accept(new Fetched(read, refused, contended, memory.reservation()));
     }
 
     /** The session has ended. */

@@ -15,8 +15,6 @@ import io.lograft.proto.group.v1.ShareClaim;
 import io.lograft.proto.group.v1.ShareWindow;
 import io.lograft.proto.v1.QueueOutcome;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -181,6 +179,10 @@ final class SharePartition {
         return waits;
     }
 
+    boolean hasWaitingWorkers() {
+        return !waiting.isEmpty();
+    }
+
     private boolean hasRecords() {
         return open != null
                 && open.writes().failure().isEmpty()
@@ -207,42 +209,21 @@ final class SharePartition {
         return Objects.requireNonNull(open).window().settings().lockMs();
     }
 
-    /** Gives a code for each acknowledgement, after the next write. With {@code atomic}, one that is refused refuses all. */
+    /** Gives the codes of {@link ShareSession#acknowledge}, after the next write. */
     void acknowledge(
             Attachment worker, List<Acknowledgement> acknowledgements, boolean atomic, Consumer<List<ErrorCode>> then) {
         if (open == null) {
-            then.accept(Collections.nCopies(acknowledgements.size(), ErrorCode.LOCK_LOST));
+            then.accept(List.of(ErrorCode.LOCK_LOST));
             return;
         }
         Window window = open.window();
         long nowMs = led.nowMs();
         window.advance(nowMs);
-        ErrorCode common = !atomic
-                ? ErrorCode.NONE
-                : acknowledgements.stream()
-                        .map(one -> check(window, worker, one))
-                        .filter(code -> code != ErrorCode.NONE)
-                        .findFirst()
-                        .orElse(ErrorCode.NONE);
-        List<ErrorCode> codes = new ArrayList<>(acknowledgements.size());
-        for (Acknowledgement one : acknowledgements) {
-            ErrorCode code = atomic ? common : check(window, worker, one);
-            if (code == ErrorCode.NONE) {
-                window.apply(one, nowMs);
-            }
-            codes.add(code);
-        }
-        open.writes()
-                .awaitFinal(committed ->
-                        then.accept(committed ? codes : Collections.nCopies(codes.size(), ErrorCode.UNKNOWN_OUTCOME)));
+        List<ErrorCode> codes = atomic
+                ? List.of(window.applyAll(worker, acknowledgements, nowMs))
+                : window.applyEach(worker, acknowledgements, nowMs);
+        open.writes().awaitFinal(committed -> then.accept(committed ? codes : List.of(ErrorCode.UNKNOWN_OUTCOME)));
         pumpSoon();
-    }
-
-    private static ErrorCode check(Window window, Attachment worker, Acknowledgement acknowledgement) {
-        return acknowledgement.outcome() == QueueOutcome.QUEUE_OUTCOME_RENEW
-                        && !window.settings().renews()
-                ? ErrorCode.INVALID_REQUEST
-                : window.check(worker, acknowledgement);
     }
 
     void settle(Attachment worker, List<Taken.Delivery> records, QueueOutcome outcome) {

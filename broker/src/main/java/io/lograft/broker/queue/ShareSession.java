@@ -12,9 +12,10 @@ import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.Request;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.metadata.image.QueueSettings;
+import io.lograft.proto.batch.RecordBatch;
+import io.lograft.proto.batch.RecordCursor;
+import io.lograft.proto.v1.LeaseResponse;
 import io.lograft.proto.v1.QueueOutcome;
-import io.lograft.proto.v1.QueueRecord;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -99,7 +100,7 @@ public final class ShareSession {
     }
 
     /**
-     * Gives a result for each acknowledgement, later, once it is stored. A fetch that is started in the same task shares the write.
+     * Gives the result later, once it is stored: one code if it holds for all records, and otherwise one for each. A fetch that is started in the same task shares the write.
      *
      * @param atomic whether one that is refused refuses all; they must not overlap then
      */
@@ -112,8 +113,7 @@ public final class ShareSession {
         Refusal denied = request.refusal(id);
         Attachment attachment = attachments.get(id);
         if (denied != null || attachment == null) {
-            loop.execute(() -> then.accept(Collections.nCopies(
-                    acknowledgements.size(), denied == null ? ErrorCode.LOCK_LOST : denied.code())));
+            loop.execute(() -> then.accept(List.of(denied == null ? ErrorCode.LOCK_LOST : denied.code())));
             return;
         }
         attachment.acknowledge(acknowledgements, atomic, then);
@@ -188,25 +188,21 @@ public final class ShareSession {
     }
 
     /**
-     * Decodes fetched records, up to about this many bytes. The others are returned to the queue, also those that this node cannot
+     * Cuts fetched records out of their batches, up to about this many decoded bytes. The others are returned to the queue, also those that this node cannot
      * decode; the cause is added to {@link Fetched#refused}.
      */
-    public List<QueueRecord> decode(Fetched fetched, int bytesMax) {
-        List<QueueRecord> records = new ArrayList<>();
-        long[] bytesLeft = {bytesMax};
+    public LeaseResponse extract(Fetched fetched, int bytesMax) {
+        LeaseBatches batches = new LeaseBatches(bytesMax);
         for (Fetched.Part part : fetched.parts()) {
-            int visited = bytesLeft[0] <= 0
+            int visited = !batches.hasRoom()
                     ? 0
                     : QueueRecords.decode(
                             queues.on(loop).cursor(), part.batches(), part.records(), new QueueRecords.Visitor() {
                                 @Override
                                 public boolean onRecord(
-                                        Taken.Delivery delivery, QueueRecord.Builder record, long bytes) {
-                                    records.add(record.setPartition(part.id().partition())
-                                            .setLockMs(part.lockMs())
-                                            .build());
-                                    bytesLeft[0] -= bytes;
-                                    return bytesLeft[0] > 0;
+                                        Taken.Delivery delivery, RecordBatch batch, RecordCursor record, long bytes) {
+                                    batches.add(part, delivery, batch, record, bytes);
+                                    return batches.hasRoom();
                                 }
 
                                 @Override
@@ -226,7 +222,7 @@ public final class ShareSession {
                     part.records().subList(visited, part.records().size()),
                     QueueOutcome.QUEUE_OUTCOME_RETURN);
         }
-        return records;
+        return batches.build();
     }
 
     /** Decides about fetched records that do not reach the worker. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the batches that hold some records. Its caller has reserved their size. Used once, on the partition's loop. */
 final class TakenRead implements FetchSubscription.Reader {
-    static final String NO_MEMORY = "response.bytes.max is used up";
+    private static final String NO_MEMORY = "response.bytes.max is used up";
 
     private static final long TIMEOUT_MS = 10_000;
 
@@ -33,6 +33,10 @@ final class TakenRead implements FetchSubscription.Reader {
             long logStartOffset) {
         boolean failed() {
             return !failure.isEmpty();
+        }
+
+        boolean lackedMemory() {
+            return failure.equals(NO_MEMORY);
         }
     }
 

@@ -27,15 +27,19 @@ import io.lograft.client.QueueDescription;
 import io.lograft.client.QueueWorker;
 import io.lograft.client.WorkerConfig;
 import io.lograft.diagnostics.lag.QueueCauses;
+import io.lograft.proto.batch.RecordHeader;
 import io.lograft.proto.v1.AcknowledgementResult;
 import io.lograft.proto.v1.AlterQuotaRequest;
+import io.lograft.proto.v1.Header;
 import io.lograft.proto.v1.LeaseDecisions;
 import io.lograft.proto.v1.LeaseFetch;
 import io.lograft.proto.v1.LeasePartitions;
+import io.lograft.proto.v1.LeaseRange;
 import io.lograft.proto.v1.LeaseRequest;
 import io.lograft.proto.v1.LeaseResult;
 import io.lograft.proto.v1.QueueAcknowledgement;
 import io.lograft.proto.v1.QueueOutcome;
+import io.lograft.proto.v1.QueueRecord;
 import io.lograft.proto.v1.QueueServiceGrpc;
 import io.lograft.proto.v1.QueueStart;
 import io.lograft.proto.v1.QuotaEntity;
@@ -540,7 +544,7 @@ class QueuesTest extends TransactionFixture {
     }
 
     @Test
-    void aLeaderAnswersEachDecisionAndRefusesUnequalLists() throws Exception {
+    void aLeaderAnswersEachDecisionAndRefusesAnEmptyRange() throws Exception {
         configure();
         send("a", "b");
         ManagedChannel channel = channelTo(leaderOfFirst());
@@ -561,34 +565,90 @@ class QueuesTest extends TransactionFixture {
                             .addPartitions(0))
                     .setFetch(LeaseFetch.newBuilder().setRecordsMax(1).setWait(true))
                     .build());
-            assertEquals(
-                    0,
-                    stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS)
-                            .getRecords(0)
-                            .getOffset());
-            LeaseDecisions.Builder decisions = LeaseDecisions.newBuilder().setId(7);
-            for (long offset : List.of(1L, 0L, 0L, 99L)) {
-                decisions.addOffsets(offset).addDeliveryCounts(1).addOutcomes(QueueOutcome.QUEUE_OUTCOME_ACCEPT);
-            }
+            assertEquals(1, stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS).getBatchesCount());
+            LeaseDecisions.Builder decisions = LeaseDecisions.newBuilder()
+                    .setId(7)
+                    .addRanges(accepted(0, 2))
+                    .addRanges(accepted(0, 1))
+                    .addRanges(accepted(99, 9_000));
             stream.write(LeaseRequest.newBuilder().addDecisions(decisions).build());
             LeaseResult result =
                     stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS).getResults(0);
-            Map<Integer, ErrorCode> codes = new HashMap<>();
-            result.getErrorsMap().forEach((index, error) -> codes.put(index, ErrorCode.of(error.getCodeValue())));
             assertEquals(7, result.getId());
             assertEquals(
-                    Map.of(0, ErrorCode.LOCK_LOST, 2, ErrorCode.RECORD_FINISHED, 3, ErrorCode.INVALID_REQUEST), codes);
+                    List.of("1+1 LOCK_LOST", "2+1 RECORD_FINISHED", "3+9000 INVALID_REQUEST"),
+                    result.getFailuresList().stream()
+                            .map(failure -> failure.getIndex() + "+" + failure.getLength() + " "
+                                    + ErrorCode.of(failure.getError().getCodeValue()))
+                            .toList());
 
             stream.write(LeaseRequest.newBuilder()
-                    .addDecisions(decisions.addOffsets(1))
+                    .addDecisions(decisions.addRanges(accepted(1, 0)))
                     .build());
             String refusal = assertThrows(StatusException.class, () -> stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS))
                     .getMessage();
-            assertTrue(refusal.contains("5 offsets, 4 delivery counts and 4 outcomes"), refusal);
+            assertTrue(refusal.contains("0 records from offset 1"), refusal);
         } finally {
             channel.shutdownNow();
         }
         awaitFigures(1, 0, 0, 0);
+    }
+
+    private static LeaseRange.Builder accepted(long offset, int length) {
+        return LeaseRange.newBuilder()
+                .setOffset(offset)
+                .setLength(length)
+                .setDeliveryCount(1)
+                .setOutcome(QueueOutcome.QUEUE_OUTCOME_ACCEPT);
+    }
+
+    @Test
+    void aStubGetsEachRecordsContentAndDeliveryCountFromOneBatch() throws Exception {
+        configure();
+        byte[] empty = new byte[0];
+        try (Producer producer = cluster.client().producer(ProducerConfig.of(Map.of("linger.ms", "1000")))) {
+            Stream.of(
+                            new ProducerRecord(topic, 0, 11, empty, null, List.of(new RecordHeader("h", null))),
+                            new ProducerRecord(topic, 0, 12, null, empty, List.of(new RecordHeader("i", empty))))
+                    .map(producer::send)
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+        try (QueueWorker worker = worker(2)) {
+            QueueDelivery first = worker.poll(LIMIT).orElseThrow();
+            QueueDelivery second = worker.poll(LIMIT).orElseThrow();
+            assertEquals(
+                    List.of(11L, 12L),
+                    List.of(first.record().timestampMs(), second.record().timestampMs()));
+            CompletableFuture.allOf(first.release(), second.giveBack()).join();
+        }
+        awaitFigures(2, 0, 0, 0);
+        ManagedChannel channel = channelTo(1);
+        try {
+            var stream = QueueServiceGrpc.newBlockingV2Stub(channel).receive();
+            stream.write(ReceiveRequest.newBuilder()
+                    .setStart(QueueStart.newBuilder().setQueue(topic).setTopic(topic))
+                    .setCredit(100)
+                    .build());
+            QueueRecord.Builder common = QueueRecord.newBuilder().setLockMs(30_000);
+            assertEquals(
+                    List.of(
+                            common.clone()
+                                    .setDeliveryCount(2)
+                                    .setTimestampMs(11)
+                                    .setKey(ByteString.EMPTY)
+                                    .addHeaders(Header.newBuilder().setName("h"))
+                                    .build(),
+                            common.setOffset(1)
+                                    .setDeliveryCount(1)
+                                    .setTimestampMs(12)
+                                    .setValue(ByteString.EMPTY)
+                                    .addHeaders(Header.newBuilder().setName("i").setValue(ByteString.EMPTY))
+                                    .build()),
+                    stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS).getRecordsList());
+        } finally {
+            channel.shutdownNow();
+        }
     }
 
     private int leaderOfFirst() {

@@ -21,6 +21,7 @@ public final class RecordCursor implements KeyedRecords {
     private ByteBuffer buffer;
     private int position;
     private int batchEnd;
+    private int recordStart;
     private int recordEnd;
     private int remaining;
     private long baseOffset;
@@ -91,6 +92,7 @@ public final class RecordCursor implements KeyedRecords {
             return false;
         }
         remaining--;
+        recordStart = position;
         int length = readVarint(batchEnd);
         if (length < 0 || length > batchEnd - position) {
             throw corrupt("a record of " + length + " bytes does not fit the " + (batchEnd - position) + " left");
@@ -163,6 +165,15 @@ public final class RecordCursor implements KeyedRecords {
         }
         position = resume;
         return headers;
+    }
+
+    /** The size of the encoded record. */
+    public int recordBytes() {
+        return recordEnd - recordStart;
+    }
+
+    void copyRecord(byte[] target, int at) {
+        buffer.get(recordStart, target, at, recordBytes());
     }
 
     /** Bytes of what has not been read yet. */

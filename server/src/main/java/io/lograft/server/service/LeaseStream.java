@@ -18,12 +18,11 @@ import io.lograft.broker.request.Request;
 import io.lograft.proto.v1.LeaseDecisions;
 import io.lograft.proto.v1.LeaseFetch;
 import io.lograft.proto.v1.LeasePartitions;
+import io.lograft.proto.v1.LeaseRange;
 import io.lograft.proto.v1.LeaseRequest;
 import io.lograft.proto.v1.LeaseResponse;
 import io.lograft.proto.v1.LeaseResult;
 import io.lograft.proto.v1.QueueOutcome;
-import io.lograft.proto.v1.QueueRecord;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,7 +32,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** One worker's stream at a leader: a session whose records are sent decoded. Owned by the connection's loop. */
+/** One worker's stream at a leader: a session whose records are cut out of their batches. Owned by the connection's loop. */
 @NullMarked
 final class LeaseStream implements LinkHandler<LeaseRequest> {
     private static final int MESSAGE_BYTES = 256 << 10;
@@ -74,7 +73,8 @@ final class LeaseStream implements LinkHandler<LeaseRequest> {
             require(
                     Math.max(
                                     request.getDecisionsList().stream()
-                                            .mapToInt(LeaseDecisions::getOffsetsCount)
+                                            .flatMap(decisions -> decisions.getRangesList().stream())
+                                            .mapToLong(range -> Integer.toUnsignedLong(range.getLength()))
                                             .sum(),
                                     request.getPartitions().getPartitionsCount())
                             <= LIST_MAX,
@@ -174,40 +174,50 @@ final class LeaseStream implements LinkHandler<LeaseRequest> {
     }
 
     private void acknowledge(ShareSession open, Request admitted, LeaseDecisions sent) {
-        int count = sent.getOffsetsCount();
-        require(
-                count > 0 && sent.getDeliveryCountsCount() == count && sent.getOutcomesCount() == count,
-                "decisions have " + count + " offsets, " + sent.getDeliveryCountsCount() + " delivery counts and "
-                        + sent.getOutcomesCount() + " outcomes");
-        List<Acknowledgement> decisions = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            QueueOutcome outcome = sent.getOutcomes(i);
-            if (outcome == QueueOutcome.QUEUE_OUTCOME_UNSPECIFIED || outcome == QueueOutcome.UNRECOGNIZED) {
-                throw invalid("an acknowledgement has the outcome " + sent.getOutcomesValue(i));
-            }
-            decisions.add(
-                    new Acknowledgement(sent.getOffsets(i), sent.getOffsets(i), sent.getDeliveryCounts(i), outcome));
-        }
+        require(sent.getRangesCount() > 0, "decisions must have a range");
+        List<Acknowledgement> decisions =
+                sent.getRangesList().stream().map(LeaseStream::acknowledgement).toList();
+        int count = decisions.stream().mapToInt(Acknowledgement::length).sum();
         long id = sent.getId();
         unanswered += count;
         open.acknowledge(admitted, partition(sent.getPartition()), decisions, false, codes -> {
             LeaseResult.Builder result = outgoing.addResultsBuilder().setId(id);
-            for (int i = 0; i < count; i++) {
-                if (codes.get(i) != ErrorCode.NONE) {
-                    result.putErrors(i, Messages.error(codes.get(i), ShareSession.explain(codes.get(i))));
+            for (int first = 0, end; first < codes.size(); first = end) {
+                ErrorCode code = codes.get(first);
+                end = first + 1;
+                while (end < codes.size() && codes.get(end) == code) {
+                    end++;
+                }
+                if (code != ErrorCode.NONE) {
+                    result.addFailuresBuilder()
+                            .setIndex(first)
+                            .setLength(codes.size() == 1 ? count : end - first)
+                            .setError(Messages.error(code, ShareSession.explain(code)));
                 }
             }
             unanswered -= count;
-            unsent += result.getErrorsCount() + 1;
+            unsent += result.getFailuresCount() + 1;
             sendSoon();
         });
     }
 
+    private static Acknowledgement acknowledgement(LeaseRange range) {
+        QueueOutcome outcome = range.getOutcome();
+        if (outcome == QueueOutcome.QUEUE_OUTCOME_UNSPECIFIED || outcome == QueueOutcome.UNRECOGNIZED) {
+            throw invalid("an acknowledgement has the outcome " + range.getOutcomeValue());
+        }
+        long lastOffset = range.getOffset() + range.getLength() - 1;
+        if (range.getLength() == 0 || lastOffset < range.getOffset()) {
+            throw invalid("a range has " + range.getLength() + " records from offset " + range.getOffset()
+                    + "; it needs 1 or more, with offsets below 2^63");
+        }
+        return new Acknowledgement(range.getOffset(), lastOffset, range.getDeliveryCount(), outcome);
+    }
+
     private void onFetched(ShareSession open, Request request, Fetched fetched) {
-        List<QueueRecord> records = open.decode(fetched, MESSAGE_BYTES);
-        request.transferred(
-                records.stream().mapToLong(QueueRecord::getSerializedSize).sum());
-        outgoing.addAllRecords(records).setFetched(true);
+        LeaseResponse records = open.extract(fetched, MESSAGE_BYTES);
+        request.transferred(records.getSerializedSize());
+        outgoing.mergeFrom(records).setFetched(true).setContended(fetched.contended());
         // An error that a retry cannot mend matters most.
         fetched.refused().values().stream()
                 .min(Comparator.comparing(refusal -> refusal.code().refreshMetadata()))

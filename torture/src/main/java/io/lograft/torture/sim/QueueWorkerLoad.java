@@ -55,7 +55,7 @@ final class QueueWorkerLoad {
         for (QueueReceiver.Held held = own.take(Duration.ZERO); held != null; held = own.take(Duration.ZERO)) {
             QueueReceiver.Held taken = held;
             QueueHistory.Place place = new QueueHistory.Place(
-                    held.record().getPartition(), held.record().getOffset());
+                    held.record().partition(), held.record().offset());
             history.onDelivery(place);
             client.loop()
                     .schedule(calm ? 0 : rng.between(0, rng.chance(30) ? 2_500 : 20), () -> decide(own, taken, place));

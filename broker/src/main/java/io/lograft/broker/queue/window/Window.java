@@ -54,6 +54,9 @@ public final class Window {
     /** No slot before this index is deliverable. */
     private int searchIndex;
 
+    /** The result of the last {@link #indexOf}. Most lookups are for the next record. */
+    private int foundIndex;
+
     /** Takes over a stored window, without its records from {@code logEndOffset} on. */
     public Window(long startOffset, ShareWindow stored, long logEndOffset, QueueSettings settings) {
         this.settings = settings;
@@ -249,8 +252,43 @@ public final class Window {
         return taken.isEmpty() ? Taken.NONE : new Taken(taken, (int) (last.end() - first.position()), alone);
     }
 
+    /** Applies all acknowledgements, or none if one is refused. Returns why, or {@code NONE}. They must not overlap. */
+    public ErrorCode applyAll(Object holder, List<Acknowledgement> acknowledgements, long nowMs) {
+        for (Acknowledgement one : acknowledgements) {
+            ErrorCode code = check(holder, one);
+            if (code != ErrorCode.NONE) {
+                return code;
+            }
+        }
+        acknowledgements.forEach(one -> apply(one, nowMs));
+        return ErrorCode.NONE;
+    }
+
+    /** Applies the acknowledgements record by record, in order. Returns a code for each record, or only {@code NONE} if none was refused. */
+    public List<ErrorCode> applyEach(Object holder, List<Acknowledgement> acknowledgements, long nowMs) {
+        List<ErrorCode> codes = new ArrayList<>(0);
+        int applied = 0;
+        for (Acknowledgement range : acknowledgements) {
+            if (codes.isEmpty() && check(holder, range) == ErrorCode.NONE) {
+                apply(range, nowMs);
+                applied += range.length();
+                continue;
+            }
+            if (codes.isEmpty()) {
+                codes.addAll(Collections.nCopies(applied, ErrorCode.NONE));
+            }
+            for (int i = 0; i < range.length(); i++) {
+                codes.add(applyAll(holder, List.of(range.only(range.firstOffset() + i)), nowMs));
+            }
+        }
+        return codes.isEmpty() ? List.of(ErrorCode.NONE) : codes;
+    }
+
     /** Why the acknowledgement is refused, or {@code NONE}. */
-    public ErrorCode check(Object holder, Acknowledgement acknowledgement) {
+    ErrorCode check(Object holder, Acknowledgement acknowledgement) {
+        if (acknowledgement.outcome() == QueueOutcome.QUEUE_OUTCOME_RENEW && !settings.renews()) {
+            return ErrorCode.INVALID_REQUEST;
+        }
         int index = indexOf(acknowledgement.firstOffset());
         for (long offset = acknowledgement.firstOffset(); offset <= acknowledgement.lastOffset(); offset++, index++) {
             Slot slot = index >= 0 && index < slots.size() ? slots.get(index) : null;
@@ -277,10 +315,9 @@ public final class Window {
     }
 
     /** Applies an acknowledgement that {@link #check} has passed. */
-    public void apply(Acknowledgement acknowledgement, long nowMs) {
+    void apply(Acknowledgement acknowledgement, long nowMs) {
         int index = indexOf(acknowledgement.firstOffset());
-        for (Slot slot : slots.subList(
-                index, index + 1 + (int) (acknowledgement.lastOffset() - acknowledgement.firstOffset()))) {
+        for (Slot slot : slots.subList(index, index + acknowledgement.length())) {
             apply(slot, acknowledgement.outcome(), nowMs);
         }
     }
@@ -382,11 +419,11 @@ public final class Window {
     }
 
     private int indexOf(long offset) {
-        long guess = slots.isEmpty() ? -1 : offset - slots.get(slots.size() - 1).offset + slots.size() - 1;
-        if (guess >= 0 && guess < slots.size() && slots.get((int) guess).offset == offset) {
-            return (int) guess;
-        }
-        return Collections.binarySearch(slots, new Slot(offset), BY_OFFSET);
+        int next = foundIndex + 1;
+        foundIndex = next >= 0 && next < slots.size() && slots.get(next).offset == offset
+                ? next
+                : Collections.binarySearch(slots, new Slot(offset), BY_OFFSET);
+        return foundIndex;
     }
 
     private void setDue(Slot slot, long dueMs) {

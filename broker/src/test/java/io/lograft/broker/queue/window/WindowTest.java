@@ -48,16 +48,27 @@ class WindowTest {
     }
 
     private ErrorCode decide(String worker, long offset, int count, QueueOutcome outcome) {
-        Acknowledgement acknowledgement = new Acknowledgement(offset, offset, count, outcome);
-        ErrorCode code = window.check(worker, acknowledgement);
-        if (code == ErrorCode.NONE) {
-            window.apply(acknowledgement, 0);
-        }
-        return code;
+        return window.applyAll(worker, List.of(new Acknowledgement(offset, offset, count, outcome)), 0);
     }
 
     private void failOver() {
         window = new Window(window.startOffset(), window.store(CAPACITY).build(), 100, SETTINGS);
+    }
+
+    @Test
+    void eachRecordOfARangeSucceedsOrFailsOnItsOwn() {
+        take("a");
+        Acknowledgement first = new Acknowledgement(1, 1, 1, QUEUE_OUTCOME_ACCEPT);
+        Acknowledgement across = new Acknowledgement(0, 2, 1, QUEUE_OUTCOME_ACCEPT);
+        assertEquals(
+                List.of(ErrorCode.NONE, ErrorCode.NONE, ErrorCode.RECORD_FINISHED, ErrorCode.NONE),
+                window.applyEach("a", List.of(first, across), 0));
+        assertEquals(3, window.startOffset());
+        assertEquals(List.of(4L, 5L, 6L), take("a"));
+        assertEquals(
+                List.of(ErrorCode.NONE),
+                window.applyEach("a", List.of(new Acknowledgement(3, 6, 1, QUEUE_OUTCOME_ACCEPT)), 0));
+        assertEquals(7, window.startOffset());
     }
 
     @Test

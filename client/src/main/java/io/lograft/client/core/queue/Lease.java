@@ -7,18 +7,17 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
+import io.lograft.base.LograftException;
 import io.lograft.base.Net;
 import io.lograft.base.TopicId;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.Error;
-import io.lograft.proto.v1.LeaseDecisions;
+import io.lograft.proto.v1.LeaseFailure;
 import io.lograft.proto.v1.LeaseRequest;
 import io.lograft.proto.v1.LeaseResponse;
 import io.lograft.proto.v1.LeaseResult;
 import io.lograft.proto.v1.QueueOutcome;
-import io.lograft.proto.v1.QueueRecord;
 import io.lograft.proto.v1.QueueStart;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +38,8 @@ public final class Lease {
 
     /** Told on the loop, and not after {@link #close}. */
     interface Owner {
-        /** After the response's results. */
-        void onResponse(Lease from, LeaseResponse response);
+        /** After the response's results. {@code error} may be the empty one. */
+        void onResponse(Lease from, List<LeasedRecord> records, Error error);
 
         /** Before the results of the open acknowledgements. */
         void onLost(Lease lease, Closed cause);
@@ -48,8 +47,6 @@ public final class Lease {
         /** The lease can fetch again. */
         void onResumed();
     }
-
-    private record Decisions(LeaseDecisions.Builder message, List<Consumer<Error>> receivers) {}
 
     private final EventLoop loop;
     private final Owner owner;
@@ -73,6 +70,7 @@ public final class Lease {
     /** A leader gets no pull until it has shown that it has records, so one that is silent holds little credit. */
     private boolean dry = true;
 
+    private boolean contended;
     private boolean waits;
     private boolean cancelled;
 
@@ -115,9 +113,14 @@ public final class Lease {
         return !unanswered.isEmpty();
     }
 
-    /** Whether its last fetch took all that there was. */
+    /** Whether its last fetch took all that there was, or all that other workers leave. */
     boolean isDry() {
         return dry;
+    }
+
+    /** Whether it had records left at its last fetch, or shared them with other workers. */
+    boolean isActive() {
+        return !dry || contended;
     }
 
     boolean hasAnswered() {
@@ -129,9 +132,9 @@ public final class Lease {
         return waits ? 0 : asked;
     }
 
-    /** The credit that its wait holds. A wait for one record holds none. */
+    /** The credit that its wait holds: half of what it asks for, rounded down, because waits seldom all end at once. */
     int reserved() {
-        return waits && !cancelled && asked > 1 ? asked : 0;
+        return waits && !cancelled ? asked / 2 : 0;
     }
 
     /** The number that its last pull had. */
@@ -167,24 +170,23 @@ public final class Lease {
     public void acknowledge(int partition, long offset, int deliveryCount, QueueOutcome outcome, Consumer<Error> then) {
         Decisions decisions = unsent.get(partition);
         if (decisions == null) {
-            decisions = new Decisions(
-                    LeaseDecisions.newBuilder().setId(++lastId).setPartition(partition), new ArrayList<>());
+            decisions = new Decisions(++lastId, partition);
             unsent.put(partition, decisions);
             unanswered.put(lastId, decisions.receivers());
         }
-        decisions.message().addOffsets(offset).addDeliveryCounts(deliveryCount).addOutcomes(outcome);
-        decisions.receivers().add(then);
+        decisions.add(offset, deliveryCount, outcome, then);
         if (++unsentRecords == RECORDS_MAX) {
             flush();
         }
     }
 
-    /** Hands back records that the worker cannot take. */
-    void giveBack(List<QueueRecord> records) {
+    /** Hands back records that the worker cannot take. The lease then gets a turn to pull, so that they are not passed from wait to wait. */
+    void giveBack(List<LeasedRecord> records) {
+        dry &= records.isEmpty();
         records.forEach(record -> acknowledge(
-                record.getPartition(),
-                record.getOffset(),
-                record.getDeliveryCount(),
+                record.partition(),
+                record.offset(),
+                record.deliveryCount(),
                 QueueOutcome.QUEUE_OUTCOME_RETURN,
                 result -> {}));
     }
@@ -265,10 +267,22 @@ public final class Lease {
             if (closed) {
                 return;
             }
+            List<LeasedRecord> records;
+            try {
+                records = response.getBatchesCount() == 0 ? List.of() : LeasedRecord.decode(response.getBatchesList());
+            } catch (LograftException unreadable) {
+                link.close();
+                lose(new Closed(unreadable.code(), false, String.valueOf(unreadable.getMessage())));
+                return;
+            }
             if (response.getFetched()) {
-                dry = response.getRecordsCount() < asked && response.getSerializedSize() < SMALL_BYTES;
+                contended = response.getContended();
+                dry = contended
+                        || (records.size() < asked
+                                && !response.getFull()
+                                && response.getSerializedSize() < SMALL_BYTES);
                 asked = 0;
-                if (response.getRecordsCount() == 0 && response.hasError()) {
+                if (records.isEmpty() && response.hasError()) {
                     paused = true;
                     loop.schedule(PAUSE_MS, () -> {
                         paused = false;
@@ -278,15 +292,29 @@ public final class Lease {
                     });
                 }
             }
-            owner.onResponse(Lease.this, response);
+            owner.onResponse(Lease.this, records, response.getError());
         }
 
         private void onResult(LeaseResult result) {
             List<Consumer<Error>> receivers = unanswered.remove(result.getId());
-            Map<Integer, Error> errors = result.getErrorsMap();
-            for (int i = 0; receivers != null && i < receivers.size(); i++) {
-                receivers.get(i).accept(errors.getOrDefault(i, Error.getDefaultInstance()));
+            if (receivers == null) {
+                return;
             }
+            int next = 0;
+            for (LeaseFailure failure : result.getFailuresList()) {
+                int first = tell(receivers, next, failure.getIndex(), Error.getDefaultInstance());
+                next = tell(receivers, first, first + failure.getLength(), failure.getError());
+            }
+            tell(receivers, next, receivers.size(), Error.getDefaultInstance());
+        }
+
+        /** Returns the index of the next receiver. */
+        private static int tell(List<Consumer<Error>> receivers, int from, int to, Error result) {
+            int next = from;
+            while (next < Math.min(to, receivers.size())) {
+                receivers.get(next++).accept(result);
+            }
+            return next;
         }
 
         @Override

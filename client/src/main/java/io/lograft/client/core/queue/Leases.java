@@ -54,7 +54,7 @@ public final class Leases {
     }
 
     /**
-     * Gives the credit to the leaders that had records left last time, in turn. The others share up to half of it for their waits. They wait only
+     * Gives the credit to the leaders that had records left last time, in turn. The waits of the others hold up to half of it. They wait only
      * while there is credit, so that a busy worker takes no record from an idle one. A wait holds no memory, so it is for one record while memory is short.
      */
     public void fetch(long credit, boolean mayPull, boolean memoryShort) {
@@ -63,7 +63,9 @@ public final class Leases {
             all.forEach(Lease::stopWaiting);
         } else {
             boolean passedOver = pull(credit, mayPull);
-            long share = passedOver || memoryShort ? 1 : Math.min(pullMax, credit / 2) / Math.max(1, all.size());
+            long share = passedOver || memoryShort
+                    ? 1
+                    : Math.min(pullMax, Math.min(2 * pullMax, credit) / Math.max(1, all.size()));
             for (Lease lease : all) {
                 if (lease.isIdle() && lease.isDry()) {
                     lease.await((int) Math.max(1, Math.min(free(credit), share)));
@@ -79,7 +81,9 @@ public final class Leases {
                 .filter(lease -> lease.isIdle() && !lease.isDry())
                 .sorted(Comparator.comparingLong(Lease::turn))
                 .toList();
-        if (!pulling.isEmpty() && !isWorthPulling(credit) && isWorthPulling(credit + reserved())) {
+        if (all.stream().anyMatch(lease -> lease.isIdle() && lease.isActive())
+                && !isWorthPulling(credit)
+                && isWorthPulling(credit + reserved())) {
             all.stream().filter(lease -> lease.reserved() > 0).forEach(Lease::stopWaiting);
         }
         for (Lease lease : pulling) {

@@ -23,8 +23,6 @@ import io.lograft.client.core.MetadataWatch;
 import io.lograft.client.core.PartitionView;
 import io.lograft.client.core.TopicView;
 import io.lograft.proto.v1.Error;
-import io.lograft.proto.v1.LeaseResponse;
-import io.lograft.proto.v1.QueueRecord;
 import io.lograft.proto.v1.QueueStart;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,13 +57,15 @@ public final class QueueMember {
             ErrorCode.UNKNOWN,
             ErrorCode.THROTTLED,
             ErrorCode.BATCH_TOO_LARGE,
+            ErrorCode.CORRUPT_BATCH,
+            ErrorCode.INVALID_BATCH,
             ErrorCode.UNAUTHENTICATED,
             ErrorCode.UNSUPPORTED_VERSION);
 
     /** Told on the loop, and not after {@link #leave}. */
     public interface Worker {
         /** Returns how many of the first records it takes. The others are given back. */
-        int onRecords(Lease from, List<QueueRecord> records);
+        int onRecords(Lease from, List<LeasedRecord> records);
 
         /** The lease's locks have ended. */
         void onLost(Lease lease);
@@ -286,20 +286,19 @@ public final class QueueMember {
         }
 
         @Override
-        public void onResponse(Lease from, LeaseResponse response) {
-            List<QueueRecord> records = response.getRecordsList();
+        public void onResponse(Lease from, List<LeasedRecord> records, Error error) {
             if (!records.isEmpty()) {
                 from.giveBack(records.subList(worker.onRecords(from, records), records.size()));
             }
             if (left) {
                 return;
             }
-            if (Failures.code(response.getError()) == ErrorCode.NOT_ALLOWED) {
-                worker.onFailed(Failures.of(response.getError()));
+            if (Failures.code(error) == ErrorCode.NOT_ALLOWED) {
+                worker.onFailed(Failures.of(error));
                 return;
             }
-            if (response.hasError()) {
-                warn(from, response.getError());
+            if (Failures.code(error) != ErrorCode.NONE) {
+                warn(from, error);
                 metadata.hedge();
             }
             worker.onChanged();

@@ -10,7 +10,6 @@ import io.lograft.client.core.Failures;
 import io.lograft.client.core.MetadataWatch;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.QueueOutcome;
-import io.lograft.proto.v1.QueueRecord;
 import io.lograft.proto.v1.QueueStart;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,7 +57,7 @@ public final class QueueReceiver {
     /** One delivery. */
     public static final class Held {
         private final Lease lease;
-        private final QueueRecord record;
+        private final LeasedRecord record;
         private final Place place;
         /** When it arrived, and then when it was taken. */
         private volatile long sinceMs;
@@ -69,15 +68,15 @@ public final class QueueReceiver {
         /** A later delivery of the record, which waits for the result of this one's accept or reject. */
         private @Nullable Held repeat;
 
-        private Held(Lease lease, QueueRecord record, long nowMs) {
+        private Held(Lease lease, LeasedRecord record, long nowMs) {
             this.lease = lease;
-            this.place = new Place(record.getPartition(), record.getOffset());
+            this.place = new Place(record.partition(), record.offset());
             this.record = record;
             this.sinceMs = nowMs;
-            this.renewAtMs = nowMs + record.getLockMs() / 3;
+            this.renewAtMs = nowMs + record.lockMs() / 3;
         }
 
-        public QueueRecord record() {
+        public LeasedRecord record() {
             return record;
         }
 
@@ -86,7 +85,7 @@ public final class QueueReceiver {
         }
 
         private void acknowledge(QueueOutcome outcome, Consumer<Error> then) {
-            lease.acknowledge(place.partition(), place.offset(), record.getDeliveryCount(), outcome, then);
+            lease.acknowledge(place.partition(), place.offset(), record.deliveryCount(), outcome, then);
         }
     }
 
@@ -158,7 +157,7 @@ public final class QueueReceiver {
         if (held.decided.getAndSet(true)) {
             result.completeExceptionally(new LograftException(
                     ErrorCode.INVALID_REQUEST,
-                    "the delivery of offset " + held.record.getOffset() + " was decided before; decide once"));
+                    "the delivery of offset " + held.record.offset() + " was decided before; decide once"));
         } else if (!inbox.decide(() -> send(held, outcome, result))) {
             result.completeExceptionally(Failures.closed("worker"));
         }
@@ -253,12 +252,12 @@ public final class QueueReceiver {
     }
 
     private void tick() {
-        inbox.runDecisions();
+        flush();
         if (aborted) {
             return;
         }
         long nowMs = loop.clock().monotonicMs();
-        if (giveBack(held -> nowMs - held.sinceMs > Math.max(holdMaxMs, held.record.getLockMs() / 2))) {
+        if (giveBack(held -> nowMs - held.sinceMs > Math.max(holdMaxMs, held.record.lockMs() / 2))) {
             abandoned = true;
         }
         for (Held held : holding.values()) {
@@ -274,7 +273,7 @@ public final class QueueReceiver {
         held.acknowledge(QueueOutcome.QUEUE_OUTCOME_RENEW, error -> {
             ErrorCode code = Failures.code(error);
             if (code == ErrorCode.NONE) {
-                held.renewAtMs = sentMs + held.record.getLockMs() / 3;
+                held.renewAtMs = sentMs + held.record.lockMs() / 3;
             } else if (code != ErrorCode.INVALID_REQUEST) {
                 // Another worker may have the record by now.
                 giveBack(held::equals);
@@ -312,8 +311,11 @@ public final class QueueReceiver {
     }
 
     private final class Events implements QueueMember.Worker {
+        /** The leader has no more records, so the next fetch can share a message with the decisions about these. */
+        private boolean fetchesLater;
+
         @Override
-        public int onRecords(Lease from, List<QueueRecord> records) {
+        public int onRecords(Lease from, List<LeasedRecord> records) {
             inbox.runDecisions();
             int taken = finishing ? 0 : Math.min(credit, records.size());
             credit -= taken;
@@ -321,6 +323,7 @@ public final class QueueReceiver {
             List<Held> arrived = new ArrayList<>(taken);
             records.subList(0, taken).forEach(record -> onRecord(new Held(from, record, nowMs), arrived));
             inbox.offer(arrived);
+            fetchesLater = credit > 0 && from.isDry() && arrived.size() == records.size();
             return taken;
         }
 
@@ -332,7 +335,12 @@ public final class QueueReceiver {
 
         @Override
         public void onChanged() {
-            flushSoon();
+            if (fetchesLater) {
+                fetchesLater = false;
+                inbox.callLater(member.leases().awaitResults());
+            } else {
+                flushSoon();
+            }
         }
 
         @Override

@@ -21,6 +21,7 @@ final class WorkerInbox<T> {
     private int withheldCredit;
     private int waiters;
     private boolean awaitsResult;
+    private boolean owesCall;
     private boolean called;
     private boolean closed;
 
@@ -64,10 +65,9 @@ final class WorkerInbox<T> {
 
     private void callIfDue() {
         int free = decisions.size() + withheldCredit;
-        if (!called
-                && !closed
-                && free > 0
-                && (isShort() || free >= batchRecords || (!awaitsResult && !decisions.isEmpty()))) {
+        boolean due =
+                isShort() ? free > 0 || owesCall : free >= batchRecords || (!awaitsResult && !decisions.isEmpty());
+        if (due && !called && !closed) {
             called = true;
             loop.execute(onCalled);
         }
@@ -106,8 +106,16 @@ final class WorkerInbox<T> {
     synchronized int grant(int free, boolean resultAwaited) {
         withheldCredit = isShort() || free >= batchRecords ? 0 : free;
         awaitsResult = resultAwaited;
+        owesCall = false;
         callIfDue();
         return free - withheldCredit;
+    }
+
+    /** Instead of {@link #grant}: the loop is called with the next decisions, or when the records run out. */
+    synchronized void callLater(boolean resultAwaited) {
+        awaitsResult = resultAwaited;
+        owesCall = true;
+        callIfDue();
     }
 
     /** Runs the last decisions, and ends every wait. */

@@ -52,6 +52,21 @@ class WorkerInboxTest {
     }
 
     @Test
+    void aPostponedCallComesWhenTheRecordsRunOutUndecided() {
+        List<String> calls = new ArrayList<>();
+        WorkerInbox<Integer> silent =
+                new WorkerInbox<>(new SimNode(scheduler, "other").newLoop("loop"), 10, () -> calls.add("call"));
+        silent.offer(List.of(0));
+        silent.callLater(false);
+        silent.take(0);
+        scheduler.runFor(1);
+        assertEquals(List.of(), calls);
+        assertNull(silent.take(0));
+        scheduler.runFor(1);
+        assertEquals(List.of("call"), calls);
+    }
+
+    @Test
     void closingRunsCollectedDecisionsAndRefusesLaterOnes() {
         offer(10);
         assertEquals(1, handle(3));

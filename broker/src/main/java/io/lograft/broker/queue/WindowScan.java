@@ -1,6 +1,7 @@
 package io.lograft.broker.queue;
 
 import io.lograft.base.LograftException;
+import io.lograft.base.Timer;
 import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.queue.window.Window;
 import io.lograft.dataplane.api.FetchSubscription;
@@ -19,6 +20,9 @@ final class WindowScan implements FetchSubscription.Reader {
     private static final int BYTES_MAX = 1 << 20;
     private static final long RETRY_MS = 100;
 
+    /** How long a batch waits for room for all of its records. Its parts would each be scanned, fetched and sent as the whole batch. */
+    private static final long SPLIT_AFTER_MS = 50;
+
     /** Longer keys that share this prefix and their length are taken for one key. */
     private static final int KEY_BYTES_MAX = 256;
 
@@ -30,6 +34,12 @@ final class WindowScan implements FetchSubscription.Reader {
     private @Nullable FetchSubscription source;
     private boolean readCommitted;
     private long recordBytes = 256;
+
+    /** The last batch that waited for room, and the room that it still waits for. */
+    private long postponedOffset = -1;
+
+    private int awaitedRoom;
+    private Timer splitTimer = () -> {};
 
     // Guarded by this.
     private int askedBytes;
@@ -52,7 +62,10 @@ final class WindowScan implements FetchSubscription.Reader {
             source = null;
             memory.release();
         }
-        if (source == null && hasRoom(window, led.node().capacity(window))) {
+        int capacity = led.node().capacity(window);
+        if (source == null && window.room(capacity) >= awaitedRoom && hasRoom(window, capacity)) {
+            awaitedRoom = 0;
+            splitTimer.cancel();
             readCommitted = window.settings().readCommitted();
             source = led.subscribe(window.scanOffset(), readCommitted);
             read();
@@ -74,6 +87,7 @@ final class WindowScan implements FetchSubscription.Reader {
             closed = true;
         }
         memory.release();
+        splitTimer.cancel();
         if (source != null) {
             source.close();
         }
@@ -129,7 +143,29 @@ final class WindowScan implements FetchSubscription.Reader {
         onScanned.run();
     }
 
+    /** Returns whether the batch is left for later. Each waits at most once, and only if the window is more than half full. */
+    private boolean postpone(RecordBatch batch, int capacity) {
+        if (batch.baseOffset() != window.scanOffset()
+                || batch.baseOffset() == postponedOffset
+                || window.hasUnread()
+                || batch.recordCount() <= window.room(capacity)
+                || batch.recordCount() > capacity / 2) {
+            return false;
+        }
+        postponedOffset = batch.baseOffset();
+        awaitedRoom = batch.recordCount();
+        splitTimer = led.schedule(SPLIT_AFTER_MS, () -> {
+            awaitedRoom = 0;
+            onScanned.run();
+        });
+        return true;
+    }
+
     private void scan(RecordBatch batch, int capacity) {
+        if (postpone(batch, capacity)) {
+            full = true;
+            return;
+        }
         window.beginBatch(
                 batch.baseOffset(), batch.nextOffset(), batch.sizeInBytes(), readCommitted && batch.recordCount() == 0);
         if (!batch.isControl() && batch.recordCount() > 0 && batch.nextOffset() > window.scanOffset()) {

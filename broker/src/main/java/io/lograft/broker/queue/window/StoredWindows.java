@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Writes and reads the stored form of windows. Pure. */
 public final class StoredWindows {
@@ -19,6 +20,8 @@ public final class StoredWindows {
 
     /** The oldest record that waits for a worker, or the window's end. {@code dueMs} is the end of its delay or backoff, or 0. */
     public record Oldest(long offset, long dueMs) {}
+
+    private record Run(long offset, long gap, int deliveries, ShareRunState state, long notBeforeMs) {}
 
     public static ShareWindow parse(ShareClaim claim) {
         try {
@@ -50,7 +53,7 @@ public final class StoredWindows {
 
     /** A delivery in progress is not counted: if its leader fails, it may never have reached the worker. */
     static void addRuns(ShareWindow.Builder stored, long startOffset, List<Collection<Slot>> parts) {
-        ShareRun.Builder run = null;
+        Run run = null;
         long next = startOffset;
         for (Collection<Slot> part : parts) {
             for (Slot slot : part) {
@@ -60,18 +63,26 @@ public final class StoredWindows {
                 ShareRunState state = stateOf(slot);
                 if (run == null
                         || slot.offset != next
-                        || run.getDeliveries() != deliveries
-                        || run.getStateValue() != state.getNumber()
-                        || run.getNotBeforeMs() != notBeforeMs) {
-                    run = stored.addRunsBuilder()
-                            .setGap(slot.offset - next)
-                            .setDeliveries(deliveries)
-                            .setState(state)
-                            .setNotBeforeMs(notBeforeMs);
+                        || run.deliveries() != deliveries
+                        || run.state() != state
+                        || run.notBeforeMs() != notBeforeMs) {
+                    end(stored, run, next);
+                    run = new Run(slot.offset, slot.offset - next, deliveries, state, notBeforeMs);
                 }
-                run.setLength(run.getLength() + 1);
                 next = slot.offset + 1;
             }
+        }
+        end(stored, run, next);
+    }
+
+    private static void end(ShareWindow.Builder stored, @Nullable Run run, long endOffset) {
+        if (run != null) {
+            stored.addRunsBuilder()
+                    .setGap(run.gap())
+                    .setLength((int) (endOffset - run.offset()))
+                    .setDeliveries(run.deliveries())
+                    .setState(run.state())
+                    .setNotBeforeMs(run.notBeforeMs());
         }
     }
 

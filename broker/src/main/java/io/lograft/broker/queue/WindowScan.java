@@ -143,13 +143,11 @@ final class WindowScan implements FetchSubscription.Reader {
         onScanned.run();
     }
 
-    /** Returns whether the batch is left for later. Each waits at most once, and only if the window is more than half full. */
+    /** Returns whether the batch is left for later. Each waits at most once. */
     private boolean postpone(RecordBatch batch, int capacity) {
         if (batch.baseOffset() != window.scanOffset()
                 || batch.baseOffset() == postponedOffset
-                || window.hasUnread()
-                || batch.recordCount() <= window.room(capacity)
-                || batch.recordCount() > capacity / 2) {
+                || !window.willHaveRoomFor(batch.recordCount(), capacity)) {
             return false;
         }
         postponedOffset = batch.baseOffset();

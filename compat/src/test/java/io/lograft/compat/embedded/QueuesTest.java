@@ -374,6 +374,24 @@ class QueuesTest extends TransactionFixture {
     }
 
     @Test
+    void aBatchThatGetsNoRoomIsSplit() {
+        configure("share.partition.max.record.locks=100");
+        for (int first = 0; first < 120; first += 40) {
+            try (Producer producer = cluster.client().producer(ProducerConfig.of(Map.of("linger.ms", "1000")))) {
+                IntStream.range(first, first + 40).forEach(i -> producer.send(record("a" + i)));
+            }
+        }
+        try (QueueWorker worker = worker(200)) {
+            List<QueueDelivery> held = IntStream.range(0, 100)
+                    .mapToObj(i -> next(worker, "a" + i, 1))
+                    .toList();
+            awaitFigures(20, 100, 0, 0);
+            held.stream().map(QueueDelivery::accept).toList().forEach(CompletableFuture::join);
+            IntStream.range(100, 120).forEach(i -> next(worker, "a" + i, 1));
+        }
+    }
+
+    @Test
     void aHotKeyIsDiagnosed() {
         configure("share.key.order.enable=true", "share.partition.max.record.locks=100");
         send(IntStream.range(0, 150).mapToObj(i -> record("a" + i)));

@@ -119,6 +119,17 @@ public final class Window {
         return unread.size() + Math.max(0, capacity - unfinished);
     }
 
+    /** Whether a batch that does not fit will soon: more than half of the window is with workers or ready for them, and it needs at most half. */
+    public boolean willHaveRoomFor(int records, int capacity) {
+        return !hasUnread()
+                && records > room(capacity)
+                && records <= capacity / 2
+                && slots.stream()
+                                .filter(slot -> slot.state == State.ACQUIRED || slot.isDeliverable())
+                                .count()
+                        > capacity / 2;
+    }
+
     /** The records that are added next are in this batch. An empty one of a filtered read may stand for any number of bytes. */
     public void beginBatch(long baseOffset, long nextOffset, int bytes, boolean sizeUnknown) {
         if (baseOffset != place.baseOffset()) {

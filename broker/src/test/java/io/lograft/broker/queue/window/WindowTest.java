@@ -15,6 +15,7 @@ import io.lograft.proto.v1.QueueOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -83,6 +84,32 @@ class WindowTest {
         assertEquals(ErrorCode.RECORD_LOCKED, decide("b", 2, 1, QUEUE_OUTCOME_ACCEPT));
         assertEquals(ErrorCode.INVALID_REQUEST, decide("a", 9, 1, QUEUE_OUTCOME_ACCEPT));
         assertEquals(before, window.store(CAPACITY).build());
+    }
+
+    @Test
+    void aBatchWaitsOnlyForRoomThatWorkersWillMake() {
+        take("a");
+        decide("a", 0, 1, QUEUE_OUTCOME_ACCEPT);
+        assertEquals(
+                List.of(false, true, false),
+                Stream.of(1, 2, 3)
+                        .map(records -> window.willHaveRoomFor(records, CAPACITY))
+                        .toList());
+
+        decide("a", 1, 1, QUEUE_OUTCOME_RELEASE);
+        assertTrue(window.willHaveRoomFor(2, CAPACITY));
+        window.delay(List.of(new Taken.Delivery(1, 1, false)), 60_000);
+        assertFalse(window.willHaveRoomFor(2, CAPACITY));
+    }
+
+    @Test
+    void aBatchDoesNotWaitBehindAHotKey() {
+        window.configure(QueueSettings.of(Map.of("share.key.order.enable", "true")));
+        window.beginBatch(0, 3, 100, false);
+        for (int offset = 0; offset < 3; offset++) {
+            window.add(offset, 7, 0, CAPACITY);
+        }
+        assertFalse(window.willHaveRoomFor(2, CAPACITY));
     }
 
     @Test

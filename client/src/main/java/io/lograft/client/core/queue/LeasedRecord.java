@@ -1,5 +1,7 @@
 package io.lograft.client.core.queue;
 
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.batch.RecordCursor;
 import io.lograft.proto.batch.RecordHeader;
@@ -35,7 +37,15 @@ public final class LeasedRecord {
         RecordCursor cursor = new RecordCursor();
         List<LeasedRecord> records = new ArrayList<>();
         for (LeaseBatch batch : batches) {
-            cursor.reset(RecordBatch.of(batch.getBatch().asReadOnlyByteBuffer()));
+            RecordBatch received = RecordBatch.of(batch.getBatch().asReadOnlyByteBuffer());
+            if (!received.crcMatches()) {
+                throw new LograftException(
+                        ErrorCode.CORRUPT_BATCH,
+                        "the batch at offset " + received.baseOffset() + " of partition " + batch.getPartition()
+                                + " arrived with a wrong checksum; if this repeats, check the network");
+            }
+            cursor.reset(received);
+
             while (cursor.next()) {
                 records.add(new LeasedRecord(batch, cursor));
             }

@@ -1,6 +1,7 @@
 package io.lograft.client.core.queue;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import io.lograft.base.Address;
@@ -11,6 +12,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
+import io.lograft.base.LograftException;
 import io.lograft.base.Net;
 import io.lograft.base.StreamType;
 import io.lograft.base.TopicId;
@@ -104,6 +106,18 @@ class LeasesTest {
                                 .setLength(2)
                                 .setError(Error.newBuilder().setCodeValue(lost)))));
         assertEquals(List.of(0, lost, lost, 0), codes);
+    }
+
+    @Test
+    void aBatchWithAWrongChecksumIsRefused() {
+        LeaseBatch sent = records(2).getBatches(0);
+        byte[] bytes = sent.getBatch().toByteArray();
+        bytes[BatchLayout.RECORDS + 2] ^= 2;
+        List<LeaseBatch> received =
+                List.of(sent.toBuilder().setBatch(ByteString.copyFrom(bytes)).build());
+
+        LograftException refusal = assertThrows(LograftException.class, () -> LeasedRecord.decode(received));
+        assertEquals(ErrorCode.CORRUPT_BATCH, refusal.code());
     }
 
     /** Both ends of one lease. */

@@ -44,6 +44,7 @@ public final class QueueLoad implements AutoCloseable {
     private final LograftClient client;
     private final Producer producer;
     private final Future<?> writing;
+    private final AtomicLong grpcConfirmations = new AtomicLong();
     private final AtomicLong kafkaConfirmations = new AtomicLong();
     /** By partition, when the first record that was written after {@link #sinceMs} reached a worker. */
     private final Map<Integer, Long> resumedMs = new ConcurrentHashMap<>();
@@ -82,6 +83,10 @@ public final class QueueLoad implements AutoCloseable {
         return history;
     }
 
+    public long grpcConfirmations() {
+        return grpcConfirmations.get();
+    }
+
     public long kafkaConfirmations() {
         return kafkaConfirmations.get();
     }
@@ -106,6 +111,15 @@ public final class QueueLoad implements AutoCloseable {
     public void stopWriting() {
         writing.cancel(false);
         producer.close();
+    }
+
+    /** Throws what has ended a worker so far. */
+    public void checkWorkers() throws InterruptedException, ExecutionException {
+        for (Future<?> worker : workers) {
+            if (worker.isDone()) {
+                worker.get();
+            }
+        }
     }
 
     /** Throws what has ended a worker. */
@@ -154,7 +168,8 @@ public final class QueueLoad implements AutoCloseable {
                     var unused = (choice == AcknowledgeType.RELEASE
                                     ? delivery.release()
                                     : choice == AcknowledgeType.ACCEPT ? delivery.accept() : delivery.reject())
-                            .thenRun(onConfirmed);
+                            .thenRun(onConfirmed)
+                            .thenRun(grpcConfirmations::incrementAndGet);
                 });
             }
         }

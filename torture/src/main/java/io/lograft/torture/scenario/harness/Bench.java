@@ -176,30 +176,17 @@ public final class Bench implements AutoCloseable {
      * @return the history
      */
     Path finish(Report report) throws IOException {
-        step(report, "the load ends", () -> workload.stop(await, OUTCOME_LIMIT_MS));
+        report.step("the load ends", () -> workload.stop(await, OUTCOME_LIMIT_MS));
         report.figure("records read while the load ran", readers.read());
         readers.close();
-        step(report, "all is read back", () -> readBack(report));
-        step(report, "full ISR in the end", this::awaitFullIsr);
+        report.step("all is read back", () -> readBack(report));
+        report.step("full ISR in the end", this::awaitFullIsr);
         watched.checkNodes(report);
-        step(
-                report,
+        report.step(
                 "the replicas are compared",
                 () -> watched.compareReplicas(TOPIC, settings.load().partitions(), report));
         history.close();
         return historyFile;
-    }
-
-    private interface Step {
-        void take() throws Exception;
-    }
-
-    private static void step(Report report, String what, Step step) {
-        try {
-            step.take();
-        } catch (Exception e) {
-            report.violated(what + ": " + (e.getMessage() == null ? e : e.getMessage()));
-        }
     }
 
     private void readBack(Report report) throws Exception {

@@ -35,6 +35,20 @@ public final class Report {
         violations.add(what);
     }
 
+    /** A part of a run. */
+    public interface Step {
+        void take() throws Exception;
+    }
+
+    /** Reports the step's failure as a violation, so that later checks still run. */
+    public void step(String what, Step step) {
+        try {
+            step.take();
+        } catch (Exception e) {
+            violated(what + ": " + described(e));
+        }
+    }
+
     /** A measured value and the most that it may be. */
     public record Limit(String what, long value, long limit) {
         public boolean missed() {

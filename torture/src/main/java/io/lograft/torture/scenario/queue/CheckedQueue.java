@@ -28,6 +28,7 @@ public final class CheckedQueue implements AutoCloseable {
     private static final String DEAD = "dead-jobs";
     private static final int PARTITIONS = 6;
     private static final long SETTLE_LIMIT_MS = 120_000;
+    private static final long READ_LIMIT_MS = 300_000;
 
     private final Bench bench;
     private final LograftClient control;
@@ -99,6 +100,19 @@ public final class CheckedQueue implements AutoCloseable {
         return Collections.max(load.resumedMs().values());
     }
 
+    /** Waits until workers of both clients have had another decision confirmed. Throws what has ended a worker. */
+    public void awaitConfirmations() throws Exception {
+        load.checkWorkers();
+        long grpc = load.grpcConfirmations();
+        long kafka = load.kafkaConfirmations();
+        bench.await().until("workers of both clients have a decision confirmed", SETTLE_LIMIT_MS, () -> {
+            if (load.grpcConfirmations() == grpc) {
+                return "none over gRPC";
+            }
+            return load.kafkaConfirmations() == kafka ? "none with Kafka's client" : null;
+        });
+    }
+
     private void check(Report report) {
         List<QueueHistory.Job> jobs = read(QueueLoad.TOPIC).stream()
                 .map(record -> new QueueHistory.Job(
@@ -127,8 +141,17 @@ public final class CheckedQueue implements AutoCloseable {
                 control.consumer(ConsumerConfig.defaults().with(ConsumerConfig.AUTO_OFFSET_RESET, "earliest"))) {
             Map<TopicPartition, Long> ends = consumer.endOffsets(consumer.partitionsOf(topic));
             consumer.assign(ends.keySet());
+            long deadlineMs = bench.nowMs() + READ_LIMIT_MS;
             while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
+                if (bench.nowMs() > deadlineMs) {
+                    throw new IllegalStateException("topic " + topic + " was not read within " + READ_LIMIT_MS + " ms");
+                }
                 records.addAll(consumer.poll(Duration.ofMillis(100)));
+            }
+            long written = ends.values().stream().mapToLong(Long::longValue).sum();
+            if (records.size() != written) {
+                throw new IllegalStateException(
+                        "topic " + topic + " has " + records.size() + " records at " + written + " offsets");
             }
         }
         return records;

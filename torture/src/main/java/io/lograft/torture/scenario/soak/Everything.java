@@ -98,7 +98,7 @@ public final class Everything implements BenchScenario {
             features.start(command);
             features.recover(report);
             bench.progress("all features run");
-            soak(features, new Faults(features, command), report);
+            report.step("the faults", () -> soak(features, new Faults(features, command), report));
             features.finish(report);
         }
     }
@@ -154,6 +154,7 @@ public final class Everything implements BenchScenario {
         long startMs = bench.nowMs();
         String label = kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
         String hit = faults.inject(kind);
+        faults.checkExits(kind, report);
         long fullIsrMs = features.recover(report);
         report.add(new Round(label, hit, bench.gapMsSince(startNs), fullIsrMs));
         bench.progress(report.rounds().size() + " " + label + ", " + hit + ": full ISR after " + fullIsrMs

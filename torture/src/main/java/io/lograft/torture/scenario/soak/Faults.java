@@ -1,11 +1,13 @@
 package io.lograft.torture.scenario.soak;
 
+import io.lograft.base.real.Fault;
 import io.lograft.torture.cluster.LoopDisk;
 import io.lograft.torture.cluster.NodeCommand;
 import io.lograft.torture.cluster.NodeFiles;
 import io.lograft.torture.cluster.NodeProcess;
 import io.lograft.torture.network.Traffic;
 import io.lograft.torture.scenario.harness.Bench;
+import io.lograft.torture.scenario.harness.Report;
 import io.lograft.torture.scenario.network.NetworkFault;
 import io.lograft.torture.scenario.pipeline.Pipeline;
 import io.lograft.torture.scenario.power.PowerCut;
@@ -20,6 +22,9 @@ final class Faults {
     static final int WITNESS = 1;
 
     private static final long FAULT_MS = 6_000;
+
+    /** The exit code after SIGKILL. */
+    private static final int KILLED = 137;
 
     /** Each kind, and whether the witness, the services and the standby survive it. */
     enum Kind {
@@ -97,6 +102,17 @@ final class Faults {
                 yield "the standby";
             }
         };
+    }
+
+    /** Reports the nodes that ended by themselves. Only a fault of its disk may halt a node. */
+    void checkExits(Kind kind, Report report) {
+        boolean ofDisk = kind == Kind.FULL_DISK || kind == Kind.POWER_CUT || kind == Kind.POWER_CUT_OF_ALL_NODES;
+        for (NodeProcess node : bench.cluster().nodes()) {
+            if (!node.isAlive() && node.exitCode() != KILLED && !(ofDisk && node.exitCode() == Fault.EXIT_CODE)) {
+                report.violated("node " + node.id() + " exited with code " + node.exitCode() + " during " + kind
+                        + "; its log ends with:\n" + node.lastWords());
+            }
+        }
     }
 
     private String lasting(NodeProcess node) {

@@ -2,13 +2,18 @@ package io.lograft.torture.scenario.soak;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.TopicPartition;
 import io.lograft.client.ConfigTarget;
+import io.lograft.client.Consumer;
+import io.lograft.client.ConsumerConfig;
 import io.lograft.client.LograftClient;
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerRecord;
+import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.cluster.NodeCommand;
 import io.lograft.torture.cluster.NodeFiles;
 import io.lograft.torture.cluster.NodeProcess;
+import io.lograft.torture.cluster.NotInTimeException;
 import io.lograft.torture.load.ClusterClient;
 import io.lograft.torture.load.kafka.KafkaClusterClient;
 import io.lograft.torture.queue.QueueLoad;
@@ -60,10 +65,13 @@ record Features(
     long recover(Report report) throws Exception {
         long startMs = bench.nowMs();
         bench.cluster().start();
-        long fullIsrMs = bench.cluster().awaitReady() + bench.awaitFullIsr();
+        long fullIsrMs = bench.cluster().awaitReady() + bench.awaitFullIsr() + awaitFullIsrOfAllTopics();
+
         bench.awaitService(bench.nowNs(), SERVICE_LIMIT_MS);
         copiers.awaitCommits();
         queue.awaitDeliveries();
+        queue.awaitConfirmations();
+
         standby.awaitCaughtUp(MIRRORED.size());
         pipeline.awaitProgress();
         checkValidation(report);
@@ -73,6 +81,19 @@ record Features(
                         bench.nowMs() - startMs,
                         report.figures().getOrDefault("slowest recovery of all features, ms", 0L)));
         return fullIsrMs;
+    }
+
+    private long awaitFullIsrOfAllTopics() throws NotInTimeException {
+        return bench.await().until("full ISR of all topics", SERVICE_LIMIT_MS, () -> {
+            ClusterState state = bench.describe();
+            for (String topic : state.topics().keySet()) {
+                String missing = state.missingFromFullIsr(topic);
+                if (missing != null) {
+                    return topic + ": " + missing;
+                }
+            }
+            return null;
+        });
     }
 
     private void checkValidation(Report report) {
@@ -88,7 +109,16 @@ record Features(
     }
 
     /** Stops the loads, and checks them here, where old records come from the store, and on the standby. */
-    void finish(Report report) throws Exception {
+    void finish(Report report) {
+        report.step("eviction", this::awaitEviction);
+        report.step("the queue", () -> queue.finish(report));
+        report.step("the connectors and the query", () -> pipeline.finish(report));
+        report.step("the transactions", () -> output.finish(copiers::finish));
+        report.step("the standby", () -> checkStandby(report));
+    }
+
+    private void awaitEviction() throws NotInTimeException {
+
         for (String topic : TIERED) {
             for (NodeProcess node : bench.cluster().nodes()) {
                 NodeFiles files = new NodeFiles(node.dataDirectory(), topic);
@@ -99,17 +129,28 @@ record Features(
                                 () -> files.lacksFirstSegments() ? null : "it has a first segment");
             }
         }
-        queue.finish(report);
-        pipeline.finish(report);
-        output.finish(copiers::finish);
+    }
+
+    private void checkStandby(Report report) throws Exception {
+        Map<TopicPartition, Long> ends;
+        try (Consumer consumer = control.consumer(ConsumerConfig.defaults())) {
+            ends = consumer.endOffsets(consumer.partitionsOf(Bench.TOPIC));
+        }
+
         standby.awaitCaughtUp(MIRRORED.size());
         pipeline.anomaly(standby.cluster()).ifPresent(report::violated);
         try (ClusterClient mirror = new KafkaClusterClient(standby.cluster().admin())) {
             output.checkAgain("from the standby", mirror);
             long records = 0;
-            for (int partition = 0; partition < bench.settings().load().partitions(); partition++) {
-                records += bench.readMeanwhile(mirror, partition);
+            for (Map.Entry<TopicPartition, Long> end : ends.entrySet()) {
+                long read = bench.readMeanwhile(mirror, end.getKey().partition());
+                if (read < end.getValue()) {
+                    report.violated("the standby has " + read + " records of " + end.getKey() + ", and the source had "
+                            + end.getValue());
+                }
+                records += read;
             }
+
             report.figure("records of the load read from the standby", records);
         }
     }

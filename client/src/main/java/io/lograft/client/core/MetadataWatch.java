@@ -46,6 +46,7 @@ public final class MetadataWatch {
     private final List<WatchAttempt> attempts = new ArrayList<>();
     private final NodeRound nodes;
     private final MetadataWaiters waiters;
+    private final WatchPace pace;
 
     private volatile ClusterView view = ClusterView.EMPTY;
     private WatchAttempt primary;
@@ -61,6 +62,8 @@ public final class MetadataWatch {
         this.net = net;
         this.loop = loop;
         this.rng = rng;
+        this.pace = new WatchPace(settings);
+
         this.nodes = new NodeRound(settings.bootstrap(), rng);
         this.waiters = new MetadataWaiters(settings, loop, nodes, () -> primary != null);
     }
@@ -154,7 +157,7 @@ public final class MetadataWatch {
     public void hedge() {
         long nowMs = loop.clock().monotonicMs();
         if (primary == null || nowMs >= nextHedgeMs) {
-            nextHedgeMs = nowMs + HEDGES_APART_MS;
+            nextHedgeMs = nowMs + Math.max(HEDGES_APART_MS, pace.hedgeMs());
             WatchAttempt second = beside(primary);
             if (second != null) {
                 drop(primary);
@@ -249,7 +252,7 @@ public final class MetadataWatch {
         if (address == null) {
             return;
         }
-        WatchAttempt attempt = new WatchAttempt(address, settings, loop, new Attempts());
+        WatchAttempt attempt = new WatchAttempt(address, pace, loop, new Attempts());
         attempts.add(attempt);
         attempt.open(net, request());
     }
@@ -268,9 +271,7 @@ public final class MetadataWatch {
         loop.schedule(settings.pingMs(), () -> {
             pinging = false;
             if (watchers > 0) {
-                attempts.stream()
-                        .filter(attempt -> attempt.silentMs() >= settings.pingMs())
-                        .forEach(attempt -> attempt.ask(request()));
+                attempts.stream().filter(WatchAttempt::needsPing).forEach(attempt -> attempt.ask(request()));
             }
             schedulePing();
         });

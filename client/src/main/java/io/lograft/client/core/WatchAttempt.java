@@ -27,7 +27,7 @@ final class WatchAttempt implements LinkHandler<WatchMetadataResponse> {
     }
 
     private final Address address;
-    private final MetadataSettings settings;
+    private final WatchPace pace;
     private final EventLoop loop;
     private final Owner owner;
     private Link<WatchMetadataRequest> link;
@@ -38,9 +38,9 @@ final class WatchAttempt implements LinkHandler<WatchMetadataResponse> {
     private Timer silence;
     private Timer limit;
 
-    WatchAttempt(Address address, MetadataSettings settings, EventLoop loop, Owner owner) {
+    WatchAttempt(Address address, WatchPace pace, EventLoop loop, Owner owner) {
         this.address = address;
-        this.settings = settings;
+        this.pace = pace;
         this.loop = loop;
         this.owner = owner;
     }
@@ -62,13 +62,18 @@ final class WatchAttempt implements LinkHandler<WatchMetadataResponse> {
         link.send(request);
         if (silence == null) {
             askedMs = loop.clock().monotonicMs();
-            silence = loop.schedule(settings.hedgeMs(), () -> owner.onSilence(this));
-            limit = loop.schedule(settings.attemptMs(), this::giveUp);
+            long limitMs = pace.attemptMs();
+            silence = loop.schedule(pace.hedgeMs(), () -> owner.onSilence(this));
+            limit = loop.schedule(limitMs, () -> giveUp(limitMs));
         }
     }
 
     long silentMs() {
         return loop.clock().monotonicMs() - heardMs;
+    }
+
+    boolean needsPing() {
+        return silence == null && silentMs() >= pace.pingMs();
     }
 
     /** Whether it ever said anything. */
@@ -78,7 +83,7 @@ final class WatchAttempt implements LinkHandler<WatchMetadataResponse> {
 
     /** Whether it has owed an answer for long enough to ask another node. */
     boolean owesAnswer() {
-        return silence != null && loop.clock().monotonicMs() - askedMs >= settings.hedgeMs();
+        return silence != null && loop.clock().monotonicMs() - askedMs >= pace.hedgeMs();
     }
 
     void close() {
@@ -101,8 +106,14 @@ final class WatchAttempt implements LinkHandler<WatchMetadataResponse> {
         if (ended) {
             return;
         }
-        heard = true;
         heardMs = loop.clock().monotonicMs();
+        if (!heard) {
+            pace.observeFirst(heardMs - askedMs);
+        } else if (silence != null) {
+            pace.observe(heardMs - askedMs);
+        }
+        heard = true;
+
         cancelTimers();
         owner.onAnswer(this, message);
     }
@@ -115,9 +126,10 @@ final class WatchAttempt implements LinkHandler<WatchMetadataResponse> {
         }
     }
 
-    private void giveUp() {
+    private void giveUp(long limitMs) {
         if (!ended) {
-            String why = "no response within " + settings.attemptMs() + " ms";
+            pace.observe(limitMs);
+            String why = "no response within " + limitMs + " ms";
             refuse(ErrorCode.TIMED_OUT, why);
             owner.onEnd(this, new Closed(ErrorCode.TIMED_OUT, false, why));
         }

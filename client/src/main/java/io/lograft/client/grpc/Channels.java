@@ -38,6 +38,10 @@ final class Channels implements AutoCloseable {
     private final int windowBytes;
     private final ChannelSecurity security;
     private final ConcurrentMap<Key, ManagedChannel> open = new ConcurrentHashMap<>();
+
+    /** Of the addresses whose last connection attempt got no response: how long the next one waits, in ms. */
+    private final ConcurrentMap<Key, Long> patienceMs = new ConcurrentHashMap<>();
+
     private volatile boolean closed;
 
     Channels(NettyLoops loops, String userAgent, int windowBytes, ChannelSecurity security) {
@@ -125,17 +129,24 @@ final class Channels implements AutoCloseable {
                 watch(channel, key, now);
             }
             if (now == ConnectivityState.CONNECTING) {
-                key.loop().schedule(GrpcLimits.FIRST_ANSWER_TIMEOUT_MS, () -> giveUpIfSilent(channel, key));
+                long limitMs = patienceMs.getOrDefault(key, GrpcLimits.FIRST_ANSWER_TIMEOUT_MS);
+                key.loop().schedule(limitMs, () -> giveUpIfSilent(channel, key, limitMs));
+            } else if (now == ConnectivityState.READY) {
+                patienceMs.remove(key);
             }
         });
     }
 
     /**
      * A server that died, or was cut off, between taking the connection and its first word: gRPC would wait for that without end,
-     * with all calls to the address, and TCP has nothing to say that could fail.
+     * with all calls to the address, and TCP has nothing to say that could fail. The next attempt waits twice as long, or a server
+     * with a long accept queue would only ever get connections that have been given up.
+     *
      */
-    private void giveUpIfSilent(ManagedChannel channel, Key key) {
+    private void giveUpIfSilent(ManagedChannel channel, Key key, long limitMs) {
         if (channel.getState(false) == ConnectivityState.CONNECTING) {
+            patienceMs.put(key, Math.min(2 * limitMs, GrpcLimits.FIRST_ANSWER_TIMEOUT_MS_MAX));
+
             open.remove(key, channel);
             channel.shutdownNow();
         }

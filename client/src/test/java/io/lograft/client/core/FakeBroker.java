@@ -51,6 +51,9 @@ final class FakeBroker implements FakeGroups.Node {
     private WatchMetadataResponse known = WatchMetadataResponse.getDefaultInstance();
     private SimNetServer server;
     private int produceRequests;
+    private int watchRequests;
+    private long watchDelayMs;
+
     private ProduceRequest latestProduce;
 
     FakeBroker(int id, FakeCluster cluster) {
@@ -58,6 +61,14 @@ final class FakeBroker implements FakeGroups.Node {
         this.cluster = cluster;
         this.node = new SimNode(cluster.scheduler(), "broker-" + id);
         this.address = new Address("broker-" + id, 9092);
+    }
+
+    int watchRequests() {
+        return watchRequests;
+    }
+
+    void delayWatchResponses(long ms) {
+        watchDelayMs = ms;
     }
 
     int id() {
@@ -355,7 +366,16 @@ final class FakeBroker implements FakeGroups.Node {
         public void onMessage(WatchMetadataRequest message) {
             request = message;
             watches.add(this);
-            link.send(filtered(message));
+            watchRequests++;
+            if (watchDelayMs == 0) {
+                link.send(filtered(message));
+                return;
+            }
+            loop.schedule(watchDelayMs, () -> {
+                if (watches.contains(this)) {
+                    link.send(filtered(message));
+                }
+            });
         }
 
         @Override

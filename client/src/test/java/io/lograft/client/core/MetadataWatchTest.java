@@ -143,6 +143,40 @@ class MetadataWatchTest {
     }
 
     @Test
+    void connectsToAClusterThatIsSlowToRespond() {
+        cluster.brokers().forEach(broker -> broker.delayWatchResponses(4_000));
+        CompletableFuture<ClusterView> connected = client.metadata().connect(30_000);
+        scheduler.runUntil("connected", connected::isDone, 31_000);
+        assertFalse(connected.isCompletedExceptionally());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {700, 2_000, 5_000})
+    void aSlowClusterGetsNoMoreRequestsThanAFastOne(long delayMs) {
+        connect();
+        client.loop().execute(client.metadata()::beginWatching);
+        int fast = watchRequestsInAMinute();
+
+        cluster.brokers().forEach(broker -> broker.delayWatchResponses(delayMs));
+        scheduler.runFor(20_000);
+        int slow = watchRequestsInAMinute();
+        assertTrue(slow <= fast, slow + " requests against " + fast);
+
+        cluster.brokers().forEach(broker -> broker.delayWatchResponses(0));
+        scheduler.runFor(15_000);
+        int recovered = watchRequestsInAMinute();
+        assertTrue(recovered >= 29, recovered + " requests; a silent node must be pinged every 2 s again");
+        client.loop().execute(client.metadata()::endWatching);
+    }
+
+    private int watchRequestsInAMinute() {
+        int before =
+                cluster.brokers().stream().mapToInt(FakeBroker::watchRequests).sum();
+        scheduler.runFor(60_000);
+        return cluster.brokers().stream().mapToInt(FakeBroker::watchRequests).sum() - before;
+    }
+
+    @Test
     void noticesThatItsNodeFellSilentWhileSomebodyWatches() {
         cluster.createTopic("flights", 1);
         FakePartition partition = cluster.partitions().get(0);

@@ -119,6 +119,13 @@ class GrpcNetTest {
             await().atMost(30, TimeUnit.SECONDS).until(watcher.closed::isDone);
             assertEquals(ErrorCode.UNREACHABLE, watcher.closed.join().code());
             assertEquals(0, net.connections());
+
+            Watcher second = new Watcher(loop);
+            net.open(new Address("127.0.0.1", silent.getLocalPort()), Rpc.WATCH_METADATA, second, loop);
+            await("the second attempt waits longer")
+                    .during(GrpcLimits.FIRST_ANSWER_TIMEOUT_MS + 500, TimeUnit.MILLISECONDS)
+                    .atMost(30, TimeUnit.SECONDS)
+                    .until(() -> !second.closed.isDone());
         }
     }
 

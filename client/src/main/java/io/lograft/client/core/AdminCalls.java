@@ -169,7 +169,9 @@ public final class AdminCalls {
         private final long timeoutMs;
         private final long deadlineMs;
         private final CompletableFuture<Answer<P>> result = new CompletableFuture<>();
+        private final AttemptTimeout attemptTimeout;
         private boolean doubted;
+
         private int failures;
         private int rejections;
         private String lastFailure = "no response yet";
@@ -187,6 +189,8 @@ public final class AdminCalls {
             this.errorOf = errorOf;
             this.change = change;
             this.timeoutMs = timeoutMs;
+            this.attemptTimeout = new AttemptTimeout(change ? Math.max(attemptMs, SLOW_ATTEMPT_MS) : attemptMs);
+
             this.deadlineMs = loop.clock().monotonicMs() + timeoutMs;
         }
 
@@ -209,7 +213,7 @@ public final class AdminCalls {
                 return;
             }
             Address node = route.next(failures);
-            long limitMs = Math.min(leftMs, change ? Math.max(attemptMs, SLOW_ATTEMPT_MS) : attemptMs);
+            long limitMs = Math.min(leftMs, attemptTimeout.nextMs());
             net.call(node, type, request, limitMs, loop, new CallHandler<>() {
                 @Override
                 public void onReply(P reply) {
@@ -240,6 +244,8 @@ public final class AdminCalls {
 
         private void failed(Address node, Closed cause) {
             metadata.onUnusable(node, cause);
+            attemptTimeout.onFailure(cause.code());
+
             boolean rejected = cause.code() == ErrorCode.UNAUTHENTICATED;
             if (cause.code() == ErrorCode.UNSUPPORTED_VERSION
                     || cause.code() == ErrorCode.NOT_ALLOWED

@@ -41,9 +41,6 @@ final class GroupConnection implements LinkHandler<JoinResponse> {
         void onEnd(GroupConnection connection, LograftException why, Address coordinator);
     }
 
-    /** A coordinator that takes longer to let a member in is given up. */
-    private static final long JOIN_MS = 5_000;
-
     private static final long KEEP_ALIVE_MS_MIN = 100;
 
     private final Address address;
@@ -78,9 +75,9 @@ final class GroupConnection implements LinkHandler<JoinResponse> {
         return loop.clock().monotonicMs() - since;
     }
 
-    void open(Net net, MemberStart start) {
+    void open(Net net, long joinMs, MemberStart start) {
         timer = loop.schedule(
-                JOIN_MS, () -> abort(ErrorCode.TIMED_OUT, "it did not admit the member within " + JOIN_MS + " ms"));
+                joinMs, () -> abort(ErrorCode.TIMED_OUT, "it did not admit the member within " + joinMs + " ms"));
         link = net.open(address, Rpc.JOIN_GROUP, this, loop);
         send(JoinRequest.newBuilder().setStart(start).build());
     }

@@ -57,7 +57,9 @@ public final class GroupListing {
         private final Map<String, GroupSummary> found = new TreeMap<>();
         private final long timeoutMs;
         private final long deadlineMs;
+        private final AttemptTimeout callTimeout = new AttemptTimeout(CALL_TIMEOUT_MS);
         private int open;
+
         private int failures;
         private String lastFailure = "";
 
@@ -89,7 +91,7 @@ public final class GroupListing {
                     node,
                     Rpc.LIST_GROUPS,
                     ListGroupsRequest.getDefaultInstance(),
-                    CALL_TIMEOUT_MS,
+                    callTimeout.nextMs(deadlineMs - loop.clock().monotonicMs()),
                     loop,
                     new CallHandler<>() {
                         @Override
@@ -104,6 +106,8 @@ public final class GroupListing {
                         @Override
                         public void onFailure(Closed cause) {
                             lastFailure = node + ": " + cause.message();
+                            callTimeout.onFailure(cause.code());
+
                             answered();
                         }
                     });

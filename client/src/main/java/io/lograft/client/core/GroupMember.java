@@ -40,12 +40,17 @@ public final class GroupMember implements MetadataListener {
         WAITING
     }
 
-    private static final long SEARCH_MS = 10_000;
+    private static final long SEARCH_MS = 20_000;
+
+    /** A coordinator that takes longer to admit the member is given up. */
+    private static final long JOIN_MS = 5_000;
 
     /** A connection that lasted for so long was a good one: its end is no sign of trouble. */
     private static final long GOOD_MS = 1_000;
 
+    private final AttemptTimeout joinTimeout = new AttemptTimeout(JOIN_MS);
     private final GroupSettings settings;
+
     private final Net net;
     private final EventLoop loop;
     private final MetadataWatch metadata;
@@ -227,6 +232,7 @@ public final class GroupMember implements MetadataListener {
         connection = new GroupConnection(coordinator, loop, streams);
         connection.open(
                 net,
+                joinTimeout.nextMs(),
                 MemberStart.newBuilder()
                         .setGroup(settings.group())
                         .setMemberId(memberId)
@@ -244,6 +250,8 @@ public final class GroupMember implements MetadataListener {
 
     private void onJoined(GroupConnection from, Joined message) {
         state = State.IN;
+        joinTimeout.reset();
+
         resuming = true;
         refusedSinceMs = -1;
         sessionTimeoutMs = message.getSessionTimeoutMs();
@@ -283,6 +291,8 @@ public final class GroupMember implements MetadataListener {
             if (ended.ageMs() >= GOOD_MS) {
                 failures = 0;
             }
+        } else {
+            joinTimeout.onFailure(why.code());
         }
         if (why.code() == ErrorCode.UNKNOWN_MEMBER) {
             lose(why);

@@ -4,7 +4,7 @@ import io.lograft.base.Address;
 import java.util.List;
 
 /**
- * How the client keeps in touch with its cluster.
+ * How the client keeps in touch with its cluster. The first three times grow while responses are slow.
  *
  * @param bootstrap where to begin; one or more
  * @param hedgeMs silence after which a second node is asked too

@@ -55,7 +55,7 @@ public final class MetadataWatch {
     private boolean retryPlanned;
     private boolean pinging;
     private int watchers;
-    private long nextHedgeMs;
+    private long hedgedMs = Long.MIN_VALUE;
 
     public MetadataWatch(MetadataSettings settings, Net net, EventLoop loop, Rng rng) {
         this.settings = settings;
@@ -156,8 +156,8 @@ public final class MetadataWatch {
     /** Watches a second node too, because something suggests that the metadata is behind; the next one, if two are watched. */
     public void hedge() {
         long nowMs = loop.clock().monotonicMs();
-        if (primary == null || nowMs >= nextHedgeMs) {
-            nextHedgeMs = nowMs + Math.max(HEDGES_APART_MS, pace.hedgeMs());
+        if (primary == null || nowMs >= hedgedMs + Math.max(HEDGES_APART_MS, pace.hedgeMs())) {
+            hedgedMs = nowMs;
             WatchAttempt second = beside(primary);
             if (second != null) {
                 drop(primary);
@@ -258,9 +258,13 @@ public final class MetadataWatch {
     }
 
     private void secondAttempt() {
-        if (started && !closed && attempts.size() < 2) {
+        if (started && !closed && timelyAttempts() < 2) {
             attempt();
         }
+    }
+
+    private long timelyAttempts() {
+        return attempts.stream().filter(attempt -> !attempt.isOverdue()).count();
     }
 
     private void schedulePing() {
@@ -338,7 +342,7 @@ public final class MetadataWatch {
         }
         nodes.failed(attempt.address(), cause);
         waiters.onFailure(view);
-        if (primary != null || !attempts.isEmpty()) {
+        if (primary != null || timelyAttempts() > 0) {
             return;
         }
         if (wasPrimary || !nodes.roundIsOver(view)) {
@@ -356,7 +360,7 @@ public final class MetadataWatch {
         long pauseMs = settings.backoff().delayMs(nodes.beginRound(), rng);
         loop.schedule(view.version() < 0 ? Math.min(pauseMs, FIRST_CONTACT_PAUSE_MS) : pauseMs, () -> {
             retryPlanned = false;
-            if (!closed && attempts.isEmpty()) {
+            if (!closed && timelyAttempts() == 0) {
                 attempt();
             }
         });

@@ -105,7 +105,9 @@ public final class OffsetLookup {
         private final long timeoutMs;
         private final boolean untilRefused;
         private final long beganMs = loop.clock().monotonicMs();
+        private final AttemptTimeout callTimeout = new AttemptTimeout(CALL_TIMEOUT_MS);
         private int callsOut;
+
         private int failures;
         private boolean reported;
         private String lastFailure = "no response yet";
@@ -176,7 +178,7 @@ public final class OffsetLookup {
         }
 
         private void call(Address address, ListOffsetsRequest request) {
-            net.call(address, Rpc.LIST_OFFSETS, request, CALL_TIMEOUT_MS, loop, new CallHandler<>() {
+            net.call(address, Rpc.LIST_OFFSETS, request, callTimeout.nextMs(), loop, new CallHandler<>() {
                 @Override
                 public void onReply(ListOffsetsResponse reply) {
                     reply.getResultsList().forEach(Search.this::take);
@@ -186,6 +188,8 @@ public final class OffsetLookup {
                 @Override
                 public void onFailure(Closed cause) {
                     lastFailure = address + ": " + cause.message();
+                    callTimeout.onFailure(cause.code());
+
                     metadata.hedge();
                     answered();
                 }

@@ -19,7 +19,9 @@ import java.util.function.Consumer;
 final class ProducerIdentities {
     private static final long CALL_TIMEOUT_MS = 2_000;
 
+    private final AttemptTimeout timeout = new AttemptTimeout(CALL_TIMEOUT_MS);
     private final Net net;
+
     private final EventLoop loop;
     private final MetadataWatch metadata;
     private final Backoff backoff;
@@ -71,7 +73,7 @@ final class ProducerIdentities {
                 node,
                 Rpc.INIT_PRODUCER,
                 InitProducerRequest.getDefaultInstance(),
-                CALL_TIMEOUT_MS,
+                timeout.nextMs(),
                 loop,
                 new CallHandler<>() {
                     @Override
@@ -87,6 +89,8 @@ final class ProducerIdentities {
                             return;
                         }
                         metadata.onUnusable(node, cause);
+                        timeout.onFailure(cause.code());
+
                         retry();
                     }
                 });
@@ -102,6 +106,7 @@ final class ProducerIdentities {
             return;
         }
         failures = 0;
+        timeout.reset();
         current = new ProducerIdentity(reply.getProducerId(), (short) reply.getProducerEpoch());
         onIdentity.run();
     }

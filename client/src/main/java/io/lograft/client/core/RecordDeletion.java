@@ -55,7 +55,9 @@ public final class RecordDeletion {
         private final long beforeOffset;
         private final long timeoutMs;
         private final CompletableFuture<Long> result = new CompletableFuture<>();
+        private final AttemptTimeout callTimeout = new AttemptTimeout(CALL_TIMEOUT_MS);
         private TopicIdPartition id;
+
         private int failures;
         private String lastFailure = "no response yet";
 
@@ -118,7 +120,7 @@ public final class RecordDeletion {
                             .setLeaderEpoch(leaderEpoch)
                             .setBeforeOffset(beforeOffset))
                     .build();
-            net.call(leader, Rpc.DELETE_RECORDS, request, CALL_TIMEOUT_MS, loop, new CallHandler<>() {
+            net.call(leader, Rpc.DELETE_RECORDS, request, callTimeout.nextMs(), loop, new CallHandler<>() {
                 @Override
                 public void onReply(DeleteRecordsResponse reply) {
                     if (reply.getResultsCount() == 1) {
@@ -132,6 +134,8 @@ public final class RecordDeletion {
                 @Override
                 public void onFailure(Closed cause) {
                     lastFailure = leader + ": " + cause.message();
+                    callTimeout.onFailure(cause.code());
+
                     metadata.hedge();
                     again();
                 }

@@ -21,7 +21,7 @@ import io.lograft.proto.v1.TransactionDescription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -49,13 +49,13 @@ public final class TransactionListing {
 
     /** The matching transactional IDs of all coordinators. An ID whose coordinator moves can appear twice. */
     public CompletableFuture<List<TransactionDescription>> list(ListTransactionsRequest filter, long timeoutMs) {
-        return collect(() -> nodes().map(node -> pages(node, filter, new ArrayList<>(), timeoutMs)), timeoutMs);
+        return collect(callMs -> nodes().map(node -> pages(node, filter, new ArrayList<>(), callMs)), timeoutMs);
     }
 
     /** The oldest open transaction of every partition that has a leader. */
     public CompletableFuture<List<PartitionProducers>> oldestOpen(long timeoutMs) {
         return collect(
-                () -> nodes().map(node -> describe(node, DescribeProducersRequest.getDefaultInstance(), timeoutMs)),
+                callMs -> nodes().map(node -> describe(node, DescribeProducersRequest.getDefaultInstance(), callMs)),
                 timeoutMs);
     }
 
@@ -71,13 +71,13 @@ public final class TransactionListing {
                         .addPartitions(partition))
                 .build();
         return collect(
-                () -> {
+                callMs -> {
                     PartitionView view = metadata.view().partition(new TopicIdPartition(topic.id(), partition));
                     Address leader = view == null ? null : metadata.view().address(view.leader());
                     if (leader == null) {
                         throw new LograftException(ErrorCode.NO_LEADER, name + " has no leader");
                     }
-                    return Stream.of(describe(leader, request, timeoutMs));
+                    return Stream.of(describe(leader, request, callMs));
                 },
                 timeoutMs);
     }
@@ -115,17 +115,22 @@ public final class TransactionListing {
     }
 
     private <T> CompletableFuture<List<T>> collect(
-            Supplier<Stream<CompletableFuture<List<T>>>> requests, long timeoutMs) {
+            LongFunction<Stream<CompletableFuture<List<T>>>> requests, long timeoutMs) {
         long deadlineMs = loop.clock().monotonicMs() + timeoutMs;
-        return metadata.connect(timeoutMs).thenCompose(view -> round(requests, deadlineMs, 0));
+        AttemptTimeout callTimeout = new AttemptTimeout(Math.min(timeoutMs, CALL_TIMEOUT_MS));
+        return metadata.connect(timeoutMs).thenCompose(view -> round(requests, callTimeout, deadlineMs, 0));
     }
 
     private <T> CompletableFuture<List<T>> round(
-            Supplier<Stream<CompletableFuture<List<T>>>> requests, long deadlineMs, int failures) {
+            LongFunction<Stream<CompletableFuture<List<T>>>> requests,
+            AttemptTimeout callTimeout,
+            long deadlineMs,
+            int failures) {
         long delayMs = failures == 0 ? 0 : backoff.delayMs(failures, rng);
         CompletableFuture<Boolean> due = new CompletableFuture<>();
-        CompletableFuture<List<T>> replies =
-                due.thenCompose(now -> concatenate(requests.get().toList()));
+        CompletableFuture<List<T>> replies = due.thenCompose(now -> concatenate(
+                requests.apply(callTimeout.nextMs(deadlineMs - loop.clock().monotonicMs()))
+                        .toList()));
         loop.run(() -> loop.schedule(delayMs, () -> due.complete(true)));
         return replies.exceptionallyCompose(failed -> {
             LograftException why = Failures.of(failed);
@@ -138,7 +143,8 @@ public final class TransactionListing {
                         "not every node reported its transactions in time (last error: " + why.getMessage()
                                 + "); check `lograft cluster health`");
             }
-            return round(requests, deadlineMs, failures + 1);
+            callTimeout.onFailure(why.code());
+            return round(requests, callTimeout, deadlineMs, failures + 1);
         });
     }
 
@@ -150,7 +156,7 @@ public final class TransactionListing {
 
     private <Q, P> CompletableFuture<P> call(Address node, CallType<Q, P> type, Q request, long timeoutMs) {
         CompletableFuture<P> result = new CompletableFuture<>();
-        net.call(node, type, request, Math.min(timeoutMs, CALL_TIMEOUT_MS), loop, new CallHandler<>() {
+        net.call(node, type, request, timeoutMs, loop, new CallHandler<>() {
             @Override
             public void onReply(P reply) {
                 result.complete(reply);

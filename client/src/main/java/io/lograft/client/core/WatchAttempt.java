@@ -33,6 +33,8 @@ final class WatchAttempt implements LinkHandler<WatchMetadataResponse> {
     private Link<WatchMetadataRequest> link;
     private boolean ended;
     private boolean heard;
+    private boolean overdue;
+
     private long heardMs;
     private long askedMs;
     private Timer silence;
@@ -64,7 +66,8 @@ final class WatchAttempt implements LinkHandler<WatchMetadataResponse> {
             askedMs = loop.clock().monotonicMs();
             long limitMs = pace.attemptMs();
             silence = loop.schedule(pace.hedgeMs(), () -> owner.onSilence(this));
-            limit = loop.schedule(limitMs, () -> giveUp(limitMs));
+            long overdueMs = Math.min(limitMs, pace.overdueMs());
+            limit = loop.schedule(overdueMs, () -> onOverdue(limitMs - overdueMs, limitMs));
         }
     }
 
@@ -72,8 +75,14 @@ final class WatchAttempt implements LinkHandler<WatchMetadataResponse> {
         return loop.clock().monotonicMs() - heardMs;
     }
 
+    /** While the pace is slow, pushed changes do not replace a ping: only a response can show that the cluster is fast again. */
     boolean needsPing() {
-        return silence == null && silentMs() >= pace.pingMs();
+        long sinceMs = pace.isSlow() ? askedMs : heardMs;
+        return silence == null && loop.clock().monotonicMs() - sinceMs >= pace.pingMs();
+    }
+
+    boolean isOverdue() {
+        return overdue;
     }
 
     /** Whether it ever said anything. */
@@ -107,12 +116,11 @@ final class WatchAttempt implements LinkHandler<WatchMetadataResponse> {
             return;
         }
         heardMs = loop.clock().monotonicMs();
-        if (!heard) {
-            pace.observeFirst(heardMs - askedMs);
-        } else if (silence != null) {
-            pace.observe(heardMs - askedMs);
+        if (silence != null) {
+            pace.onResponse(askedMs, heardMs, !heard);
         }
         heard = true;
+        overdue = false;
 
         cancelTimers();
         owner.onAnswer(this, message);
@@ -126,9 +134,19 @@ final class WatchAttempt implements LinkHandler<WatchMetadataResponse> {
         }
     }
 
+    private void onOverdue(long leftMs, long limitMs) {
+        if (leftMs == 0) {
+            giveUp(limitMs);
+            return;
+        }
+        overdue = true;
+        limit = loop.schedule(leftMs, () -> giveUp(limitMs));
+        owner.onSilence(this);
+    }
+
     private void giveUp(long limitMs) {
         if (!ended) {
-            pace.observe(limitMs);
+            pace.onTimeout(limitMs);
             String why = "no response within " + limitMs + " ms";
             refuse(ErrorCode.TIMED_OUT, why);
             owner.onEnd(this, new Closed(ErrorCode.TIMED_OUT, false, why));

@@ -14,32 +14,51 @@ final class WatchPace {
 
     private final MetadataSettings settings;
     private long lastMs;
+    private long observedMs = Long.MIN_VALUE;
 
-    /** The faster of the last two responses, so that one pause changes nothing. */
+    /** The faster of the last two response times, so that one pause changes nothing. */
     private long usualMs;
+
+    /** Twice the last timeout that expired, until responses show that less will do. */
+    private long patienceMs;
 
     WatchPace(MetadataSettings settings) {
         this.settings = settings;
     }
 
-    /** A request got its response, or timed out, after this time. */
-    void observe(long ms) {
-        usualMs = Math.min(ms, lastMs);
-        lastMs = ms;
+    /** A stream's first response includes the connection and the login, and overlapping requests share a pause. Both only show that the cluster is at least this fast. */
+    void onResponse(long askedMs, long nowMs, boolean first) {
+        long ms = nowMs - askedMs;
+        patienceMs = Math.min(patienceMs, 4 * ms);
+        if (first || askedMs < observedMs) {
+            usualMs = Math.min(usualMs, ms);
+            lastMs = Math.min(lastMs, ms);
+        } else {
+            usualMs = Math.min(ms, lastMs);
+            lastMs = ms;
+            observedMs = nowMs;
+        }
     }
 
-    /** A stream's first response includes the connection and the login, so it only shows that the cluster is at least this fast. */
-    void observeFirst(long ms) {
-        usualMs = Math.min(usualMs, ms);
-        lastMs = Math.min(lastMs, ms);
+    void onTimeout(long limitMs) {
+        patienceMs = Math.max(patienceMs, Math.min(2 * limitMs, ATTEMPT_MS_MAX));
+    }
+
+    boolean isSlow() {
+        return hedgeMs() > settings.hedgeMs();
     }
 
     long hedgeMs() {
         return scaled(settings.hedgeMs(), 3, HEDGE_MS_MAX);
     }
 
+    /** After this time an attempt no longer keeps another node from being asked, though its response is still welcome. */
+    long overdueMs() {
+        return hedgeMs() - settings.hedgeMs() + settings.attemptMs();
+    }
+
     long attemptMs() {
-        return scaled(settings.attemptMs(), 4, ATTEMPT_MS_MAX);
+        return Math.max(patienceMs, scaled(settings.attemptMs(), 4, ATTEMPT_MS_MAX));
     }
 
     long pingMs() {

@@ -36,6 +36,8 @@ final class Channels implements AutoCloseable {
     private final NettyLoops loops;
     private final String userAgent;
     private final int windowBytes;
+    private final long patienceMsMax;
+
     private final ChannelSecurity security;
     private final ConcurrentMap<Key, ManagedChannel> open = new ConcurrentHashMap<>();
 
@@ -44,7 +46,8 @@ final class Channels implements AutoCloseable {
 
     private volatile boolean closed;
 
-    Channels(NettyLoops loops, String userAgent, int windowBytes, ChannelSecurity security) {
+    Channels(NettyLoops loops, String userAgent, int windowBytes, long patienceMsMax, ChannelSecurity security) {
+        this.patienceMsMax = patienceMsMax;
         this.security = security;
         this.windowBytes = windowBytes;
         this.loops = loops;
@@ -145,7 +148,7 @@ final class Channels implements AutoCloseable {
      */
     private void giveUpIfSilent(ManagedChannel channel, Key key, long limitMs) {
         if (channel.getState(false) == ConnectivityState.CONNECTING) {
-            patienceMs.put(key, Math.min(2 * limitMs, GrpcLimits.FIRST_ANSWER_TIMEOUT_MS_MAX));
+            patienceMs.put(key, Math.min(2 * limitMs, patienceMsMax));
 
             open.remove(key, channel);
             channel.shutdownNow();

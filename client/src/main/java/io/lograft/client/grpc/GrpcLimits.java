@@ -35,6 +35,7 @@ public final class GrpcLimits {
     /** From the beginning of a connection attempt to the server's first word, in ms; HTTP/2 begins with that. */
     static final long FIRST_ANSWER_TIMEOUT_MS = 4_000;
 
+    /** A client doubles that time up to this one. Nodes are too few to fill an accept queue, and keep the short one. */
     static final long FIRST_ANSWER_TIMEOUT_MS_MAX = 16_000;
 
     /** An idle connection is probed this often, in ms; servers must permit it, also without calls. */

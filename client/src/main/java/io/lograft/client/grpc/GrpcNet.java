@@ -59,6 +59,7 @@ public final class GrpcNet implements Net, AutoCloseable {
                         loops,
                         userAgent,
                         GrpcLimits.FLOW_CONTROL_WINDOW_BYTES,
+                        GrpcLimits.FIRST_ANSWER_TIMEOUT_MS_MAX,
                         new ChannelSecurity(security, true, List.of(HTTP2))),
                 new Metadata());
     }
@@ -94,7 +95,11 @@ public final class GrpcNet implements Net, AutoCloseable {
     }
 
     private static GrpcNet ofNode(NettyLoops loops, MethodTable methods, int windowBytes, ChannelSecurity security) {
-        return new GrpcNet(loops, methods, new Channels(loops, "lograft", windowBytes, security), new Metadata());
+        return new GrpcNet(
+                loops,
+                methods,
+                new Channels(loops, "lograft", windowBytes, GrpcLimits.FIRST_ANSWER_TIMEOUT_MS, security),
+                new Metadata());
     }
 
     /** This network, over the same connections, telling other nodes on whose behalf they are called. */

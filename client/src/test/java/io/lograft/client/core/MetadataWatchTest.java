@@ -169,6 +169,27 @@ class MetadataWatchTest {
         client.loop().execute(client.metadata()::endWatching);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void theFirstNodeToRespondAfterAnOutageIsFoundSoon(int id) {
+        cluster.createTopic("flights", 1);
+        topic("flights");
+        client.loop().execute(client.metadata()::beginWatching);
+        cluster.brokers().forEach(broker -> broker.delayWatchResponses(600_000));
+        scheduler.runFor(60_000);
+
+        cluster.broker(id).node().kill();
+        scheduler.runFor(100);
+        cluster.broker(id).node().restart();
+        cluster.broker(id).delayWatchResponses(0);
+        cluster.broker(id).start();
+        scheduler.runUntil(
+                "it is watched",
+                () -> cluster.broker(id).address().equals(client.metadata().watchedNode()),
+                3_000);
+        client.loop().execute(client.metadata()::endWatching);
+    }
+
     private int watchRequestsInAMinute() {
         int before =
                 cluster.brokers().stream().mapToInt(FakeBroker::watchRequests).sum();

@@ -23,9 +23,6 @@ final class Faults {
 
     private static final long FAULT_MS = 6_000;
 
-    /** The exit code after SIGKILL. */
-    private static final int KILLED = 137;
-
     /** Each kind, and whether the witness, the services and the standby survive it. */
     enum Kind {
         KILL(true),
@@ -59,10 +56,10 @@ final class Faults {
 
     /** Returns what was hit. */
     String inject(Kind kind) throws Exception {
-        int turn = counts.merge(kind, 1, Integer::sum) + List.of(Kind.values()).indexOf(kind);
+        counts.merge(kind, 1, Integer::sum);
         List<NodeProcess> nodes = bench.cluster().nodes();
-        NodeProcess any = nodes.get(turn % nodes.size());
-        NodeProcess mortal = bench.cluster().node(WITNESS + 1 + turn % (nodes.size() - 1));
+        NodeProcess any = nodes.get(turn(kind) % nodes.size());
+        NodeProcess mortal = mortal(kind);
         return switch (kind) {
             case KILL -> {
                 mortal.kill();
@@ -104,15 +101,35 @@ final class Faults {
         };
     }
 
-    /** Reports the nodes that ended by themselves. Only a fault of its disk may halt a node. */
+    /** Reports the nodes that ended by themselves.  */
     void checkExits(Kind kind, Report report) {
-        boolean ofDisk = kind == Kind.FULL_DISK || kind == Kind.POWER_CUT || kind == Kind.POWER_CUT_OF_ALL_NODES;
+
         for (NodeProcess node : bench.cluster().nodes()) {
-            if (!node.isAlive() && node.exitCode() != KILLED && !(ofDisk && node.exitCode() == Fault.EXIT_CODE)) {
+            if (!node.isAlive() && !isExpectedExit(kind, node)) {
                 report.violated("node " + node.id() + " exited with code " + node.exitCode() + " during " + kind
                         + "; its log ends with:\n" + node.lastWords());
             }
         }
+    }
+
+    private boolean isExpectedExit(Kind kind, NodeProcess node) {
+        boolean hit = node.equals(mortal(kind)) || kind == Kind.POWER_CUT_OF_ALL_NODES;
+        return hit
+                && switch (kind) {
+                    case KILL, POWER_CUT, POWER_CUT_OF_ALL_NODES -> true;
+                    // A node halts if its Raft log cannot grow.
+                    case FULL_DISK -> node.exitCode() == Fault.EXIT_CODE;
+                    default -> false;
+                };
+    }
+
+    private int turn(Kind kind) {
+        return counts.getOrDefault(kind, 0) + List.of(Kind.values()).indexOf(kind);
+    }
+
+    private NodeProcess mortal(Kind kind) {
+        return bench.cluster()
+                .node(WITNESS + 1 + turn(kind) % (bench.cluster().nodes().size() - 1));
     }
 
     private String lasting(NodeProcess node) {

@@ -18,10 +18,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -142,12 +142,21 @@ class ConsumerTest {
     @Test
     void aCallbackMustNotWaitForTheConsumer() {
         try (Consumer consumer = fromTheBeginning(NORTH)) {
-            ExecutionException failed = assertThrows(
-                    ExecutionException.class,
-                    () -> client.admin()
-                            .listTopics()
-                            .thenApply(topics -> consumer.poll(MOMENT))
-                            .get(10, TimeUnit.SECONDS));
+            // A stage runs on the caller's thread if the response comes first.
+            Throwable failed = await().until(
+                            () -> {
+                                Thread caller = Thread.currentThread();
+                                return client.admin()
+                                        .listTopics()
+                                        .thenApply(topics -> caller.equals(Thread.currentThread())
+                                                ? List.of()
+                                                : consumer.poll(MOMENT))
+                                        .handle((records, failure) -> Optional.ofNullable(failure))
+                                        .get(10, TimeUnit.SECONDS);
+                            },
+                            Optional::isPresent)
+                    .orElseThrow();
+
             assertEquals(IllegalStateException.class, failed.getCause().getClass());
             assertTrue(failed.getCause().getMessage().contains("client's own thread"));
         }

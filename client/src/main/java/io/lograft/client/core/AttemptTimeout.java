@@ -4,8 +4,8 @@ import io.lograft.base.ErrorCode;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The timeout of a request that is retried. It starts short, so that a frozen node is left soon, and doubles when it expires, so that a slow one can respond.
- * Not thread-safe.
+ * The timeout of a request that is retried. It starts short, so that a frozen node is left soon. From its second expiry on, when a failover would be
+ * over, it doubles, so that a slow node can respond. Not thread-safe.
  */
 @NullMarked
 final class AttemptTimeout {
@@ -14,6 +14,7 @@ final class AttemptTimeout {
     private final long firstMs;
     private long ms;
     private boolean expired;
+    private int expiries;
 
     AttemptTimeout(long firstMs) {
         this.firstMs = firstMs;
@@ -24,7 +25,9 @@ final class AttemptTimeout {
     long nextMs() {
         if (expired) {
             expired = false;
-            ms = Math.max(ms, Math.min(2 * ms, MAX_MS));
+            if (++expiries > 1 && ms < MAX_MS) {
+                ms = Math.min(2 * ms, MAX_MS);
+            }
         }
         return ms;
     }
@@ -40,6 +43,7 @@ final class AttemptTimeout {
 
     void reset() {
         ms = firstMs;
+        expiries = 0;
         expired = false;
     }
 }

@@ -170,7 +170,7 @@ public final class MetadataWatch {
     /** Another node that is watched and has answered; null if there is none. */
     private WatchAttempt beside(WatchAttempt attempt) {
         return attempts.stream()
-                .filter(other -> other != attempt && other.heard())
+                .filter(other -> other != attempt && other.heard() && !other.isOverdue())
                 .findFirst()
                 .orElse(null);
     }
@@ -342,7 +342,7 @@ public final class MetadataWatch {
         }
         nodes.failed(attempt.address(), cause);
         waiters.onFailure(view);
-        if (primary != null || timelyAttempts() > 0) {
+        if (timelyAttempts() > 0) {
             return;
         }
         if (wasPrimary || !nodes.roundIsOver(view)) {

@@ -49,7 +49,9 @@ public final class TransactionListing {
 
     /** The matching transactional IDs of all coordinators. An ID whose coordinator moves can appear twice. */
     public CompletableFuture<List<TransactionDescription>> list(ListTransactionsRequest filter, long timeoutMs) {
-        return collect(callMs -> nodes().map(node -> pages(node, filter, new ArrayList<>(), callMs)), timeoutMs);
+        long deadlineMs = loop.clock().monotonicMs() + timeoutMs;
+        return collect(
+                callMs -> nodes().map(node -> pages(node, filter, new ArrayList<>(), callMs, deadlineMs)), timeoutMs);
     }
 
     /** The oldest open transaction of every partition that has a leader. */
@@ -94,16 +96,22 @@ public final class TransactionListing {
     }
 
     private CompletableFuture<List<TransactionDescription>> pages(
-            Address node, ListTransactionsRequest request, List<TransactionDescription> found, long timeoutMs) {
-        return call(node, Rpc.LIST_TRANSACTIONS, request, timeoutMs).thenCompose(page -> {
-            Failures.check(page.getError());
-            found.addAll(page.getTransactionsList());
-            if (!page.getMore()) {
-                return CompletableFuture.completedFuture(found);
-            }
-            String last = found.get(found.size() - 1).getProducer().getTransactionalId();
-            return pages(node, request.toBuilder().setAfter(last).build(), found, timeoutMs);
-        });
+            Address node,
+            ListTransactionsRequest request,
+            List<TransactionDescription> found,
+            long callMs,
+            long deadlineMs) {
+        long leftMs = Math.max(CALL_TIMEOUT_MS, deadlineMs - loop.clock().monotonicMs());
+        return call(node, Rpc.LIST_TRANSACTIONS, request, Math.min(callMs, leftMs))
+                .thenCompose(page -> {
+                    Failures.check(page.getError());
+                    found.addAll(page.getTransactionsList());
+                    if (!page.getMore()) {
+                        return CompletableFuture.completedFuture(found);
+                    }
+                    String last = found.get(found.size() - 1).getProducer().getTransactionalId();
+                    return pages(node, request.toBuilder().setAfter(last).build(), found, callMs, deadlineMs);
+                });
     }
 
     private CompletableFuture<List<PartitionProducers>> describe(

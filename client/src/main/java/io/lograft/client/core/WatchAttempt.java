@@ -116,7 +116,7 @@ final class WatchAttempt implements LinkHandler<WatchMetadataResponse> {
             return;
         }
         heardMs = loop.clock().monotonicMs();
-        if (silence != null) {
+        if (silence != null && message.getComplete()) {
             pace.onResponse(askedMs, heardMs, !heard);
         }
         heard = true;

@@ -62,7 +62,7 @@ final class WatchPace {
     }
 
     long pingMs() {
-        return scaled(settings.pingMs(), 10, PING_MS_MAX);
+        return isSlow() ? scaled(2 * settings.pingMs(), 10, PING_MS_MAX) : settings.pingMs();
     }
 
     private long scaled(long minMs, int factor, long maxMs) {

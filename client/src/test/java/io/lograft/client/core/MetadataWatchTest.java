@@ -151,7 +151,7 @@ class MetadataWatchTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {700, 2_000, 5_000})
+    @ValueSource(longs = {60, 700, 2_000, 5_000})
     void aSlowClusterGetsNoMoreRequestsThanAFastOne(long delayMs) {
         connect();
         client.loop().execute(client.metadata()::beginWatching);

@@ -23,6 +23,9 @@ final class Faults {
 
     private static final long FAULT_MS = 6_000;
 
+    /** The exit code after SIGKILL. */
+    private static final int KILLED = 137;
+
     /** Each kind, and whether the witness, the services and the standby survive it. */
     enum Kind {
         KILL(true),
@@ -116,7 +119,9 @@ final class Faults {
         boolean hit = node.equals(mortal(kind)) || kind == Kind.POWER_CUT_OF_ALL_NODES;
         return hit
                 && switch (kind) {
-                    case KILL, POWER_CUT, POWER_CUT_OF_ALL_NODES -> true;
+                    case KILL -> node.exitCode() == KILLED;
+                    case POWER_CUT, POWER_CUT_OF_ALL_NODES ->
+                        node.exitCode() == KILLED || node.exitCode() == Fault.EXIT_CODE;
                     // A node halts if its Raft log cannot grow.
                     case FULL_DISK -> node.exitCode() == Fault.EXIT_CODE;
                     default -> false;

@@ -378,7 +378,11 @@ class QueuesTest extends TransactionFixture {
         configure("share.partition.max.record.locks=100");
         for (int first = 0; first < 120; first += 40) {
             try (Producer producer = cluster.client().producer(ProducerConfig.of(Map.of("linger.ms", "1000")))) {
-                IntStream.range(first, first + 40).forEach(i -> producer.send(record("a" + i)));
+                var sent = IntStream.range(first, first + 40)
+                        .mapToObj(i -> producer.send(record("a" + i)))
+                        .toList();
+                producer.flush();
+                sent.forEach(CompletableFuture::join);
             }
         }
         try (QueueWorker worker = worker(200)) {

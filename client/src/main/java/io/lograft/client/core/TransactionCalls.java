@@ -128,7 +128,9 @@ public final class TransactionCalls {
         private final long timeoutMs;
         private final long deadlineMs;
         private final CompletableFuture<Answer<P>> result = new CompletableFuture<>();
+        private final AttemptTimeout retryTimeout = new AttemptTimeout(ATTEMPT_MS);
         private int failures;
+
         private boolean doubted;
 
         Call(
@@ -194,6 +196,7 @@ public final class TransactionCalls {
                 result.completeExceptionally(login);
                 return;
             }
+            retryTimeout.onFailure(cause.code());
             retry(cause.message());
         }
 
@@ -201,7 +204,7 @@ public final class TransactionCalls {
             coordinator = -1;
             long delayMs = BACKOFF.delayMs(++failures, rng);
             if (delayMs < leftMs()) {
-                loop.schedule(delayMs, () -> attempt(ATTEMPT_MS));
+                loop.schedule(delayMs, () -> attempt(retryTimeout.nextMs()));
                 return;
             }
             result.completeExceptionally(new LograftException(

@@ -117,6 +117,16 @@ class ProducerTransactionsTest {
     }
 
     @Test
+    void aCommitOutlastsASlowCoordinator() {
+        result(sendOffset(1));
+        coordinator.responseMs = 9_000;
+        CompletableFuture<Void> commit = transactions.commit(60_000);
+        scheduler.runFor(60_000);
+        result(commit);
+        result(transactions.begin());
+    }
+
+    @Test
     void closingDuringACommitLeavesItUnknown() {
         result(sendOffset(1));
         coordinator.lostResponses = Integer.MAX_VALUE;
@@ -206,6 +216,7 @@ class ProducerTransactionsTest {
     private final class Coordinator implements Net {
         private int calls;
         private int lostResponses;
+        private long responseMs;
         private int epoch;
         private ErrorCode error = ErrorCode.NONE;
 
@@ -218,8 +229,8 @@ class ProducerTransactionsTest {
         public <Q, P> void call(
                 Address peer, CallType<Q, P> type, Q request, long timeoutMs, EventLoop loop, CallHandler<P> handler) {
             calls++;
-            if (lostResponses > 0) {
-                lostResponses--;
+            if (lostResponses > 0 || responseMs > timeoutMs) {
+                lostResponses = Math.max(0, lostResponses - 1);
                 loop.schedule(
                         timeoutMs, () -> handler.onFailure(new Closed(ErrorCode.TIMED_OUT, false, "no response")));
                 return;
@@ -243,7 +254,7 @@ class ProducerTransactionsTest {
             }
             @SuppressWarnings("unchecked") // A transactional producer makes no other calls.
             P reply = (P) typed;
-            loop.execute(() -> handler.onReply(reply));
+            loop.schedule(responseMs, () -> handler.onReply(reply));
         }
     }
 }

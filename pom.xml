@@ -52,7 +52,7 @@
     <!-- The quick tests; the profile "integration" selects the others. -->
     <test.tags>!integration</test.tags>
     <skipITs>true</skipITs>
-    <!-- Tests that take minutes each; the profile "long" includes them. -->
+    <!-- Tests that do not fit into CI's time; the profile "long" includes them. -->
     <it.excluded.tags>long</it.excluded.tags>
     <!-- Test JVMs are short-lived: C2 and a concurrent collector would cost more CPU time than they save. -->
     <test.jvm.tuning>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.tuning>
@@ -708,7 +708,7 @@
       <!-- Runs the tests that the default build omits: those tagged "integration", and those named *IT. -->
       <id>integration</id>
       <properties>
-        <test.tags>integration</test.tags>
+        <test.tags>integration &amp; !long</test.tags>
         <skipITs>false</skipITs>
       </properties>
     </profile>
@@ -716,6 +716,7 @@
       <!-- With "integration": also the tests that do not fit into CI's time. -->
       <id>long</id>
       <properties>
+        <test.tags>integration</test.tags>
         <it.excluded.tags />
       </properties>
     </profile>

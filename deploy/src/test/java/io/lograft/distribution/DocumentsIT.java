@@ -8,14 +8,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * on one local cluster, which the README's first command brings up.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("exclusive")
 final class DocumentsIT {
     private static final Path ROOT = Path.of("..");
@@ -74,20 +78,36 @@ final class DocumentsIT {
         }
     }
 
-    static List<Path> pages() throws IOException {
-        List<Path> pages = new ArrayList<>(List.of(README));
+    static List<Path> howTos() throws IOException {
         try (Stream<Path> howTos = Files.list(HOW_TO)) {
-            howTos.filter(page -> !List.of(BACKUP, DEPLOY, KUBERNETES).contains(page))
+            return howTos.filter(page -> !List.of(BACKUP, DEPLOY, KUBERNETES).contains(page))
                     .sorted()
-                    .forEach(pages::add);
+                    .toList();
         }
-        pages.addAll(List.of(TUTORIAL, BACKUP));
-        return pages;
+    }
+
+    @Test
+    @Order(1)
+    void theReadmeWorks() throws IOException, InterruptedException {
+        runBlocks(README);
     }
 
     @ParameterizedTest
-    @MethodSource("pages")
-    void everyBlockDoesWhatItSays(Path page) throws IOException, InterruptedException {
+    @MethodSource("howTos")
+    @Order(2)
+    @Tag("long")
+    void aHowToWorks(Path page) throws IOException, InterruptedException {
+        runBlocks(page);
+    }
+
+    @Test
+    @Order(3)
+    void theTutorialAndABackupWork() throws IOException, InterruptedException {
+        runBlocks(TUTORIAL);
+        runBlocks(BACKUP);
+    }
+
+    private void runBlocks(Path page) throws IOException, InterruptedException {
         List<String> blocks = MarkdownPage.read(page).blocks("sh");
         assertFalse(blocks.isEmpty(), page + " shows no commands");
         if (blocks.stream().anyMatch(block -> block.contains("examples/python"))) {

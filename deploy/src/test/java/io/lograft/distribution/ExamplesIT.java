@@ -219,6 +219,7 @@ final class ExamplesIT {
     }
 
     @Test
+    @Tag("long")
     void bufsCurlCallsByReflection() throws IOException, InterruptedException {
         languages.requireNode();
         shell.bash("npm ci --prefix proto --ignore-scripts --no-audit --no-fund", LIMIT)

@@ -18,12 +18,14 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Consumer groups from the command line, on one cluster of three nodes; each test has a topic and a group of its own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 final class GroupsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int KILLED_BY_INT = 130;

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Host names and paths that the options accept work for Raft, replication and clients, also after a restart. */
+@Tag("long")
 final class HostNamesIT {
     private static final long SEED = 23;
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("exclusive")
+@Tag("long")
 final class HostsIT {
     private static final List<String> NODES = List.of("a.example.org", "b.example.org", "c.example.org");
     private static final String CLIENT = "client.example.org";

@@ -42,6 +42,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -195,6 +196,7 @@ class QueueLimitsTest extends TransactionFixture {
     }
 
     @Test
+    @Tag("long")
     void aTieredBatchIsNotDownloadedForEachRecord() throws IOException {
         sendAndEvict();
         String downloads = "lograft_remote_requests_total{operation=\"get\"";
@@ -207,6 +209,7 @@ class QueueLimitsTest extends TransactionFixture {
     }
 
     @Test
+    @Tag("long")
     void anOutageOfTheStoreHoldsNoMemoryAndItsDeadLettersAreReported() throws IOException {
         String dead = topic + "-dead";
         cluster.admin()

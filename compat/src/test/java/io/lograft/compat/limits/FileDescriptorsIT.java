@@ -19,10 +19,12 @@ import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients cannot take the file descriptors that the logs need. */
+@Tag("long")
 class FileDescriptorsIT {
     private static final int LIMIT = 2_048;
     private static final byte[] API_VERSIONS = HexFormat.of().parseHex("0000000a0012000000000001ffff");

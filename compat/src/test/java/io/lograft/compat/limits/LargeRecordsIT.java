@@ -44,10 +44,12 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Records of the largest size pass through three nodes with the smallest heap that allows them. */
+@Tag("long")
 class LargeRecordsIT {
     private static final int BATCH_BYTES = 64 << 20;
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -33,6 +33,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -229,6 +230,7 @@ final class ClusterLinksIT {
     }
 
     @Test
+    @Tag("long")
     void aLostClusterIsReplacedAndLaterTakesOverAgain(@TempDir Path directory) throws Exception {
         try (Workspace east = new Workspace(directory)) {
             LocalCluster primary = east.planCluster(11_600);

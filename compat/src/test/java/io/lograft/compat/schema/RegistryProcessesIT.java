@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The registry on three processes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 final class RegistryProcessesIT {
     private static final int WRITERS = 9;
     private static final int ROUND = 150;
@@ -175,7 +176,6 @@ final class RegistryProcessesIT {
 
     @Test
     @Order(3)
-    @Tag("long")
     void noIdHasTwoMeaningsWhenTheControllerIsKilled() throws Exception {
         Queue<Acknowledged> acknowledged = new ConcurrentLinkedQueue<>();
         AtomicBoolean stopping = new AtomicBoolean();

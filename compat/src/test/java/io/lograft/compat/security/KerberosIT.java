@@ -26,10 +26,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kerberos with MIT's KDC: Kafka and gRPC clients log in, and so does a link from another cluster. */
+@Tag("long")
 final class KerberosIT {
     private static final String KRB5_CONF = "java.security.krb5.conf";
 

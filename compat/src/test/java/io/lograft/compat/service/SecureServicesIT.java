@@ -49,6 +49,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.function.Executable;
@@ -177,6 +178,7 @@ final class SecureServicesIT {
     }
 
     @Test
+    @Tag("long")
     void schemasAreUsedWithLoginsInTheClustersRegistryAndInAnother() throws Exception {
         client.admin().createTopic(new NewTopic("words", 1, 1)).join();
         ClientSecurity frank = user("frank");
@@ -434,6 +436,7 @@ final class SecureServicesIT {
     }
 
     @Test
+    @Tag("long")
     void aMigrationRefusesALoginThatCannotSeeEverything(@TempDir Path home) throws Exception {
         client.admin().createTopic(new NewTopic("visible", 1, 1)).join();
         client.admin().createTopic(new NewTopic("invisible", 1, 1)).join();

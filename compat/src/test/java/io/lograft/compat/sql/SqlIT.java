@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
@@ -107,6 +108,7 @@ final class SqlIT {
 
     @Test
     @Order(6)
+    @Tag("long")
     void countsAreExactAfterTheServerAndANodeAreKilled() throws Exception {
         try (CountingLoad load = new CountingLoad(cluster)) {
             String copying = pauseACopy();
@@ -164,6 +166,7 @@ final class SqlIT {
 
     @Test
     @Order(7)
+    @Tag("long")
     void aQueryWhoseCheckpointsAreLostFailsInsteadOfStartingOver() throws Exception {
         cluster.server.stop();
         Path state = cluster.server.directory().resolve("state");

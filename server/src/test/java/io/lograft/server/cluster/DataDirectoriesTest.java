@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One real node with three data directories, one of which cannot be used, comes back, or is gone. */
 @Tag("integration")
+@Tag("long")
 class DataDirectoriesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int PARTITIONS = 6;

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three members share six partitions of three real nodes, whatever of it dies. */
 @Tag("integration")
+@Tag("long")
 class GroupsTest {
     private static final Duration TAKEOVER = Duration.ofSeconds(10);
     private static final int PARTITIONS = 6;

@@ -29,6 +29,7 @@ class QuorumChangeTest {
     private Path temp;
 
     @Test
+    @Tag("long")
     void theQuorumOutlivesItsFounders() throws IOException {
         try (ThreeNodes nodes = new ThreeNodes(temp);
                 NodeProcess fourth = new NodeProcess(4, temp.resolve("data-4"))) {

@@ -85,6 +85,7 @@ class ThreeNodesTest {
     }
 
     @Test
+    @Tag("long")
     void aNodeThatComesBackWithAnOldOrAnEmptyDiskCatchesUpAndRejoins() throws IOException {
         Path disk = temp.resolve("data-3/data");
         try (LograftClient client = LograftClient.connect(nodes.bootstrap());

@@ -188,10 +188,10 @@ final class Steps {
     }
 
     private void addLongTest(String test, String... options) {
-        List<String> command =
-                new ArrayList<>(words("./mvnw -B -ntp verify -Pintegration,long -Dtest=NONE -Dit.test=" + test));
+        String goal = test.endsWith("IT") ? "verify -Pintegration,long -Dtest=NONE -Dit.test=" : "package -Dtest=";
+        List<String> command = new ArrayList<>(words("./mvnw -B -ntp " + goal + test));
         command.addAll(List.of(options));
-        steps.add(new Step(Section.LONG_TESTS, test, "", 10, Kind.MAVEN_TEST, List.copyOf(command)));
+        steps.add(new Step(Section.LONG_TESTS, test, "", 6, Kind.MAVEN_TEST, List.copyOf(command)));
     }
 
     private static List<String> longTests(Path root) throws IOException {
@@ -203,7 +203,7 @@ final class Steps {
                 try (Stream<Path> files = Files.walk(tests)) {
                     for (Path file : files.toList()) {
                         String name = file.getFileName().toString();
-                        if (name.endsWith("IT.java") && Files.readString(file).contains("@Tag(\"long\")")) {
+                        if (name.endsWith(".java") && Files.readString(file).contains("@Tag(\"long\")")) {
                             names.add(name.replace(".java", ""));
                         }
                     }

@@ -37,6 +37,7 @@ class CanaryTest {
         "compaction-drops-latest, 4",
         "timeout-reported-as-not-written, 2..20"
     })
+    @Tag("long")
     void isFound(String name, String seeds) {
         assertEquals(1, SimMain.run("--canary", name, "--seeds", seeds, "--threads", "1", "--stop", "--no-shrink"));
     }

@@ -128,9 +128,14 @@ final class LetterBatch implements QueueRecords.Visitor {
         if (!origins.isEmpty()) {
             headers.add(text(DeadLetterHeaders.ORIGINS, String.join(",", origins)));
         }
+        long nowMs = led.loop().clock().wallMs();
+        // Redrive tells the record from a later one at the same offset by its timestamp.
+        if (record != null && record.timestamp() > nowMs) {
+            headers.add(text(DeadLetterHeaders.TIMESTAMP, record.timestamp()));
+        }
         closed = closed
                 || !builder.tryAppend(
-                        led.loop().clock().wallMs(),
+                        nowMs,
                         copied && record != null ? record.key() : null,
                         copied && record != null ? record.value() : null,
                         headers);

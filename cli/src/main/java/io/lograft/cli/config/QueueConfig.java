@@ -8,15 +8,19 @@ import io.lograft.cli.completion.GroupNames;
 import io.lograft.cli.completion.TopicNames;
 import io.lograft.client.Admin;
 import io.lograft.client.ConfigSetting;
+import io.lograft.client.ConfigTarget;
 import io.lograft.client.NewTopic;
 import io.lograft.metadata.image.QueueSettings;
+import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.ExitCode;
 import io.lograft.service.command.Terminal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -102,20 +106,37 @@ public final class QueueConfig implements Callable<Integer> {
     }
 
     /** Returns whether the topic exists now. One that was there keeps its settings. */
-    private boolean prepare(String topic) throws IOException {
+    private boolean prepare(String topic) throws IOException, CommandFailure {
         Terminal terminal = Terminal.standard();
         try (Connection connection = Connection.open(target.resolved(), terminal)) {
             Admin admin = connection.admin();
             if (admin.listTopics().join().stream()
                     .anyMatch(known -> known.name().equals(topic))) {
+                requireUsable(admin, topic);
+
                 return true;
             }
             NewTopic wanted = new NewTopic(
-                    topic, NewTopic.DEFAULT, NewTopic.DEFAULT, Map.of(QueueSettings.DEAD_LETTER_CONSENT, "true"));
+                    topic,
+                    NewTopic.DEFAULT,
+                    NewTopic.DEFAULT,
+                    Map.of(QueueSettings.DEAD_LETTER_CONSENT, "true", "cleanup.policy", "delete"));
             (dryRun.isSet() ? admin.validateTopic(wanted) : admin.createTopic(wanted)).join();
             terminal.say(dryRun.told(
                     "created topic " + topic, "create topic " + topic + ", and change the queue's settings"));
             return !dryRun.isSet();
+        }
+    }
+
+    /** A user who may not read the topic's settings learns of a problem from {@code queue describe}. */
+    private static void requireUsable(Admin admin, String topic) throws CommandFailure {
+        Optional<String> problem = admin.describeConfig(ConfigTarget.topic(topic))
+                .thenApply(all -> QueueSettings.deadLetterProblem(
+                        topic, all.stream().collect(Collectors.toMap(ConfigSetting::name, ConfigSetting::value))))
+                .exceptionally(unreadable -> Optional.empty())
+                .join();
+        if (problem.isPresent()) {
+            throw new CommandFailure(ExitCode.FAILED, problem.get());
         }
     }
 }

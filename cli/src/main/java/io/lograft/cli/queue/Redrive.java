@@ -115,8 +115,7 @@ final class Redrive implements AutoCloseable {
         }
         ConsumerRecord content =
                 letter.key() != null || letter.value() != null ? letter : original(source, Long.parseLong(offset));
-        // A later record at that offset belongs to a new topic of the same name.
-        if (content == null || content.timestampMs() > letter.timestampMs() + CLOCK_SKEW_MS) {
+        if (content == null || isOfNewTopic(content, letter)) {
             return skip(letter, "it holds no copy, and the record is no longer in " + source);
         }
         returned++;
@@ -130,6 +129,12 @@ final class Redrive implements AutoCloseable {
                         .filter(header -> !header.key().startsWith(DeadLetterHeaders.PREFIX)
                                 && !header.key().equals(DeliveryDelay.HEADER))
                         .toList()));
+    }
+
+    /** A record that is later than its letter belongs to a new topic of the same name, unless the letter has its timestamp. */
+    private static boolean isOfNewTopic(ConsumerRecord record, ConsumerRecord letter) {
+        return record.timestampMs() > letter.timestampMs() + CLOCK_SKEW_MS
+                && !header(letter, DeadLetterHeaders.TIMESTAMP).equals(Long.toString(record.timestampMs()));
     }
 
     private Optional<ProducerRecord> skip(ConsumerRecord letter, String why) {

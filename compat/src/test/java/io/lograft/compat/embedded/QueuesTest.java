@@ -2,7 +2,6 @@ package io.lograft.compat.embedded;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,16 +16,13 @@ import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
 import io.lograft.client.ConfigTarget;
 import io.lograft.client.LograftClient;
-import io.lograft.client.NewTopic;
 import io.lograft.client.OffsetAndMetadata;
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerConfig;
 import io.lograft.client.ProducerRecord;
 import io.lograft.client.QueueDelivery;
-import io.lograft.client.QueueDescription;
 import io.lograft.client.QueueWorker;
 import io.lograft.client.WorkerConfig;
-import io.lograft.diagnostics.lag.QueueCauses;
 import io.lograft.proto.batch.RecordHeader;
 import io.lograft.proto.v1.AcknowledgementResult;
 import io.lograft.proto.v1.AlterQuotaRequest;
@@ -76,48 +72,7 @@ import org.junit.jupiter.api.Test;
 
 /** Queues as applications use them, with Lograft's worker and Kafka's share consumer. */
 @NullMarked
-class QueuesTest extends TransactionFixture {
-    private void configure(String... settings) {
-        Map<String, String> set = new HashMap<>(Map.of("share.auto.offset.reset", "earliest"));
-        for (String setting : settings) {
-            set.put(setting.substring(0, setting.indexOf('=')), setting.substring(setting.indexOf('=') + 1));
-        }
-        cluster.admin().alterConfig(ConfigTarget.group(topic), set, List.of()).join();
-    }
-
-    private ProducerRecord record(String value) {
-        return new ProducerRecord(topic, value.substring(0, 1).getBytes(UTF_8), value.getBytes(UTF_8)).withPartition(0);
-    }
-
-    private void send(String... values) {
-        send(Stream.of(values).map(this::record));
-    }
-
-    private void send(Stream<ProducerRecord> records) {
-        try (Producer producer = cluster.client().producer()) {
-            records.map(producer::send).toList().forEach(CompletableFuture::join);
-        }
-    }
-
-    private QueueWorker worker(int recordsMax) {
-        return cluster.client().worker(WorkerConfig.of(topic, topic).withRecordsMax(recordsMax));
-    }
-
-    private static QueueDelivery next(QueueWorker worker, String value, int count) {
-        QueueDelivery delivery = worker.poll(LIMIT).orElseThrow();
-        assertEquals(
-                value + " " + count, new String(delivery.record().value(), UTF_8) + " " + delivery.deliveryCount());
-        return delivery;
-    }
-
-    /** Waiting, in flight, delayed and dead. */
-    private void awaitFigures(long... expected) {
-        await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> {
-            QueueDescription queue = cluster.admin().queues().describe(topic).join();
-            assertArrayEquals(expected, new long[] {queue.waiting(), queue.inFlight(), queue.delayed(), queue.dead()});
-        });
-    }
-
+class QueuesTest extends QueueFixture {
     private static ErrorCode refusal(CompletableFuture<?> result) {
         return ((LograftException)
                         assertThrows(CompletionException.class, result::join).getCause())
@@ -183,27 +138,6 @@ class QueuesTest extends TransactionFixture {
             each.get();
         }
         assertEquals(sent.stream().sorted().toList(), handled.stream().sorted().toList());
-    }
-
-    @Test
-    void rejectedAndExhaustedRecordsBecomeDeadLetters() {
-        String dead = topic + "-dead";
-        cluster.admin()
-                .createTopic(new NewTopic(dead, 1, 3, Map.of("errors.deadletterqueue.group.enable", "true")))
-                .join();
-        configure(
-                "share.delivery.count.limit=2",
-                "errors.deadletterqueue.topic.name=" + dead,
-                "errors.deadletterqueue.copy.record.enable=true");
-        send("a", "b", "c");
-        try (QueueWorker worker = worker(1)) {
-            next(worker, "a", 1).reject().join();
-            next(worker, "b", 1).release().join();
-            next(worker, "b", 2).release().join();
-            next(worker, "c", 1).accept().join();
-        }
-        awaitFigures(0, 0, 0, 2);
-        await().atMost(LIMIT).untilAsserted(() -> assertEquals(List.of("a", "b"), read(dead, readCommitted())));
     }
 
     @Test
@@ -416,30 +350,6 @@ class QueuesTest extends TransactionFixture {
                     .forEach(CompletableFuture::join);
             awaitCause("full-window");
         }
-    }
-
-    @Test
-    void aQueueThatReadsItsDeadLetterTopicKeepsItsDeadRecords() {
-        cluster.admin()
-                .alterConfig(
-                        ConfigTarget.topic(topic), Map.of("errors.deadletterqueue.group.enable", "true"), List.of())
-                .join();
-        configure("errors.deadletterqueue.topic.name=" + topic);
-        send("a");
-        try (QueueWorker worker = worker(1)) {
-            next(worker, "a", 1).reject().join();
-            awaitCause("dead-letters-blocked");
-        }
-        assertEquals(List.of("a"), read(topic, readCommitted()));
-    }
-
-    private void awaitCause(String name) {
-        await().atMost(LIMIT)
-                .untilAsserted(() -> assertEquals(
-                        List.of(name),
-                        QueueCauses.of(cluster.admin().queues().describe(topic).join()).stream()
-                                .map(cause -> cause.cause())
-                                .toList()));
     }
 
     @Test

@@ -16,6 +16,9 @@ public final class DeadLetterHeaders {
     /** Only if the dead record was a dead letter itself: the earlier topics, separated by commas. */
     public static final String ORIGINS = PREFIX + "origins";
 
+    /** Only if the dead record's timestamp is later than its letter's: that timestamp. */
+    public static final String TIMESTAMP = PREFIX + "timestamp";
+
     /** With a queue's name, the group that remembers which of its letters were redriven. It does not expire. */
     public static final String REDRIVE_GROUP_PREFIX = "lograft-redrive-";
 

@@ -1,0 +1,97 @@
+package io.lograft.compat.embedded;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.lograft.client.ConfigTarget;
+import io.lograft.client.NewTopic;
+import io.lograft.client.QueueWorker;
+import io.lograft.client.WorkerConfig;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Where a queue's dead records go. */
+class DeadLettersTest extends QueueFixture {
+    @Test
+    void rejectedAndExhaustedRecordsBecomeDeadLetters() {
+        String dead = createDeadLetterTopic("delete");
+        configure(
+                "share.delivery.count.limit=2",
+                "errors.deadletterqueue.topic.name=" + dead,
+                "errors.deadletterqueue.copy.record.enable=true");
+        send("a", "b", "c");
+        try (QueueWorker worker = worker(1)) {
+            next(worker, "a", 1).reject().join();
+            next(worker, "b", 1).release().join();
+            next(worker, "b", 2).release().join();
+            next(worker, "c", 1).accept().join();
+        }
+        awaitFigures(0, 0, 0, 2);
+        await().atMost(LIMIT).untilAsserted(() -> assertEquals(List.of("a", "b"), read(dead, readCommitted())));
+    }
+
+    @Test
+    void aQueueThatReadsItsDeadLetterTopicKeepsItsDeadRecords() {
+        alter(ConfigTarget.topic(topic), Map.of("errors.deadletterqueue.group.enable", "true"));
+        configure("errors.deadletterqueue.topic.name=" + topic);
+        send("a");
+        try (QueueWorker worker = worker(1)) {
+            next(worker, "a", 1).reject().join();
+            awaitCause("dead-letters-blocked");
+        }
+        assertEquals(List.of("a"), read(topic, readCommitted()));
+    }
+
+    @Test
+    void aCompactedTopicGetsNoLettersUntilItsPolicyChanges() {
+        String dead = createDeadLetterTopic("compact");
+        configure("errors.deadletterqueue.topic.name=" + dead, "errors.deadletterqueue.copy.record.enable=true");
+        send("a");
+        try (QueueWorker worker = worker(1)) {
+            next(worker, "a", 1).reject().join();
+            awaitCause("dead-letters-blocked");
+            assertEquals(List.of(), read(dead, readCommitted()));
+            alter(ConfigTarget.topic(dead), Map.of("cleanup.policy", "delete"));
+            await().atMost(LIMIT).untilAsserted(() -> assertEquals(List.of("a"), read(dead, readCommitted())));
+        }
+    }
+
+    @Test
+    void aLetterThatWouldReturnToItsOriginIsDiscarded() {
+        String dead = createDeadLetterTopic("delete");
+        alter(ConfigTarget.topic(topic), Map.of("errors.deadletterqueue.group.enable", "true"));
+        configure("errors.deadletterqueue.topic.name=" + dead, "errors.deadletterqueue.copy.record.enable=true");
+        alter(ConfigTarget.group(dead), Map.of("errors.deadletterqueue.topic.name", topic));
+        send("a");
+        try (QueueWorker source = worker(1);
+                QueueWorker letters = cluster.client().worker(WorkerConfig.of(dead, dead))) {
+            next(source, "a", 1).reject().join();
+            next(letters, "a", 1).reject().join();
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertEquals(
+                            1,
+                            cluster.admin()
+                                    .queues()
+                                    .describe(dead)
+                                    .join()
+                                    .partitions()
+                                    .get(0)
+                                    .getDiscarded()));
+        }
+        assertEquals(List.of("a"), read(topic, readCommitted()));
+    }
+
+    private String createDeadLetterTopic(String policy) {
+        String name = topic + "-dead";
+        cluster.admin()
+                .createTopic(new NewTopic(
+                        name, 1, 3, Map.of("errors.deadletterqueue.group.enable", "true", "cleanup.policy", policy)))
+                .join();
+        return name;
+    }
+
+    private void alter(ConfigTarget target, Map<String, String> settings) {
+        cluster.admin().alterConfig(target, settings, List.of()).join();
+    }
+}

@@ -1,0 +1,143 @@
+package io.lograft.distribution;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lograft.base.TopicPartition;
+import io.lograft.client.LograftClient;
+import io.lograft.client.NewTopic;
+import io.lograft.client.Producer;
+import io.lograft.client.ProducerRecord;
+import io.lograft.client.QueueWorker;
+import io.lograft.client.WorkerConfig;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An operator inspects queues and returns their dead letters. Each queue has its topic's name. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class QueueCommandsIT {
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+
+    private Shell shell;
+    private Path cluster;
+    private LograftClient client;
+
+    @BeforeAll
+    void up(@TempDir Path directory) throws IOException, InterruptedException {
+        shell = new Shell(directory);
+        cluster = directory.resolve("cluster");
+        int port = FreePorts.base(1);
+        shell.lograft("up", "--nodes", "1", "--data", cluster.toString(), "--base-port", Integer.toString(port))
+                .expect(0);
+        client = LograftClient.connect("localhost:" + port);
+    }
+
+    @AfterAll
+    void down() throws IOException, InterruptedException {
+        shell.endNodes(cluster);
+        if (client != null) {
+            client.close();
+        }
+    }
+
+    @Test
+    void aCopyReturnsWithItsKeyAndHeadersAlsoWhenTheRecordIsGone() throws IOException, InterruptedException {
+        run("queue config mail --dead-letter-topic mail-dead", 0);
+        reject(new ProducerRecord("mail", bytes("k"), bytes("v")).withHeader("h", bytes("1")));
+        client.admin().deleteRecords(new TopicPartition("mail", 0), 1).join();
+        assertEquals(
+                1L,
+                JsonDocument.object(run("queue describe mail --output json", 0).out())
+                        .get("dead"));
+
+        run("queue redrive mail", 0);
+        Map<String, Object> returned =
+                JsonDocument.object(run("consume mail --queue mail --exit-at-end --format json-each-row", 0)
+                        .out());
+        assertEquals(
+                List.of("k", "v", List.of(Map.of("key", "h", "value", "1"))),
+                List.of(returned.get("key"), returned.get("value"), returned.get("headers")));
+
+        assertContains("mail", run("queue list", 0).out());
+        run("queue delete mail", 0);
+        run("queue describe mail", 5);
+    }
+
+    @Test
+    void withoutCopiesOnlyADeletedRecordIsMissing() throws IOException, InterruptedException {
+        run("queue config jobs --dead-letter-topic jobs-dead errors.deadletterqueue.copy.record.enable=false", 0);
+        long tomorrowMs = System.currentTimeMillis() + Duration.ofDays(1).toMillis();
+        reject(
+                new ProducerRecord("jobs", bytes("deleted")),
+                new ProducerRecord("jobs", bytes("future")).withTimestampMs(tomorrowMs));
+        client.admin().deleteRecords(new TopicPartition("jobs", 0), 1).join();
+
+        assertContains("--skip-missing", run("queue redrive jobs", 1).err());
+        run("queue redrive jobs --skip-missing", 0);
+        assertEquals(
+                "future\n", run("consume jobs --queue jobs --exit-at-end", 0).out());
+    }
+
+    @Test
+    void anExistingTopicThatTakesNoLettersIsRefused() throws IOException, InterruptedException {
+        client.admin()
+                .createTopic(new NewTopic(
+                        "table",
+                        1,
+                        1,
+                        Map.of("cleanup.policy", "compact", "errors.deadletterqueue.group.enable", "true")))
+                .join();
+        client.admin().createTopic(new NewTopic("plain", 1, 1)).join();
+        assertContains(
+                "'table' is compacted",
+                run("queue config other --dead-letter-topic table", 1).err());
+        assertContains(
+                "'plain' takes no dead letters",
+                run("queue config other --dead-letter-topic plain", 1).err());
+    }
+
+    /** Creates the records' topic, and makes them dead letters. */
+    private void reject(ProducerRecord... records) {
+        String name = records[0].topic();
+        client.admin().createTopic(new NewTopic(name, 1, 1)).join();
+        try (Producer producer = client.producer();
+                QueueWorker worker = client.worker(WorkerConfig.of(name, name))) {
+            for (ProducerRecord record : records) {
+                producer.send(record).join();
+                worker.poll(LIMIT).orElseThrow().reject().join();
+            }
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertEquals(
+                            records.length,
+                            client.admin()
+                                    .queues()
+                                    .describe(name)
+                                    .join()
+                                    .partitions()
+                                    .get(0)
+                                    .getDeadLettered()));
+        }
+    }
+
+    private Result run(String command, int exitCode) throws IOException, InterruptedException {
+        return shell.lograft(command.split(" ")).expect(exitCode);
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(UTF_8);
+    }
+
+    private static void assertContains(String expected, String text) {
+        assertTrue(text.contains(expected), text);
+    }
+}

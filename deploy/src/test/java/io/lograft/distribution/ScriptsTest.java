@@ -63,8 +63,10 @@ final class ScriptsTest {
             Map.entry("long options", "\\b(cp|mv|rm|ls|mkdir|mktemp|head|tail|sort|touch) +--[a-z]"));
 
     static List<Path> scripts() throws IOException {
-        List<Path> scripts =
-                new ArrayList<>(List.of(ROOT.resolve("lograft"), ROOT.resolve("deploy/src/build/version.sh")));
+        List<Path> scripts = new ArrayList<>(List.of(
+                ROOT.resolve("lograft"),
+                ROOT.resolve("deploy/src/build/version.sh"),
+                ROOT.resolve("deploy/src/build/find-maven")));
         try (var files = Files.list(BIN)) {
             files.filter(Files::isRegularFile)
                     .filter(file -> !file.toString().endsWith(".bat"))

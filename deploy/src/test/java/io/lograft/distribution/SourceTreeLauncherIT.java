@@ -10,6 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code ./lograft} builds, in a source tree whose Maven only records its arguments and writes empty files. */
 final class SourceTreeLauncherIT {
@@ -18,11 +20,12 @@ final class SourceTreeLauncherIT {
 
     private static final String CREATE_TREE = """
         mkdir -p "$tree"/{maven,server/src/main,sql/src/main,deploy/src/build,deploy/src/main/dist/bin}
-        for file in lograft LICENSE deploy/src/build/version.sh deploy/src/main/dist/bin/find-java.sh; do cp $file "$tree/$file"; done
+        for file in lograft LICENSE deploy/src/build/{version.sh,find-maven} deploy/src/main/dist/bin/find-java.sh; do cp $file "$tree/$file"; done
         cd "$tree"
         printf '<project>\\n  <version>9.9</version>\\n</project>\\n' >pom.xml
         cat >maven/mvn <<'END'
         #!/bin/bash
+        [ "$*" != --version ] || exec echo "Apache Maven ${MAVEN_VERSION:-3.8.7}"
         echo "$*" >>builds
         built=deploy/target/lograft-9.9
         [[ $* != *sql* ]] || { mkdir -p sql/target/service/lib && touch sql/target/service/lib/sql.jar; }
@@ -53,6 +56,15 @@ final class SourceTreeLauncherIT {
         tree = directory.resolve("source tree");
         shell.bash("tree='" + tree + "'\n" + CREATE_TREE).expect(0);
         assertEquals("ran up\n", run("./lograft up").out());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.6.3, true", "3.8.6, true", "3.8.7, false", "3.9.11, false", "3.10.0, false", "4.0.0, false"})
+    void theWrapperReplacesAMavenThatIsTooOld(String version, boolean wrapper)
+            throws IOException, InterruptedException {
+        run("cp maven/mvn mvnw; change server; MAVEN_VERSION=" + version + " ./lograft up 2>said");
+        String said = Files.readString(tree.resolve("said"));
+        assertTrue(said.contains(wrapper ? "/mvnw (once" : " with mvn (once"), said);
     }
 
     @Test

@@ -1,12 +1,18 @@
 #!/usr/bin/env bash
 # Generates the Python stubs into stubs/ with the compiler and plugin of the Debian packages protobuf-compiler and
-# protobuf-compiler-grpc.
+# protobuf-compiler-grpc, or else with the grpcio-tools of the python3 on the PATH.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
-plugin=$(command -v grpc_python_plugin) ||
-  { echo "stubs.sh: no grpc_python_plugin; run: apt install protobuf-compiler protobuf-compiler-grpc" >&2; exit 1; }
+if plugin=$(command -v grpc_python_plugin); then
+  compiler=(protoc --plugin="protoc-gen-grpc_python=$plugin")
+elif python3 -c 'import grpc_tools' 2>/dev/null; then
+  compiler=(python3 -m grpc_tools.protoc)
+else
+  echo "stubs.sh: no gRPC compiler for Python; run: apt install protobuf-compiler protobuf-compiler-grpc, or: pip install grpcio-tools" >&2
+  exit 1
+fi
 protos=../../proto/src/main/protobuf
 mkdir -p stubs
-protoc -I "$protos" --plugin="protoc-gen-grpc_python=$plugin" --python_out=stubs --grpc_python_out=stubs \
+"${compiler[@]}" -I "$protos" --python_out=stubs --grpc_python_out=stubs \
   "$protos"/lograft/v1/{messaging,queue,types,error_code}.proto
 echo "stubs are in $PWD/stubs"

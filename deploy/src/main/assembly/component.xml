@@ -64,6 +64,32 @@
       </includes>
     </fileSet>
     <fileSet>
+      <!-- The how-tos and tutorials use these files by their paths in the repository. -->
+      <directory>${maven.multiModuleProjectDirectory}</directory>
+      <outputDirectory>.</outputDirectory>
+      <fileMode>0644</fileMode>
+      <includes>
+        <include>examples/*/README.md</include>
+        <include>examples/connect/*</include>
+        <include>examples/java/*.java</include>
+        <include>examples/node/.npmrc</include>
+        <include>examples/node/*.json</include>
+        <include>examples/node/*.proto</include>
+        <include>proto/src/main/protobuf/lograft/v1/*.proto</include>
+        <include>testdata/*</include>
+      </includes>
+    </fileSet>
+    <fileSet>
+      <directory>${maven.multiModuleProjectDirectory}/examples</directory>
+      <outputDirectory>examples</outputDirectory>
+      <fileMode>0755</fileMode>
+      <includes>
+        <include>node/*.js</include>
+        <include>python/*.py</include>
+        <include>python/*.sh</include>
+      </includes>
+    </fileSet>
+    <fileSet>
       <directory>${maven.multiModuleProjectDirectory}/connect/target/service</directory>
       <outputDirectory>services/connect</outputDirectory>
       <fileMode>0644</fileMode>

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Three nodes on three hosts, installed with the commands of docs/how-to/deploy.md and run by systemd as the shipped unit says; the
  * client is a fourth host. The tests go on where the one before stopped. Where hosts cannot be made they are skipped, with the reason,
- * unless {@code LOGRAFT_HOSTS=required}, as CI sets it.
+ * unless {@code LOGRAFT_HOSTS=required}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

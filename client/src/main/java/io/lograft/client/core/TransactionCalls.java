@@ -130,7 +130,6 @@ public final class TransactionCalls {
         private final CompletableFuture<Answer<P>> result = new CompletableFuture<>();
         private final AttemptTimeout retryTimeout = new AttemptTimeout(ATTEMPT_MS);
         private int failures;
-
         private boolean doubted;
 
         Call(

@@ -191,7 +191,7 @@ final class Steps {
         String goal = test.endsWith("IT") ? "verify -Pintegration,long -Dtest=NONE -Dit.test=" : "package -Dtest=";
         List<String> command = new ArrayList<>(words("./mvnw -B -ntp " + goal + test));
         command.addAll(List.of(options));
-        steps.add(new Step(Section.LONG_TESTS, test, "", 6, Kind.MAVEN_TEST, List.copyOf(command)));
+        steps.add(new Step(Section.LONG_TESTS, test, "", 10, Kind.MAVEN_TEST, List.copyOf(command)));
     }
 
     private static List<String> longTests(Path root) throws IOException {

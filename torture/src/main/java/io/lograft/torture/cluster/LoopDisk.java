@@ -63,7 +63,8 @@ public final class LoopDisk {
         String path = directory.toString();
         run(List.of("mount", "--bind", path, path));
         run(List.of("mount", "--make-shared", path));
-        return () -> run(List.of("umount", path));
+        // Lazily, so that a shell in this directory does not cost the run its report.
+        return () -> run(List.of("umount", "-l", path));
     }
 
     /** Makes an empty one and mounts it. Its own commits are far apart, so that a power cut finds much that is not synced. */

@@ -7,10 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** What a run of a scenario showed. Filled by one thread. */
 public final class Report {
     private final String scenario;
+    private final Consumer<String> onViolation;
+
     private final List<Round> rounds = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
     private final List<Limit> limits = new ArrayList<>();
@@ -19,7 +22,13 @@ public final class Report {
     private Verdict verdict;
 
     public Report(String scenario) {
+        this(scenario, violation -> {});
+    }
+
+    /** {@code onViolation} is told at once, since the final checks of a long run take minutes. */
+    Report(String scenario, Consumer<String> onViolation) {
         this.scenario = scenario;
+        this.onViolation = onViolation;
     }
 
     public String scenario() {
@@ -33,6 +42,7 @@ public final class Report {
     /** Something that had to hold did not. */
     public void violated(String what) {
         violations.add(what);
+        onViolation.accept(what);
     }
 
     /** A part of a run. */

@@ -32,7 +32,7 @@ public final class Runner {
 
     /** Whatever goes wrong is in the report; the nodes are ended in any case. */
     public Report run(Scenario scenario) throws IOException {
-        Report report = new Report(scenario.name());
+        Report report = new Report(scenario.name(), violation -> progress.accept("violation: " + violation));
         Path directory = Files.createDirectories(settings.directory()).resolve(scenario.name());
         // Disks of a run that was killed are still mounted there.
         LoopDisk.abandon(directory);

@@ -99,10 +99,10 @@ final class QueueCommandsIT {
                 .join();
         client.admin().createTopic(new NewTopic("plain", 1, 1)).join();
         assertContains(
-                "'table' is compacted",
+                "cleanup.policy=compact",
                 run("queue config other --dead-letter-topic table", 1).err());
         assertContains(
-                "'plain' takes no dead letters",
+                "errors.deadletterqueue.group.enable=false",
                 run("queue config other --dead-letter-topic plain", 1).err());
     }
 

@@ -18,9 +18,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -44,6 +42,9 @@ import picocli.CommandLine.Spec;
         })
 @NullMarked
 public final class QueueConfig implements Callable<Integer> {
+    private static final Map<String, String> DEAD_LETTER_SETTINGS =
+            Map.of(QueueSettings.DEAD_LETTER_CONSENT, "true", "cleanup.policy", "delete");
+
     @Spec
     private CommandSpec spec;
 
@@ -116,11 +117,7 @@ public final class QueueConfig implements Callable<Integer> {
 
                 return true;
             }
-            NewTopic wanted = new NewTopic(
-                    topic,
-                    NewTopic.DEFAULT,
-                    NewTopic.DEFAULT,
-                    Map.of(QueueSettings.DEAD_LETTER_CONSENT, "true", "cleanup.policy", "delete"));
+            NewTopic wanted = new NewTopic(topic, NewTopic.DEFAULT, NewTopic.DEFAULT, DEAD_LETTER_SETTINGS);
             (dryRun.isSet() ? admin.validateTopic(wanted) : admin.createTopic(wanted)).join();
             terminal.say(dryRun.told(
                     "created topic " + topic, "create topic " + topic + ", and change the queue's settings"));
@@ -130,13 +127,17 @@ public final class QueueConfig implements Callable<Integer> {
 
     /** A user who may not read the topic's settings learns of a problem from {@code queue describe}. */
     private static void requireUsable(Admin admin, String topic) throws CommandFailure {
-        Optional<String> problem = admin.describeConfig(ConfigTarget.topic(topic))
-                .thenApply(all -> QueueSettings.deadLetterProblem(
-                        topic, all.stream().collect(Collectors.toMap(ConfigSetting::name, ConfigSetting::value))))
-                .exceptionally(unreadable -> Optional.empty())
+        List<ConfigSetting> all = admin.describeConfig(ConfigTarget.topic(topic))
+                .exceptionally(unreadable -> List.of())
                 .join();
-        if (problem.isPresent()) {
-            throw new CommandFailure(ExitCode.FAILED, problem.get());
+        for (ConfigSetting setting : all) {
+            String needed = DEAD_LETTER_SETTINGS.get(setting.name());
+            if (needed != null && !needed.equalsIgnoreCase(setting.value())) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        "topic " + topic + " takes no dead letters with " + setting.name() + "=" + setting.value()
+                                + "; set it to " + needed + ", or choose another topic");
+            }
         }
     }
 }

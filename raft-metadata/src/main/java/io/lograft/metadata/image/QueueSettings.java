@@ -117,16 +117,11 @@ public record QueueSettings(
             return Optional.of("the dead-letter topic '" + name + "' does not exist; create it with "
                     + DEAD_LETTER_CONSENT + "=true");
         }
-        return deadLetterProblem(name, topic.configs());
-    }
-
-    /** The same for a topic that exists with these settings. */
-    public static Optional<String> deadLetterProblem(String name, Map<String, String> configs) {
-        if (!Boolean.parseBoolean(configs.get(DEAD_LETTER_CONSENT))) {
+        if (!takesDeadLetters(topic)) {
             return Optional.of(
                     "topic '" + name + "' takes no dead letters; set " + DEAD_LETTER_CONSENT + "=true on it");
         }
-        return configs.getOrDefault("cleanup.policy", "").contains("compact")
+        return topic.configs().getOrDefault("cleanup.policy", "").contains("compact")
                 ? Optional.of("topic '" + name
                         + "' is compacted, and would keep one dead letter per key; set cleanup.policy=delete on it")
                 : Optional.empty();

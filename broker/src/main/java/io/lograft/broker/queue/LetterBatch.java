@@ -130,7 +130,7 @@ final class LetterBatch implements QueueRecords.Visitor {
         }
         long nowMs = led.loop().clock().wallMs();
         // Redrive tells the record from a later one at the same offset by its timestamp.
-        if (record != null && record.timestamp() > nowMs) {
+        if (record != null && record.timestamp() > nowMs + DeadLetterHeaders.CLOCK_SKEW_MS) {
             headers.add(text(DeadLetterHeaders.TIMESTAMP, record.timestamp()));
         }
         closed = closed

@@ -32,8 +32,6 @@ final class Redrive implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final int EMPTY_POLLS_MAX = 150;
 
-    private static final long CLOCK_SKEW_MS = 60_000;
-
     private final String queue;
     private final Set<TopicPartition> sources;
     private final boolean dryRun;
@@ -133,7 +131,7 @@ final class Redrive implements AutoCloseable {
 
     /** A record that is later than its letter belongs to a new topic of the same name, unless the letter has its timestamp. */
     private static boolean isOfNewTopic(ConsumerRecord record, ConsumerRecord letter) {
-        return record.timestampMs() > letter.timestampMs() + CLOCK_SKEW_MS
+        return record.timestampMs() > letter.timestampMs() + DeadLetterHeaders.CLOCK_SKEW_MS
                 && !header(letter, DeadLetterHeaders.TIMESTAMP).equals(Long.toString(record.timestampMs()));
     }
 

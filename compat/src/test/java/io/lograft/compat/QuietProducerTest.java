@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
-/** What Kafka's Java client sends to a partition that no longer knows it. */
+/** What Kafka's producers send to a partition that does not know them. */
 @LograftTest(options = "producer.state.bytes.max=1MiB")
 class QuietProducerTest {
     private static final long TIMESTAMP_MS = System.currentTimeMillis();
@@ -48,7 +48,7 @@ class QuietProducerTest {
         cluster = running;
         topic = test.getTestMethod().orElseThrow().getName();
         cluster.createTopic(topic, 1);
-        connect();
+        connect("apache-kafka-java");
     }
 
     @AfterEach
@@ -64,16 +64,37 @@ class QuietProducerTest {
 
     @Test
     void aBatchDoesNotOvertakeOneThatWasSentToTheFormerLeader() throws IOException {
-        client.close();
-        cluster.stopBroker(1);
-        cluster.startBroker(1);
-        connect();
+        changeLeaderEpoch("apache-kafka-java");
 
         assertTrue(error(produce(idempotent(5, 58))).exception() instanceof RetriableException);
         assertTrue(error(produce(idempotent(5, 57))).exception() instanceof RetriableException);
 
         assertEquals(0, produce(idempotent(5, 57)).baseOffset());
         assertEquals(1, produce(idempotent(5, 58)).baseOffset());
+    }
+
+    /** It would report the first batch as delivered after a success, and renumber all its batches after a sequence error. */
+    @Test
+    void librdkafkaRetriesTheBatchesThatOvertookItsFirst() throws IOException {
+        changeLeaderEpoch("librdkafka");
+
+        assertEquals(Errors.NOT_ENOUGH_REPLICAS, error(produce(idempotent(5, 1))));
+        assertEquals(Errors.NOT_ENOUGH_REPLICAS, error(produce(idempotent(5, 2))));
+
+        for (int sequence = 0; sequence < 3; sequence++) {
+            assertEquals(sequence, produce(idempotent(5, sequence)).baseOffset());
+        }
+    }
+
+    @Test
+    void afterALeaderChangeAGapIsReportedAtTheRetry() throws IOException {
+        produce(idempotent(5, 0));
+        changeLeaderEpoch("librdkafka");
+
+        for (Errors expected : List.of(Errors.NOT_ENOUGH_REPLICAS, Errors.OUT_OF_ORDER_SEQUENCE_NUMBER)) {
+            assertEquals(expected, error(produce(idempotent(5, 2))));
+            assertEquals(expected, error(produce(idempotent(5, 3))));
+        }
     }
 
     @Test
@@ -140,12 +161,17 @@ class QuietProducerTest {
         assertTrue(knownProducers().stream().allMatch(id -> id >= 1_000));
     }
 
-    private void connect() throws IOException {
+    private void changeLeaderEpoch(String software) throws IOException {
+        client.close();
+        cluster.stopBroker(1);
+        cluster.startBroker(1);
+        connect(software);
+    }
+
+    private void connect(String software) throws IOException {
         client = new WireClient(cluster.bootstrapServers());
         client.call(
-                new ApiVersionsRequestData()
-                        .setClientSoftwareName("apache-kafka-java")
-                        .setClientSoftwareVersion("3.9.1"),
+                new ApiVersionsRequestData().setClientSoftwareName(software).setClientSoftwareVersion("3.9.1"),
                 3,
                 ApiMessage.class);
         Requests.awaitPartitions(client, topic, 1);

@@ -11,8 +11,8 @@ import java.util.Map;
  * Kafka lets any batch do that, so a batch can overtake one that was refused. Here only a connection's oldest unacknowledged batch for
  * the partition may. Owned by the connection's loop.
  *
- * <p>The Java client can send a batch to a new leader while the one before it is in flight to the former leader. It retries a batch only
- * when all earlier ones are done, so there its batch may start the state at the second attempt.
+ * <p>A client can send a batch to a new leader before it retries the one that went to the former leader. If the later one succeeds, librdkafka
+ * reports both as delivered. Clients retry in order, so after a leader change a batch may start the state only at its second attempt.
  */
 final class FirstSequences {
     /** A refused batch may have been written through another leader. By this time, the batches pipelined behind it have timed out. */
@@ -28,7 +28,8 @@ final class FirstSequences {
     /** Whether a batch may start its producer's state. */
     enum Start {
         YES,
-        WHEN_RETRIED,
+        /** No, and a gap before it is a retriable error: after a sequence error clients renumber their batches, which can duplicate some. */
+        NOT_YET,
         NO
     }
 
@@ -84,6 +85,7 @@ final class FirstSequences {
         } else if (precedes(known.sequence, sequence)) {
             if (precedes(known.newestSequence, sequence)) {
                 known.newestSequence = sequence;
+                return mayOvertake ? Start.NOT_YET : Start.NO;
             }
             return Start.NO;
         } else if (known.sequence == sequence) {
@@ -92,7 +94,7 @@ final class FirstSequences {
         }
         known.sequence = sequence;
         known.sinceMs = nowMs;
-        return mayOvertake && sequence != 0 ? Start.WHEN_RETRIED : Start.YES;
+        return mayOvertake && sequence != 0 ? Start.NOT_YET : Start.YES;
     }
 
     /** Sequences wrap from the highest integer to 0. */

@@ -154,7 +154,7 @@ final class ProduceCall {
     }
 
     private Start mayStart(FirstSequences.Key key, RecordBatch batch, TopicRef.@Nullable Partition partition) {
-        boolean mayOvertake = request.connection().isJavaClient() && partition != null && partition.leaderEpoch(-1) > 0;
+        boolean mayOvertake = partition != null && partition.leaderEpoch(-1) > 0;
         Start start = session.sequences()
                 .mayStart(key, batch, mayOvertake, request.loop().clock().monotonicMs());
         // From this version on every transaction starts at sequence 0 (KIP-890), so a higher one means that records are
@@ -240,7 +240,7 @@ final class ProduceCall {
 
         @Override
         public void onError(ErrorCode code, String message, LeaderHint leader) {
-            if (code == ErrorCode.OUT_OF_ORDER_SEQUENCE && start == Start.WHEN_RETRIED) {
+            if (code == ErrorCode.OUT_OF_ORDER_SEQUENCE && start == Start.NOT_YET) {
                 onError(
                         ErrorCode.THROTTLED,
                         "the partition does not know the batch before sequence " + batch.baseSequence()

@@ -116,7 +116,7 @@ EOF
 
 # produce_numbers TOPIC KCAT_OPTION...: Kafka's C client writes 1, 2, 3 and so on in the background, until `check_numbers`.
 produce_numbers() {
-  rm -f "$work/enough"
+  rm -f "$work/enough" "$work/sent"
   {
     local next=1
     until [ -e "$work/enough" ]; do
@@ -125,7 +125,7 @@ produce_numbers() {
       sleep 0.1
     done
     echo $((next - 1)) >"$work/sent"
-  } | kcat -P -E -t "$1" -X enable.idempotence=true -X sticky.partitioning.linger.ms=0 "${@:2}" 2>"$work/producer.log" &
+  } | kcat -P -E -t "$1" -X enable.idempotence=true -X sticky.partitioning.linger.ms=0 -d eos "${@:2}" 2>"$work/producer.log" &
   producer=$!
 }
 
@@ -133,8 +133,28 @@ produce_numbers() {
 check_numbers() {
   touch "$work/enough"
   wait "$producer" || fail "a send failed: $(tail "$work/producer.log")"
-  timeout 120 kcat -C -E -e -q -t "$1" -f '%p %s\n' "${@:2}" >"$work/read"
-  awk '$2 <= last[$1] { exit 1 } { last[$1] = $2 }' "$work/read" || fail "records are out of order"
-  cut -d ' ' -f 2 "$work/read" | sort -n | cmp - <(seq "$(<"$work/sent")") || fail "records were lost or duplicated"
+  read_numbers "$@"
+  awk '$2 <= last[$1] { exit 1 } { last[$1] = $2 }' "$work/read" || fail "records are out of order; $(explain_numbers "$@")"
+  cut -d ' ' -f 2 "$work/read" | sort -n | cmp - <(seq "$(<"$work/sent")") || fail "records were lost or duplicated; $(explain_numbers "$@")"
   step "all $(<"$work/sent") records were read once and in order"
+}
+
+read_numbers() {
+  timeout 120 kcat -C -E -e -t "$1" -f '%p %s %o\n' "${@:2}" >"$work/read" 2>"$work/consumer.log" || fail "reading failed: $(tail "$work/consumer.log")"
+}
+
+# A second read shows whether the log or the consumer lacks records.
+explain_numbers() {
+  echo "$(<"$work/sent") were sent"
+  describe_read
+  grep -E 'IMPLICITACK|ERRSEQ|ERROR' "$work/producer.log" | tail -n 20
+  tail "$work/consumer.log"
+  echo "a second read:"
+  read_numbers "$@"
+  describe_read
+}
+
+describe_read() {
+  awk '!count[$1]++ { first[$1] = $2 " at offset " $3 } { last[$1] = $2 " at offset " $3 }
+    END { for (p in count) print "partition " p ": " count[p] " records, from " first[p] " to " last[p] }' "$work/read"
 }

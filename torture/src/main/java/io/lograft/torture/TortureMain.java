@@ -90,9 +90,8 @@ public final class TortureMain implements Callable<Integer> {
     @Option(
             names = "--rate",
             paramLabel = "N",
-            defaultValue = "2000",
-            description = "Records per second. Default: ${DEFAULT-VALUE}.")
-    private int rate;
+            description = "Records per second. Default: 2000, or 200 for the scenario everything.")
+    private Integer rate;
 
     @Option(
             names = "--partitions",
@@ -219,24 +218,28 @@ public final class TortureMain implements Callable<Integer> {
 
     private List<Report> run(List<Scenario> scenarios) throws IOException {
         Clock clock = new SystemClock();
-        Settings settings = new Settings(
+        List<Report> reports = new ArrayList<>();
+        for (Scenario scenario : scenarios) {
+            Runner runner =
+                    new Runner(settings(scenario), broker(), clock, line -> System.err.println("torture: " + line));
+            reports.add(runner.run(scenario));
+        }
+        return reports;
+    }
+
+    private Settings settings(Scenario scenario) throws IOException {
+        return new Settings(
                 command(distribution),
                 older(),
                 directory.toAbsolutePath(),
                 basePort > 0 ? basePort : FreePorts.base(),
-                new LoadShape(partitions, rate, recordBytes),
+                new LoadShape(partitions, rate == null ? scenario.rate() : rate, recordBytes),
                 kills,
                 minutes,
                 warmUpSeconds == null ? Settings.USUAL_WARM_UP : warmUpSeconds * 1_000L,
                 keep,
                 secure,
                 racks);
-        Runner runner = new Runner(settings, broker(), clock, line -> System.err.println("torture: " + line));
-        List<Report> reports = new ArrayList<>();
-        for (Scenario scenario : scenarios) {
-            reports.add(runner.run(scenario));
-        }
-        return reports;
     }
 
     private BrokerUnderTest broker() {

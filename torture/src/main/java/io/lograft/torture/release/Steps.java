@@ -33,8 +33,6 @@ final class Steps {
     private static final Map<String, String> ARGUMENTS = Map.of(
             "client-soak",
             " --minutes 60 --rate 500",
-            "everything",
-            " --rate 200",
             "rolling-upgrade-services",
             " --rate 500",
             "group-races",

@@ -47,6 +47,10 @@ public final class OutputReader implements AutoCloseable {
         return List.copyOf(outputs);
     }
 
+    public synchronized int count() {
+        return outputs.size();
+    }
+
     /** The partitions whose end has not been read. */
     public synchronized Set<Integer> unfinished() {
         return Set.copyOf(unfinished);

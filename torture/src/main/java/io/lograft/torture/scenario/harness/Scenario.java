@@ -21,6 +21,11 @@ public interface Scenario {
         return false;
     }
 
+    /** The records per second of its load, unless {@code --rate} is given. */
+    default int rate() {
+        return 2_000;
+    }
+
     /** Whether it can be done to other brokers than Lograft. */
     default boolean breaksAnyBroker() {
         return false;

@@ -49,6 +49,12 @@ public final class Everything implements BenchScenario {
                 + " no leak; needs root";
     }
 
+    /** The features add load of their own, and the disks and the checker's heap must hold an hour of records. */
+    @Override
+    public int rate() {
+        return 200;
+    }
+
     @Override
     public boolean alwaysSecure() {
         return true;
@@ -108,11 +114,10 @@ public final class Everything implements BenchScenario {
         int minutes = bench.settings().minutesOr(MINUTES);
         long startMs = bench.nowMs();
         long runMs = TimeUnit.MINUTES.toMillis(minutes);
-        do {
-            for (Faults.Kind kind : Faults.Kind.values()) {
-                round(features, faults, kind, report);
-            }
-        } while (bench.nowMs() - startMs < runMs / 4);
+        Faults.Kind[] all = Faults.Kind.values();
+        for (int i = 0; i < all.length || bench.nowMs() - startMs < runMs / 4; i++) {
+            round(features, faults, all[i % all.length], report);
+        }
 
         Resources resources = new Resources(
                 bench.directory(),

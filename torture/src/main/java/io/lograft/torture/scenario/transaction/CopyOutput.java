@@ -112,19 +112,27 @@ public final class CopyOutput implements AutoCloseable {
     }
 
     private void check(String when, OutputReader reader) {
-        expect("the output is read to its end", () -> reader.unfinished().isEmpty());
+        boolean advancing = true;
+        while (advancing && !reader.unfinished().isEmpty()) {
+            int before = reader.count();
+            advancing = expect(
+                    "the output is read to its end",
+                    () -> reader.count() > before || reader.unfinished().isEmpty());
+        }
         List<Output> outputs = reader.outputs();
         report.figure("output records read " + when, outputs.size());
         TransactionChecker.check(journal, outputs, offsets, reader.unfinished())
                 .forEach((anomaly, example) -> report.violated(anomaly + ", read " + when + ": " + example));
     }
 
-    /** Notes a timeout instead of throwing it, so that the checker still runs. */
-    private void expect(String what, BooleanSupplier condition) {
+    /** Notes a timeout instead of throwing it, so that the checker still runs. Returns whether the condition was met. */
+    private boolean expect(String what, BooleanSupplier condition) {
         try {
             bench.await().until(what, SETTLE_LIMIT_MS, () -> condition.getAsBoolean() ? null : "still waiting");
+            return true;
         } catch (NotInTimeException late) {
             report.violated(Report.described(late));
+            return false;
         }
     }
 

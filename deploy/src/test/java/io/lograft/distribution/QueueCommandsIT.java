@@ -99,7 +99,7 @@ final class QueueCommandsIT {
                 .join();
         client.admin().createTopic(new NewTopic("plain", 1, 1)).join();
         assertContains(
-                "cleanup.policy=compact",
+                "topic 'table' is compacted",
                 run("queue config other --dead-letter-topic table", 1).err());
         assertContains(
                 "errors.deadletterqueue.group.enable=false",

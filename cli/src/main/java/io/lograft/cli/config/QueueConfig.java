@@ -113,8 +113,7 @@ public final class QueueConfig implements Callable<Integer> {
             Admin admin = connection.admin();
             if (admin.listTopics().join().stream()
                     .anyMatch(known -> known.name().equals(topic))) {
-                requireUsable(admin, topic);
-
+                requireConsent(admin, topic);
                 return true;
             }
             NewTopic wanted = new NewTopic(topic, NewTopic.DEFAULT, NewTopic.DEFAULT, DEAD_LETTER_SETTINGS);
@@ -126,17 +125,16 @@ public final class QueueConfig implements Callable<Integer> {
     }
 
     /** A user who may not read the topic's settings learns of a problem from {@code queue describe}. */
-    private static void requireUsable(Admin admin, String topic) throws CommandFailure {
+    private static void requireConsent(Admin admin, String topic) throws CommandFailure {
         List<ConfigSetting> all = admin.describeConfig(ConfigTarget.topic(topic))
                 .exceptionally(unreadable -> List.of())
                 .join();
         for (ConfigSetting setting : all) {
-            String needed = DEAD_LETTER_SETTINGS.get(setting.name());
-            if (needed != null && !needed.equalsIgnoreCase(setting.value())) {
+            if (setting.name().equals(QueueSettings.DEAD_LETTER_CONSENT) && !Boolean.parseBoolean(setting.value())) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
                         "topic " + topic + " takes no dead letters with " + setting.name() + "=" + setting.value()
-                                + "; set it to " + needed + ", or choose another topic");
+                                + "; set it to true, or choose another topic");
             }
         }
     }

@@ -2,13 +2,18 @@ package io.lograft.compat.embedded;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
 import io.lograft.client.ConfigTarget;
 import io.lograft.client.NewTopic;
 import io.lograft.client.QueueWorker;
 import io.lograft.client.WorkerConfig;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
 /** Where a queue's dead records go. */
@@ -44,9 +49,21 @@ class DeadLettersTest extends QueueFixture {
     }
 
     @Test
-    void aCompactedTopicGetsNoLettersUntilItsPolicyChanges() {
+    void aCompactedTopicCannotBeNamed() {
+        String dead = createDeadLetterTopic("compact,delete");
+        Throwable refusal = assertThrows(
+                        CompletionException.class, () -> configure("errors.deadletterqueue.topic.name=" + dead))
+                .getCause();
+        assertEquals(ErrorCode.INVALID_CONFIG, ((LograftException) refusal).code());
+        assertTrue(refusal.getMessage().contains("'" + dead + "' is compacted"), refusal.getMessage());
+    }
+
+    @Test
+    void aTopicThatTurnsOutCompactedGetsNoLettersUntilItsPolicyChanges() {
+        configure(
+                "errors.deadletterqueue.topic.name=" + topic + "-dead",
+                "errors.deadletterqueue.copy.record.enable=true");
         String dead = createDeadLetterTopic("compact");
-        configure("errors.deadletterqueue.topic.name=" + dead, "errors.deadletterqueue.copy.record.enable=true");
         send("a");
         try (QueueWorker worker = worker(1)) {
             next(worker, "a", 1).reject().join();

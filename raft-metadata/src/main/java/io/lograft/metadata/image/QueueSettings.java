@@ -121,8 +121,13 @@ public record QueueSettings(
             return Optional.of(
                     "topic '" + name + "' takes no dead letters; set " + DEAD_LETTER_CONSENT + "=true on it");
         }
+        return compactionProblem(topic);
+    }
+
+    /** Why the topic would lose dead letters; empty if it keeps them. */
+    public static Optional<String> compactionProblem(TopicImage topic) {
         return topic.configs().getOrDefault("cleanup.policy", "").contains("compact")
-                ? Optional.of("topic '" + name
+                ? Optional.of("topic '" + topic.name()
                         + "' is compacted, and would keep one dead letter per key; set cleanup.policy=delete on it")
                 : Optional.empty();
     }

@@ -46,8 +46,7 @@ public final class AlterConfig {
             outcome = MaintenanceChange.check(image, request.getResource().getBroker(), request.getSetMap());
         }
         if (outcome.done() && request.getResource().hasGroup() && request.getSetCount() > 0) {
-            outcome = GroupConfigs.check(
-                    image, request.getResource().getGroup(), request.getSetMap().keySet());
+            outcome = GroupConfigs.check(image, request.getResource().getGroup(), request.getSetMap());
         }
         if (outcome.done()) {
             outcome = KafkaConfigs.checkLevel(image, resource.table(), request.getSetMap());

@@ -1,11 +1,14 @@
 package io.lograft.metadata.op;
 
 import io.lograft.base.ErrorCode;
+import io.lograft.base.text.Values;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.GroupSettings;
+import io.lograft.metadata.image.QueueSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** The settings of consumer groups, with Kafka's default ranges. Pure. */
@@ -34,19 +37,26 @@ final class GroupConfigs {
 
     private GroupConfigs() {}
 
-    /** Whether the group may get settings. */
-    static Outcome check(ClusterImage image, String group, Set<String> keys) {
+    /** Whether the group may get these settings. */
+    static Outcome check(ClusterImage image, String group, Map<String, String> settings) {
         int bytes = group.getBytes(StandardCharsets.UTF_8).length;
         if (bytes == 0 || bytes > NAME_BYTES_MAX) {
             return Outcome.of(
                     ErrorCode.INVALID_REQUEST, "the group name has " + bytes + " bytes; use 1.." + NAME_BYTES_MAX);
+        }
+        // The topic may be created, and give its consent, later.
+        Optional<String> compacted = Optional.ofNullable(settings.get(QueueSettings.DEAD_LETTER_TOPIC))
+                .map(name -> image.topic(Values.strip(name)))
+                .flatMap(QueueSettings::compactionProblem);
+        if (compacted.isPresent()) {
+            return Outcome.of(ErrorCode.INVALID_CONFIG, compacted.get());
         }
         long stored = image.clusterConfigs().entrySet().stream()
                 .filter(setting -> setting.getKey().startsWith(GroupSettings.PREFIX))
                 .mapToLong(setting -> setting.getKey().getBytes(StandardCharsets.UTF_8).length
                         + setting.getValue().length())
                 .sum();
-        if (stored > BYTES_MAX && !GroupSettings.of(image, group).keySet().containsAll(keys)) {
+        if (stored > BYTES_MAX && !GroupSettings.of(image, group).keySet().containsAll(settings.keySet())) {
             return Outcome.of(
                     ErrorCode.INVALID_CONFIG,
                     "the settings of groups take " + stored + " bytes, and the limit is " + BYTES_MAX

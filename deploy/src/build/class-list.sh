@@ -42,14 +42,18 @@ lograft shell ls /brokers/ids >/dev/null
 lograft status --data "$cluster" >/dev/null
 # No worker answers there; it loads Jackson's mapper, as the commands for Connect and SQL do.
 lograft connect plugin list --url "127.0.0.1:$((base_port + 3))" --output json >/dev/null 2>&1
-# A failover of the controller under load, and its return.
+# A failover of the controller under a producer and a queue, and its return.
 lograft topic create failover --partitions 6
 controller=$(lograft cluster describe --output json | jq .controller.id)
 pid=$(lograft status --data "$cluster" --output json | jq ".nodes[] | select(.id == $controller).pid")
 lograft perf produce failover --throughput 2000 --num-records 20000 --output json >/dev/null &
-until [ "$(lograft consume failover --from-beginning --exit-at-end | wc -c)" -gt 0 ]; do kill -0 $!; done
+producer=$!
+lograft consume failover --queue failover --max-messages 20000 >"$work/delivered" &
+until [ -s "$work/delivered" ]; do kill -0 $!; sleep 0.1; done
 kill -9 "$pid"
 wait $!
+wait "$producer"
+lograft queue describe failover >/dev/null
 lograft up --data "$cluster"
 lograft --help >/dev/null
 lograft --version >/dev/null

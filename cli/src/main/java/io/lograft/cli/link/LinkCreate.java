@@ -44,7 +44,7 @@ public final class LinkCreate implements Callable<Integer> {
 
     @Option(
             names = "--truncate",
-            description = "On a way back, delete the local records that never reached the source.")
+            description = "On a failback, delete the local records that never reached the source.")
     private boolean truncate;
 
     @Mixin

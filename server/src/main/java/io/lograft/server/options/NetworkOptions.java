@@ -50,7 +50,7 @@ public final class NetworkOptions {
     public static final Option<Integer> RAFT_PORT =
             fixed("raft.port", PORT, "9094", "Port for Raft between the voters of the quorum.");
     public static final Option<Integer> HTTP_PORT =
-            fixed("http.port", PORT, "9095", "Port for the web console, metrics and health over HTTP.");
+            fixed("http.port", PORT, "9095", "HTTP port for the web console, schema registry, metrics and health.");
     public static final Option<Integer> DATA_LOOPS = derived(
             "data.loops",
             OptionTypes.integer(1, 64),

@@ -57,7 +57,17 @@ class QuietProducerTest {
     }
 
     @Test
-    void anIdempotentProducerContinuesItsSequence() throws IOException {
+    void producersThatShareAConnectionContinueAfterOneRetry() throws IOException {
+        for (Errors expected : List.of(Errors.NOT_ENOUGH_REPLICAS, Errors.NONE)) {
+            assertEquals(expected, error(produce(idempotent(5, 57))));
+            assertEquals(expected, error(produce(idempotent(6, 12))));
+        }
+    }
+
+    @Test
+    void aClientThatNamesNoSoftwareContinuesAtOnce() throws IOException {
+        changeLeaderEpoch("");
+
         assertEquals(Errors.NONE, error(produce(idempotent(5, 57))));
         assertEquals(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, error(produce(idempotent(5, 59))));
     }
@@ -104,13 +114,13 @@ class QuietProducerTest {
                 .until(
                         () -> client.call(init, 4, InitProducerIdResponseData.class),
                         response -> response.errorCode() == 0);
-        commitRecord(producer, 0);
+        commitRecord(producer, 0, Errors.NONE);
 
         cluster.admin().deleteTopic(topic).join();
         cluster.createTopic(topic, 1);
         Requests.awaitPartitions(client, topic, 1);
 
-        commitRecord(producer, 1);
+        commitRecord(producer, 1, Errors.NOT_ENOUGH_REPLICAS, Errors.NONE);
     }
 
     @Test
@@ -172,12 +182,13 @@ class QuietProducerTest {
         client = new WireClient(cluster.bootstrapServers());
         client.call(
                 new ApiVersionsRequestData().setClientSoftwareName(software).setClientSoftwareVersion("3.9.1"),
-                3,
+                software.isEmpty() ? 2 : 3,
                 ApiMessage.class);
         Requests.awaitPartitions(client, topic, 1);
     }
 
-    private void commitRecord(InitProducerIdResponseData producer, int sequence) throws IOException {
+    private void commitRecord(InitProducerIdResponseData producer, int sequence, Errors... attempts)
+            throws IOException {
         long id = producer.producerId();
         short epoch = producer.producerEpoch();
         var add = new AddPartitionsToTxnRequestData()
@@ -189,12 +200,14 @@ class QuietProducerTest {
                         .setName(topic)
                         .setPartitions(List.of(0)));
         client.call(add, 3, ApiMessage.class);
-        client.send(
-                request(MemoryRecords.withTransactionalRecords(
-                                Compression.NONE, id, epoch, sequence, new SimpleRecord(new byte[1])))
-                        .setTransactionalId(topic),
-                11);
-        assertEquals(Errors.NONE, error(result()));
+        for (Errors expected : attempts) {
+            client.send(
+                    request(MemoryRecords.withTransactionalRecords(
+                                    Compression.NONE, id, epoch, sequence, new SimpleRecord(new byte[1])))
+                            .setTransactionalId(topic),
+                    11);
+            assertEquals(expected, error(result()));
+        }
         var end = new EndTxnRequestData()
                 .setTransactionalId(topic)
                 .setProducerId(id)

@@ -12,14 +12,15 @@ import java.util.Map;
  * the partition may. Owned by the connection's loop.
  *
  * <p>A client can send a batch to a new leader before it retries the one that went to the former leader. If the later one succeeds, librdkafka
- * reports both as delivered. Clients retry in order, so after a leader change a batch may start the state only at its second attempt.
+ * reports both as delivered. Clients retry in order, so such a batch may start the state only at its second attempt in one leader epoch.
+ * That includes epoch 0, because a recreated topic can have another leader.
  */
 final class FirstSequences {
     /** A refused batch may have been written through another leader. By this time, the batches pipelined behind it have timed out. */
     static final long EXPIRY_MS = 300_000;
 
-    /** A partition as requests name it. */
-    record Key(TopicRef topic, int partition) {
+    /** A partition as requests name it, and one of the producers that share the connection. */
+    record Key(TopicRef topic, int partition, long producerId) {
         long bytes() {
             return 192 + 2L * topic.name().length();
         }
@@ -35,14 +36,13 @@ final class FirstSequences {
 
     /** A partition's unacknowledged batches: the first sequence of the oldest, and of the newest. */
     private static final class Position {
-        final long producerId;
         final short epoch;
         int sequence;
         int newestSequence;
+        int leaderEpoch;
         long sinceMs;
 
         Position(RecordBatch batch, long nowMs) {
-            this.producerId = batch.producerId();
             this.epoch = batch.producerEpoch();
             this.sequence = batch.baseSequence();
             this.newestSequence = batch.baseSequence();
@@ -50,13 +50,14 @@ final class FirstSequences {
         }
 
         boolean isOf(RecordBatch batch) {
-            return producerId == batch.producerId() && epoch == batch.producerEpoch();
+            return epoch == batch.producerEpoch();
         }
     }
 
     private final InFlightBudget memory;
     private final Map<Key, Position> oldest = new HashMap<>();
     private boolean zeroOnly;
+    private long sweptMs;
 
     FirstSequences(InFlightBudget memory) {
         this.memory = memory;
@@ -67,10 +68,11 @@ final class FirstSequences {
      *
      * @param mayOvertake whether an earlier batch may be in flight to another broker
      */
-    Start mayStart(Key id, RecordBatch batch, boolean mayOvertake, long nowMs) {
+    Start mayStart(Key id, RecordBatch batch, boolean mayOvertake, int leaderEpoch, long nowMs) {
         if (!batch.hasProducerId()) {
             return Start.NO;
         }
+        forgetExpired(nowMs);
         Position known = oldest.get(id);
         if (!zeroOnly && known == null && !memory.tryTake(id.bytes())) {
             close();
@@ -88,13 +90,28 @@ final class FirstSequences {
                 return mayOvertake ? Start.NOT_YET : Start.NO;
             }
             return Start.NO;
-        } else if (known.sequence == sequence) {
+        } else if (known.sequence == sequence && known.leaderEpoch == leaderEpoch) {
             known.sinceMs = nowMs;
             return Start.YES;
         }
         known.sequence = sequence;
+        known.leaderEpoch = leaderEpoch;
         known.sinceMs = nowMs;
         return mayOvertake && sequence != 0 ? Start.NOT_YET : Start.YES;
+    }
+
+    /** Producers that give up their batches would accumulate. */
+    private void forgetExpired(long nowMs) {
+        if (Math.abs(nowMs - sweptMs) >= EXPIRY_MS) {
+            sweptMs = nowMs;
+            long before = bytes();
+            oldest.values().removeIf(position -> nowMs - position.sinceMs >= EXPIRY_MS);
+            memory.release(before - bytes());
+        }
+    }
+
+    private long bytes() {
+        return oldest.keySet().stream().mapToLong(Key::bytes).sum();
     }
 
     /** Sequences wrap from the highest integer to 0. */
@@ -119,7 +136,7 @@ final class FirstSequences {
 
     void close() {
         zeroOnly = true;
-        memory.release(oldest.keySet().stream().mapToLong(Key::bytes).sum());
+        memory.release(bytes());
         oldest.clear();
     }
 }

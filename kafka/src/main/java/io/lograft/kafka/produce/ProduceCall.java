@@ -106,10 +106,12 @@ final class ProduceCall {
             List<ProduceQueue.Batch> batches) {
         ClusterImage image = request.image();
         ByteBuffer bytes = data.records() instanceof MemoryRecords records ? records.buffer() : ByteBuffer.allocate(0);
-        FirstSequences.Key key = new FirstSequences.Key(name, data.index());
+        boolean complete = RecordBatch.isComplete(bytes, 0);
+        FirstSequences.Key key = new FirstSequences.Key(
+                name, data.index(), complete ? RecordBatch.of(bytes).producerId() : -1);
         TopicRef.Partition partition = name.find(image, data.index());
         // Also for a topic that this node has not heard of yet: the next batch must not overtake this one.
-        Start start = RecordBatch.isComplete(bytes, 0) ? mayStart(key, RecordBatch.of(bytes), partition) : Start.NO;
+        Start start = complete ? mayStart(key, RecordBatch.of(bytes), partition) : Start.NO;
         if (transactionDenied) {
             result.setErrorCode(request.error(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED));
             return;
@@ -154,9 +156,16 @@ final class ProduceCall {
     }
 
     private Start mayStart(FirstSequences.Key key, RecordBatch batch, TopicRef.@Nullable Partition partition) {
-        boolean mayOvertake = partition != null && partition.leaderEpoch(-1) > 0;
+        // KafkaJS names no software. After any error it reuses the sequences of the request's successful batches too.
+        boolean mayOvertake = request.connection().isIdentified();
+        int leaderEpoch = partition == null ? -1 : partition.leaderEpoch(-1);
         Start start = session.sequences()
-                .mayStart(key, batch, mayOvertake, request.loop().clock().monotonicMs());
+                .mayStart(
+                        key,
+                        batch,
+                        mayOvertake,
+                        leaderEpoch,
+                        request.loop().clock().monotonicMs());
         // From this version on every transaction starts at sequence 0 (KIP-890), so a higher one means that records are
         // missing.
         return batch.isTransactional() && request.version() >= FIRST_IMPLICIT_ADD_VERSION && batch.baseSequence() != 0

@@ -26,6 +26,7 @@ public final class ClientConnection {
     private final Consumer<Runnable> afterSent;
     private final Map<Class<?>, ConnectionState> states = new LinkedHashMap<>();
     private boolean javaClient;
+    private boolean identified;
     private long doubtedVersion = -1;
     private Intake intake = Intake.OPEN;
 
@@ -63,6 +64,12 @@ public final class ClientConnection {
     /** Takes the software name from ApiVersions. */
     public void identify(String software) {
         javaClient = software.equals("apache-kafka-java");
+        identified = !software.isEmpty();
+    }
+
+    /** Whether the client has named its software (KIP-511). */
+    public boolean isIdentified() {
+        return identified;
     }
 
     public boolean isJavaClient() {

@@ -13,7 +13,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 
 class FirstSequencesTest {
-    private static final FirstSequences.Key KEY = new FirstSequences.Key(TopicRef.named("t"), 0);
+    private static final FirstSequences.Key KEY = new FirstSequences.Key(TopicRef.named("t"), 0, 5);
 
     private final InFlightBudget memory = new InFlightBudget(1 << 20);
     private final FirstSequences sequences = new FirstSequences(memory);
@@ -49,10 +49,10 @@ class FirstSequencesTest {
 
     @Test
     void anAcknowledgementOfAnEarlierEpochChangesNothing() {
-        assertEquals(FirstSequences.Start.YES, sequences.mayStart(KEY, batch(1, 0), false, 0));
+        assertEquals(FirstSequences.Start.YES, sequences.mayStart(KEY, batch(1, 0), false, 0, 0));
         sequences.onAcknowledged(KEY, batch(0, 0), 0);
 
-        assertEquals(FirstSequences.Start.NO, sequences.mayStart(KEY, batch(1, 1), false, 0));
+        assertEquals(FirstSequences.Start.NO, sequences.mayStart(KEY, batch(1, 1), false, 0, 0));
     }
 
     @Test
@@ -76,8 +76,23 @@ class FirstSequencesTest {
         assertTrue(mayStart(0, 0));
     }
 
+    @Test
+    void anAttemptInAnEarlierLeaderEpochDoesNotCount() {
+        assertEquals(FirstSequences.Start.NOT_YET, sequences.mayStart(KEY, batch(0, 7), true, 1, 0));
+        assertEquals(FirstSequences.Start.NOT_YET, sequences.mayStart(KEY, batch(0, 7), true, 3, 0));
+        assertEquals(FirstSequences.Start.YES, sequences.mayStart(KEY, batch(0, 7), true, 3, 0));
+    }
+
+    @Test
+    void anAbandonedBatchReleasesItsMemory() {
+        sequences.mayStart(new FirstSequences.Key(KEY.topic(), 1, 5), batch(0, 7), false, 0, 0);
+
+        assertTrue(mayStart(7, FirstSequences.EXPIRY_MS));
+        assertEquals(KEY.bytes(), memory.bytesInFlight());
+    }
+
     private boolean mayStart(int sequence, long nowMs) {
-        return sequences.mayStart(KEY, batch(0, sequence), false, nowMs) == FirstSequences.Start.YES;
+        return sequences.mayStart(KEY, batch(0, sequence), false, 0, nowMs) == FirstSequences.Start.YES;
     }
 
     private static RecordBatch batch(int epoch, int sequence) {

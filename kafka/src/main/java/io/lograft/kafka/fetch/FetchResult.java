@@ -112,7 +112,8 @@ final class FetchResult {
                         .add(new NodeEndpoint()
                                 .setNodeId(leader.leader())
                                 .setHost(address.host())
-                                .setPort(address.port()));
+                                .setPort(address.port())
+                                .setRack(request.rackOf(leader.leader())));
             }
         }
     }

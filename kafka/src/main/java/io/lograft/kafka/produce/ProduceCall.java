@@ -184,7 +184,8 @@ final class ProduceCall {
                     .add(new NodeEndpoint()
                             .setNodeId(leader.leader())
                             .setHost(address.host())
-                            .setPort(address.port()));
+                            .setPort(address.port())
+                            .setRack(request.rackOf(leader.leader())));
         }
     }
 

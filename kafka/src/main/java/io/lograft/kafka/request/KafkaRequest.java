@@ -8,6 +8,7 @@ import io.lograft.base.EventLoop;
 import io.lograft.broker.BrokerApi;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Messages;
+import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.proto.v1.Error;
 import java.util.Collection;
@@ -57,6 +58,15 @@ public final class KafkaRequest {
     /** This node's newest metadata. */
     public ClusterImage image() {
         return broker().metadata().image();
+    }
+
+    /**
+     * For a leader hint; null without a rack. The Java client takes a hint that differs from Metadata for a second broker with the same ID, and its two
+     * fetches then invalidate each other's session.
+     */
+    public @Nullable String rackOf(int brokerId) {
+        BrokerImage known = image().broker(brokerId);
+        return known == null || known.rack().isEmpty() ? null : known.rack();
     }
 
     /** The code to put in the response. The first error of a request is counted in the metrics. */

@@ -125,7 +125,8 @@ final class ShareResponses {
                 .add(new ShareFetchResponseData.NodeEndpoint()
                         .setNodeId(id)
                         .setHost(address.host())
-                        .setPort(address.port())));
+                        .setPort(address.port())
+                        .setRack(request.rackOf(id))));
         return response;
     }
 
@@ -154,7 +155,8 @@ final class ShareResponses {
                 .add(new ShareAcknowledgeResponseData.NodeEndpoint()
                         .setNodeId(id)
                         .setHost(address.host())
-                        .setPort(address.port())));
+                        .setPort(address.port())
+                        .setRack(request.rackOf(id))));
         return response;
     }
 }

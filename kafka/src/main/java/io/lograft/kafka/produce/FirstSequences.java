@@ -97,7 +97,12 @@ final class FirstSequences {
         known.sequence = sequence;
         known.leaderEpoch = leaderEpoch;
         known.sinceMs = nowMs;
-        return mayOvertake && sequence != 0 ? Start.NOT_YET : Start.YES;
+        if (!mayOvertake || sequence == 0) {
+            return Start.YES;
+        }
+        // The batches behind it come again, and count as first attempts too.
+        known.newestSequence = sequence;
+        return Start.NOT_YET;
     }
 
     /** Producers that give up their batches would accumulate. */

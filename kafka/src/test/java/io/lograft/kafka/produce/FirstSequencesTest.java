@@ -78,8 +78,10 @@ class FirstSequencesTest {
 
     @Test
     void anAttemptInAnEarlierLeaderEpochDoesNotCount() {
-        assertEquals(FirstSequences.Start.NOT_YET, sequences.mayStart(KEY, batch(0, 7), true, 1, 0));
-        assertEquals(FirstSequences.Start.NOT_YET, sequences.mayStart(KEY, batch(0, 7), true, 3, 0));
+        for (int leaderEpoch : new int[] {1, 3}) {
+            assertEquals(FirstSequences.Start.NOT_YET, sequences.mayStart(KEY, batch(0, 7), true, leaderEpoch, 0));
+            assertEquals(FirstSequences.Start.NOT_YET, sequences.mayStart(KEY, batch(0, 8), true, leaderEpoch, 0));
+        }
         assertEquals(FirstSequences.Start.YES, sequences.mayStart(KEY, batch(0, 7), true, 3, 0));
     }
 

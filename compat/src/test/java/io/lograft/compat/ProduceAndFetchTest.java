@@ -56,6 +56,26 @@ class ProduceAndFetchTest {
     }
 
     @Test
+    void theEarliestOffsetHasTheLeaderEpochOfItsRecord() throws IOException {
+        create(1, Map.of());
+        assertEquals(Errors.NONE, outcome(Requests.record(1)));
+        int first = listedEpoch(-1);
+        client.close();
+        cluster.stopBroker(1);
+        cluster.startBroker(1);
+        client = new WireClient(cluster.bootstrapServers());
+        Requests.awaitPartitions(client, topic, 1);
+        assertEquals(Errors.NONE, outcome(Requests.record(1)));
+        int second = listedEpoch(-1);
+
+        assertTrue(second > first);
+        assertEquals(first, listedEpoch(-2));
+        assertEquals(first, listedEpoch(-4));
+        deleteFirstRecord();
+        assertEquals(second, listedEpoch(-2));
+    }
+
+    @Test
     void aRefusedBatchNamesItsInvalidRecords() throws IOException {
         create(1, Map.of("cleanup.policy", "compact", "message.timestamp.before.max.ms", "3600000"));
         long nowMs = System.currentTimeMillis();
@@ -264,6 +284,15 @@ class ProduceAndFetchTest {
     private void create(int partitions, Map<String, String> configs) {
         cluster.admin().createTopic(new NewTopic(topic, partitions, 1, configs)).join();
         Requests.awaitPartitions(client, topic, partitions);
+    }
+
+    private int listedEpoch(long timestamp) throws IOException {
+        return client.call(Requests.listOffset(topic, 0, -1, timestamp), 8, ListOffsetsResponseData.class)
+                .topics()
+                .get(0)
+                .partitions()
+                .get(0)
+                .leaderEpoch();
     }
 
     private void deleteFirstRecord() throws IOException {

@@ -10,6 +10,7 @@ import io.lograft.dataplane.api.PartitionState;
 import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.dataplane.api.ReplicaFigures;
 import io.lograft.dataplane.log.EpochEnd;
+import io.lograft.dataplane.log.EpochStart;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.proto.internal.v1.Marker;
 import java.nio.ByteBuffer;
@@ -174,8 +175,8 @@ final class LeaderState {
         }
         long bound = query.readCommitted() ? log.lastStableOffset(highWatermark.offset()) : highWatermark.offset();
         switch (query.kind()) {
-            case EARLIEST -> reply.onOffset(log.startOffset(), -1, leaderEpoch);
-            case EARLIEST_LOCAL -> reply.onOffset(log.localStartOffset(), -1, leaderEpoch);
+            case EARLIEST -> reply.onOffset(log.startOffset(), -1, epochAt(log.startOffset()));
+            case EARLIEST_LOCAL -> reply.onOffset(log.localStartOffset(), -1, epochAt(log.localStartOffset()));
             case UPLOADED_END -> {
                 long end = log.uploadedEndOffset();
                 reply.onOffset(end > log.startOffset() ? end : -1, -1, -1);
@@ -188,6 +189,18 @@ final class LeaderState {
                 reply.onOffset(end.endOffset(), -1, end.epoch());
             }
         }
+    }
+
+    /** -1 if only tiered storage knows it. librdkafka commits no offset while its records' epochs are below the committed one. */
+    private int epochAt(long offset) {
+        if (offset >= log.endOffset()) {
+            return leaderEpoch;
+        }
+        return log.epochTail(Integer.MAX_VALUE).stream()
+                .filter(start -> start.startOffset() <= offset)
+                .mapToInt(EpochStart::epoch)
+                .max()
+                .orElse(-1);
     }
 
     private EpochEnd endOfEpoch(int epoch) {

@@ -13,7 +13,7 @@ import io.lograft.proto.v1.ElectLeadersResponse;
 public final class ElectLeaders {
     private ElectLeaders() {}
 
-    /** UNKNOWN_TOPIC, UNKNOWN_PARTITION, INVALID_REQUEST (partitions without a topic). */
+    /** UNKNOWN_TOPIC, UNKNOWN_PARTITION, INVALID_REQUEST (partitions or an ID without a topic). */
     public static Decision<MetadataRecord, ElectLeadersResponse> decide(
             ClusterImage image, ElectLeadersRequest request, long nowMs) {
         Election election = new Election(image, request.getUnclean());
@@ -23,6 +23,9 @@ public final class ElectLeaders {
         } else if (request.getPartitionsCount() > 0) {
             outcome = Outcome.of(
                     ErrorCode.INVALID_REQUEST, "partitions are given without a topic; name the topic they belong to");
+        } else if (!request.getTopicId().isEmpty()) {
+            outcome =
+                    Outcome.of(ErrorCode.INVALID_REQUEST, "topic_id is given without topic; set the topic's name too");
         } else {
             image.topics().forEach(election::electAll);
         }

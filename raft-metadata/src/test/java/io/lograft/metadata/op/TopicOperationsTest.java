@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import io.lograft.base.TopicId;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.RecordIds;
@@ -213,6 +214,17 @@ class TopicOperationsTest {
                         .setName(name)
                         .setPartitions(partitions)
                         .build());
+    }
+
+    @Test
+    void anElectionWithOnlyATopicIdDoesNotCoverAllTopics() {
+        ElectLeadersResponse response = cluster.run(
+                ElectLeaders::decide,
+                ElectLeadersRequest.newBuilder()
+                        .setTopicId(ByteString.copyFromUtf8("0123456789abcdef"))
+                        .setUnclean(true)
+                        .build());
+        assertEquals(ErrorCode.ERROR_CODE_INVALID_REQUEST, response.getError().getCode());
     }
 
     private ElectLeadersResponse elect(String topic, List<Integer> partitions) {

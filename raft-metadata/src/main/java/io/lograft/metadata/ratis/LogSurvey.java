@@ -1,6 +1,7 @@
 package io.lograft.metadata.ratis;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.net.ConnectException;
 import java.util.List;
 import java.util.Map;
@@ -12,9 +13,12 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.io.grpc.Channel;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.netty.channel.ConnectTimeoutException;
 import org.jspecify.annotations.NullMarked;
@@ -70,18 +74,44 @@ final class LogSurvey {
         return probeOnce(division, peer);
     }
 
-    static Finding probeOnce(RaftServer.Division division, RaftPeerId peer) {
+    /** Also uses the separate connection for heartbeats, which Ratis opens only once this member leads. */
+    static Finding probeBothConnections(RaftServer.Division division, RaftPeerId peer) {
+        Finding finding = probeOnce(division, peer);
+        if (finding != Finding.ALIVE
+                || !(division.getRaftServer().getServerRpc() instanceof RaftServerRpcWithProxy<?, ?> rpc)) {
+            return finding;
+        }
+        try {
+            Object client = rpc.getProxies().getProxy(peer);
+            Field channel = client.getClass().getDeclaredField("hbChannel");
+            channel.setAccessible(true);
+            var unused = RaftServerProtocolServiceGrpc.newBlockingStub((Channel) channel.get(client))
+                    .withDeadlineAfter(RatisSettings.REQUEST_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                    .requestVote(preVote(division, peer));
+        } catch (IOException | StatusRuntimeException failed) {
+            return findingOf(failed);
+        } catch (ReflectiveOperationException refused) {
+            LOG.debug("The connection for heartbeats cannot be opened before an election: {}", refused.toString());
+        }
+        return Finding.ALIVE;
+    }
+
+    private static Finding probeOnce(RaftServer.Division division, RaftPeerId peer) {
         try {
             lastEntry(division, peer);
             return Finding.ALIVE;
         } catch (IOException | StatusRuntimeException failed) {
-            for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
-                if (cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException)) {
-                    return Finding.GONE;
-                }
-            }
-            return Finding.SILENT;
+            return findingOf(failed);
         }
+    }
+
+    private static Finding findingOf(Exception failed) {
+        for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
+            if (cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException)) {
+                return Finding.GONE;
+            }
+        }
+        return Finding.SILENT;
     }
 
     private static Optional<TermIndex> ask(RaftServer.Division division, RaftPeerId peer) {
@@ -95,12 +125,17 @@ final class LogSurvey {
 
     /** A pre-vote for an empty log is refused and changes nothing, and the reply holds the peer's last entry. */
     private static TermIndex lastEntry(RaftServer.Division division, RaftPeerId peer) throws IOException {
-        RequestVoteRequestProto request = RequestVoteRequestProto.newBuilder()
+        return TermIndex.valueOf(division.getRaftServer()
+                .getServerRpc()
+                .requestVote(preVote(division, peer))
+                .getLastEntry());
+    }
+
+    private static RequestVoteRequestProto preVote(RaftServer.Division division, RaftPeerId peer) {
+        return RequestVoteRequestProto.newBuilder()
                 .setServerRequest(ClientProtoUtils.toRaftRpcRequestProtoBuilder(division.getMemberId(), peer))
                 .setCandidateTerm(division.getInfo().getCurrentTerm())
                 .setPreVote(true)
                 .build();
-        return TermIndex.valueOf(
-                division.getRaftServer().getServerRpc().requestVote(request).getLastEntry());
     }
 }

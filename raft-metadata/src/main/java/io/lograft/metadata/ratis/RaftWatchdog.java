@@ -156,7 +156,7 @@ final class RaftWatchdog {
     }
 
     private void probeFollower(RaftPeerId peer) {
-        LogSurvey.inBackground(() -> followers.found(peer, LogSurvey.probeOnce(division, peer)));
+        LogSurvey.inBackground(() -> followers.found(peer, LogSurvey.probeBothConnections(division, peer)));
     }
 
     private void disconnectFollower(RaftPeerId peer) {

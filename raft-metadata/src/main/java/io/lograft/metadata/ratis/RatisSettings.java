@@ -21,6 +21,8 @@ final class RatisSettings {
     /** An entry of the largest size travels inside a log entry with Ratis' own fields. */
     static final int APPEND_BYTES_MAX = EntryCodec.ENTRY_BYTES_MAX + 1024 * 1024;
 
+    static final long REQUEST_TIMEOUT_MS = 1_000;
+
     private RatisSettings() {}
 
     static RaftProperties of(RaftOptions options, Path directory, boolean foundedAlone) {
@@ -82,7 +84,7 @@ final class RatisSettings {
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(10));
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(30));
         }
-        RaftServerConfigKeys.Rpc.setRequestTimeout(properties, millis(1_000));
+        RaftServerConfigKeys.Rpc.setRequestTimeout(properties, millis(REQUEST_TIMEOUT_MS));
         // Default 10 s: a leader that lost its majority would not campaign for so long, and if the other survivor's log
         // is behind there would be no leader. Also the pause of the JVM after which a leader steps down.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(1_500));

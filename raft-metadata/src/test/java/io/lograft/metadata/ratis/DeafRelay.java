@@ -55,6 +55,10 @@ final class DeafRelay implements Closeable {
         connections.stream().filter(each -> each.port == port).forEach(each -> each.deaf = true);
     }
 
+    long openConnectionsTo(int port) {
+        return connections.stream().filter(each -> each.port == port).count();
+    }
+
     /** New connections are accepted at once, but reach their server only after this time. */
     void delayHandshakes(long ms) {
         delayMs = ms;
@@ -77,7 +81,7 @@ final class DeafRelay implements Closeable {
         }
     }
 
-    private static void pump(Socket from, Socket to, Connection connection) throws IOException {
+    private void pump(Socket from, Socket to, Connection connection) throws IOException {
         byte[] bytes = new byte[8 << 10];
         try (from;
                 to) {
@@ -88,6 +92,8 @@ final class DeafRelay implements Closeable {
                     out.write(bytes, 0, read);
                 }
             }
+        } finally {
+            connections.remove(connection);
         }
     }
 

@@ -95,6 +95,21 @@ class RaftWatchdogTest {
         }
     }
 
+    /** A new leader steps down if the handshake for its heartbeats takes longer than the election timeout. */
+    @Test
+    void followersOpenTheirHeartbeatConnectionsBeforeAnElection() throws IOException {
+        try (DeafRelay relay = new DeafRelay();
+                RatisTestQuorum quorum = new RatisTestQuorum(directory, 3, OPTIONS, relay::before)) {
+            quorum.await(
+                    "two connections from each other voter to both followers",
+                    () -> quorum.voters().all().stream()
+                                    .filter(voter ->
+                                            relay.openConnectionsTo(voter.raft().port()) >= 4)
+                                    .count()
+                            >= 2);
+        }
+    }
+
     private static NodeTls nodeTls() {
         CertificateAuthority ca = CertificateAuthority.create(Duration.ofDays(1));
         CertifiedKey node = ca.issueNode("node", List.of("127.0.0.1"), Duration.ofDays(1));

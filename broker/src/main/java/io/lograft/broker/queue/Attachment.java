@@ -48,6 +48,9 @@ final class Attachment {
 
     private Taken last = Taken.NONE;
 
+    /** Owned by the session's loop. */
+    private boolean hasDelivered;
+
     Attachment(TopicIdPartition id, LoopQueues there, EventLoop own, Listener listener) {
         this.id = id;
         this.there = there;
@@ -127,7 +130,12 @@ final class Attachment {
 
     /** The session has delivered the last records. */
     void delivered() {
+        hasDelivered = true;
         there.loop().execute(() -> last = Taken.NONE);
+    }
+
+    boolean hasDelivered() {
+        return hasDelivered;
     }
 
     void acknowledge(List<Acknowledgement> acknowledgements, boolean atomic, Consumer<List<ErrorCode>> then) {

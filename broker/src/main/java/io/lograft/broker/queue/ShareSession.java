@@ -50,7 +50,7 @@ public final class ShareSession {
     /** Partitions that fetches read. Those that are not {@link #ready} are being asked, or will wake the session. */
     private final Set<TopicIdPartition> wanted = new LinkedHashSet<>();
 
-    private final Set<TopicIdPartition> ready = new LinkedHashSet<>();
+    private final ReadyPartitions ready = new ReadyPartitions();
 
     /** Also those that are no longer wanted, since they may hold locks. */
     private final Map<TopicIdPartition, Attachment> attachments = new LinkedHashMap<>();
@@ -77,7 +77,7 @@ public final class ShareSession {
             wanted.remove(id);
             ready.remove(id);
         }
-        added.stream().filter(wanted::add).forEach(ready::add);
+        added.stream().filter(wanted::add).forEach(ready::addNew);
         long bytes = (long) Attachment.BYTES * Math.max(wanted.size(), (wanted.size() + attachments.size()) / 2);
         if (bytes > chargedBytes) {
             if (!queues.memory().connections().tryTake(bytes - chargedBytes)) {
@@ -269,14 +269,13 @@ public final class ShareSession {
         }
     }
 
-    /** The attachment of the partition that has been ready longest; null if there is none, or the fetch was told why it cannot be read. */
+    /** The attachment of the next ready partition; null if there is none, or the fetch was told why it cannot be read. */
     @Nullable
     Attachment nextReady(Request request, ShareFetch asking) {
-        if (ready.isEmpty()) {
+        TopicIdPartition id = ready.poll();
+        if (id == null) {
             return null;
         }
-        TopicIdPartition id = ready.iterator().next();
-        ready.remove(id);
         Refusal refusal = queues.refusal(request, group, id);
         if (refusal != null) {
             ready.add(id);
@@ -314,7 +313,11 @@ public final class ShareSession {
     private final class News implements Attachment.Listener {
         @Override
         public void onWoken(Attachment attachment) {
-            markReady(attachment.id);
+            if (!attachment.hasDelivered() && wanted.contains(attachment.id)) {
+                ready.addNew(attachment.id);
+            } else {
+                markReady(attachment.id);
+            }
             if (!closed && fetch != null && fetch.isWaiting() && wanted.contains(attachment.id)) {
                 fetch.resume();
             }

@@ -126,12 +126,20 @@ public final class Tiers {
         if (!storeId.isEmpty() || !own.node().storage().isConfigured()) {
             return Steps.done();
         }
-        return Steps.reporting(
-                why -> refuse(own, why),
-                () -> new StoreCheck(own).run().thenAccept(id -> {
+        return Steps.of(() -> new StoreCheck(own).run())
+                .thenAccept(id -> {
                     storeId = id;
                     LOG.info("Tiered storage is at {}.", own.node().url());
-                }));
+                })
+                .exceptionally(failure -> {
+                    LograftException why = Steps.cause(failure);
+                    if (why.code() == ErrorCode.NO_CONTROLLER) {
+                        // This says nothing about the store, so nothing is published until the check is repeated.
+                        throw why;
+                    }
+                    refuse(own, String.valueOf(why.getMessage()));
+                    return null;
+                });
     }
 
     private CompletableFuture<Void> publish(TierCluster own) {

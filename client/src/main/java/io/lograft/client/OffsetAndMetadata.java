@@ -58,6 +58,7 @@ public record OffsetAndMetadata(long offset, int leaderEpoch, String metadata, l
                 .setPartition(id.partition())
                 .setOffset(offset)
                 .setLeaderEpoch(leaderEpoch)
+                .setLeaderEpochKnown(leaderEpoch == 0)
                 .setMetadata(metadata)
                 .build();
     }

@@ -197,7 +197,7 @@ final class GroupCalls {
     }
 
     private void commitOffsets(CommitOffsetsRequest request, Request context, GroupReply<List<RefusedOffset>> reply) {
-        AuthorizedOffsets.of(GroupMessages.offsets(request.getOffsetsList()), context)
+        AuthorizedOffsets.of(messages.offsetsToCommit(request.getOffsetsList()), context)
                 .commit(
                         (allowed, answer) -> {
                             if (request.getQueue()) {

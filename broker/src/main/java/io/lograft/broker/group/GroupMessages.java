@@ -14,6 +14,7 @@ import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.dataplane.api.group.Subscriber;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.v1.Assignment;
 import io.lograft.proto.v1.DescribeGroupResponse;
@@ -57,6 +58,23 @@ public final class GroupMessages {
 
     public static GroupSubscription subscription(Subscription subscription, Subscriber subscriber) {
         return new GroupSubscription(subscription.getTopicsList(), subscription.getPattern(), subscriber);
+    }
+
+    /** As {@link #offsets}, but an omitted leader epoch is unknown. As epoch 0 it would make the next consumer detect a truncation and rewind. */
+    public List<GroupOffset> offsetsToCommit(List<io.lograft.proto.v1.GroupOffset> offsets) {
+        requireAtMost(offsets.size(), "offsets");
+        return offsets(offsets.stream().map(this::withLeaderEpoch).toList());
+    }
+
+    private io.lograft.proto.v1.GroupOffset withLeaderEpoch(io.lograft.proto.v1.GroupOffset offset) {
+        if (offset.getLeaderEpoch() != 0 || offset.getLeaderEpochKnown()) {
+            return offset;
+        }
+        PartitionImage partition =
+                image.get().partition(requireValid(Messages.partition(offset.getTopicId(), offset.getPartition())));
+        return partition != null && partition.leaderEpoch() == 0
+                ? offset
+                : offset.toBuilder().setLeaderEpoch(-1).build();
     }
 
     /** @throws LograftException {@code INVALID_REQUEST}: too many, or a malformed id */

@@ -183,7 +183,8 @@ final class ReplicaReads {
                 new End(
                         ErrorCode.DIVERGED,
                         "offset " + subscription.offset() + " after epoch " + subscription.lastEpoch()
-                                + " is not in this log, which diverges at " + agreedEnd + "; seek to that offset",
+                                + " is not in this log, which diverges at " + agreedEnd + "; seek to that offset"
+                                + (subscription.lastEpoch() == 0 ? ", or if last_epoch was omitted, set it to -1" : ""),
                         context.hint(id()),
                         agreedEnd));
         return true;

@@ -128,7 +128,7 @@ final class JoinStream implements LinkHandler<JoinRequest> {
     }
 
     private void commit(CommitRequest request) {
-        List<GroupOffset> offsets = GroupMessages.offsets(request.getOffsetsList());
+        List<GroupOffset> offsets = groups.messages().offsetsToCommit(request.getOffsetsList());
         commits++;
         groups.commit(caller, loop, group, offsets, this::commit, new CommitReply(request.getCorrelationId()));
     }

@@ -57,6 +57,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GroupServicesTest {
     private static final TopicId GROUPS = new TopicId(1, 1);
@@ -301,6 +303,23 @@ class GroupServicesTest {
                 bench.call(Rpc.LIST_GROUPS, ListGroupsRequest.getDefaultInstance())
                         .getError()
                         .getCodeValue());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 0, false, -1", "3, 0, true, 0", "3, 1, false, 1", "2, 0, false, 0", "2, -1, false, -1"})
+    void anOmittedLeaderEpochIsUnknownAfterALeaderChange(int partition, int sent, boolean known, int stored) {
+        publish(TestImages.leader(FLIGHTS, 3, 2, 1, 2));
+        bench.call(
+                Rpc.COMMIT_OFFSETS,
+                CommitOffsetsRequest.newBuilder()
+                        .setGroup("readers")
+                        .addOffsets(GroupOffset.newBuilder()
+                                .setTopicId(FLIGHTS_BYTES)
+                                .setPartition(partition)
+                                .setLeaderEpoch(sent)
+                                .setLeaderEpochKnown(known))
+                        .build());
+        assertEquals(stored, coordinator.offsets.get(0).leaderEpoch());
     }
 
     @Test

@@ -180,10 +180,16 @@ final class Region {
 
     /** Repeats the request until it succeeds. */
     void promote(boolean force) {
-        call(
-                Rpc.PROMOTE_LINK,
-                PromoteLinkRequest.newBuilder().setName(LINK).setForce(force).build(),
-                PromoteLinkResponse::getError);
+        await(
+                "Progress",
+                () -> !call(
+                                Rpc.PROMOTE_LINK,
+                                PromoteLinkRequest.newBuilder()
+                                        .setName(LINK)
+                                        .setForce(force)
+                                        .build(),
+                                PromoteLinkResponse::getError)
+                        .hasError());
     }
 
     void inject(List<Fault> faults) {

@@ -48,6 +48,7 @@ final class SimulatedDisk {
     private final DurableBatches batches;
     private final int slowSyncsPerMille;
     private UUID directoryId;
+    private int replacements;
     private int boots;
     private WitnessedLogs logs;
     private int duplicates;
@@ -166,7 +167,8 @@ final class SimulatedDisk {
     }
 
     private void renew(SimRng rng) {
-        directoryId = new UUID(rng.nextLong(), rng.nextLong());
+        // A fault that is injected twice draws the same numbers, and an empty disk must not pass for the last one.
+        directoryId = new UUID(rng.nextLong(), rng.nextLong() + replacements++);
     }
 
     void fill() {

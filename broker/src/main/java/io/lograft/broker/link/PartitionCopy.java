@@ -145,9 +145,9 @@ final class PartitionCopy {
             }
             requireCurrentEpoch(partition);
             Verification verification = new Verification(link.source(), partition);
-            return verification.check(position, stored).thenAccept(sourceStart -> {
+            return verification.check(position, stored).thenAccept(verified -> {
                 if (own == generation) {
-                    attempt = new Attempt(verification, new CopyTail(position, leaderEpoch), sourceStart);
+                    attempt = new Attempt(verification, new CopyTail(position, leaderEpoch), verified);
                     link.fetch(attempt);
                 }
             });
@@ -216,7 +216,12 @@ final class PartitionCopy {
         private final int own = generation;
         private final Verification verification;
         private final CopyTail tail;
+
+        /** The copy's end if nothing shows that the source still has the same topic, or -1. */
+        private final long unverifiedEnd;
+
         private long sourceStart;
+        private boolean maySkip;
         private boolean busy;
         private boolean advancing;
 
@@ -225,10 +230,11 @@ final class PartitionCopy {
 
         private long awaitedSinceMs;
 
-        private Attempt(Verification verification, CopyTail tail, long sourceStart) {
+        private Attempt(Verification verification, CopyTail tail, Verification.Result verified) {
             this.verification = verification;
             this.tail = tail;
-            this.sourceStart = sourceStart;
+            this.sourceStart = verified.sourceStart();
+            this.unverifiedEnd = verified.compacted() && sourceTopicId().isEmpty() ? tail.end() : -1;
         }
 
         Source.Partition partition() {
@@ -268,6 +274,12 @@ final class PartitionCopy {
 
         private CompletableFuture<Void> copy(Source.Fetched fetched, long askedAtMs) {
             List<RecordBatch> batches = SourceBatches.of(fetched);
+            if (stored.getMaySkip()) {
+                // The consent is used up before the append, so that it cannot cover a later change of the source.
+                maySkip = true;
+                return note(stored.toBuilder().setMaySkip(false))
+                        .thenCompose(nothing -> isOver() ? Steps.done() : copy(fetched, askedAtMs));
+            }
             boolean allDeleted =
                     batches.isEmpty() && sourceStart > tail.end() && sourceStart >= fetched.highWatermark();
             if (tail.end() > 0 && sourceStart > tail.end() && (allDeleted || !batches.isEmpty())) {
@@ -298,7 +310,7 @@ final class PartitionCopy {
         /** Without topic IDs, retention cannot be told from a recreated topic. */
         private void onMissingRecords() {
             String missing = "offsets " + tail.end() + " to " + (sourceStart - 1);
-            if (sourceTopicId().isEmpty() && !stored.getMaySkip()) {
+            if (sourceTopicId().isEmpty() && !maySkip) {
                 throw new Stop("the source no longer has " + missing
                         + ", which were not copied; if its topic was recreated, delete the copy to mirror it again;"
                         + " if retention deleted them, resume with " + LinkChanges.SKIP_FLAG);
@@ -317,6 +329,12 @@ final class PartitionCopy {
                             + " bytes, and this broker's heap allows " + cluster.batchBytesMax()
                             + "; give the brokers a larger heap, then resume");
                 }
+            }
+            if (tail.end() == unverifiedEnd && !maySkip) {
+                throw new Stop("the source has no topic IDs, and no longer has the copy's last batch at offset "
+                        + (unverifiedEnd - 1)
+                        + "; if its topic was recreated, delete the copy to mirror it again;"
+                        + " if compaction removed the batch, resume with " + LinkChanges.SKIP_FLAG);
             }
             long retentionMs = tombstoneRetentionMs();
             boolean hasRecords = tail.end() > Math.max(start, sourceStart);
@@ -361,6 +379,7 @@ final class PartitionCopy {
                 Runnable release = link.hold(bytes);
                 uncommittedBytes += bytes;
                 logEnd = chunk.end();
+                maySkip = false;
                 guard(
                         own,
                         cluster.onLoop(cluster.node().logs().append(id, leaderEpoch, chunk.batches()))
@@ -386,9 +405,6 @@ final class PartitionCopy {
                 awaitedSinceMs = cluster.nowMs();
             }
             onProgress();
-            if (stored.getMaySkip() && committed >= sourceStart) {
-                return note(stored.toBuilder().setMaySkip(false));
-            }
             if (tail.end() < fetched.highWatermark()) {
                 return Steps.done();
             }

@@ -19,13 +19,15 @@ import java.util.concurrent.CompletableFuture;
 record Verification(Source source, Source.Partition partition) {
     private static final int SCAN_BYTES = 256 << 10;
 
-    /** Returns the source's log start offset. */
-    CompletableFuture<Long> check(MirrorLogs.Position copy, PartitionMirror stored) {
+    /** {@code compacted} says that the source has no record of the copy's last batch left to compare. */
+    record Result(long sourceStart, boolean compacted) {}
+
+    CompletableFuture<Result> check(MirrorLogs.Position copy, PartitionMirror stored) {
         return start().thenCompose(start -> start >= copy.end()
-                ? CompletableFuture.completedFuture(start)
+                ? CompletableFuture.completedFuture(new Result(start, false))
                 : checkEpoch(copy.end(), stored)
                         .thenCompose(nothing -> checkLastBatch(copy))
-                        .thenApply(nothing -> start));
+                        .thenApply(compacted -> new Result(start, compacted)));
     }
 
     private CompletableFuture<Long> start() {
@@ -52,12 +54,12 @@ record Verification(Source source, Source.Partition partition) {
         });
     }
 
-    /** Finds what epochs cannot: a topic without an ID that was recreated, and a log that changed before its adoption. */
-    private CompletableFuture<Void> checkLastBatch(MirrorLogs.Position copy) {
+    /** Finds what epochs cannot: a topic without an ID that was recreated, and a log that changed before its adoption. Returns {@link Result#compacted}. */
+    private CompletableFuture<Boolean> checkLastBatch(MirrorLogs.Position copy) {
         ByteBuffer last = copy.lastBatch();
         return read(copy.end() - 1, 1).thenCompose(fetched -> {
             if (fetched.error() == ErrorCode.OFFSET_OUT_OF_RANGE) {
-                return start().thenAccept(start -> {
+                return start().<Boolean>thenApply(start -> {
                     throw start < copy.end()
                             ? Stop.diverged("the source's log ends before the copy's offset " + (copy.end() - 1))
                             : new LograftException(fetched.error(), fetched.message());
@@ -67,7 +69,7 @@ record Verification(Source source, Source.Partition partition) {
             if (last != null && differ(RecordBatch.of(last), theirs)) {
                 throw Stop.diverged("the source has other records than the copy at offset " + (copy.end() - 1));
             }
-            return Steps.done();
+            return CompletableFuture.completedFuture(theirs.recordCount() == 0 || theirs.baseOffset() >= copy.end());
         });
     }
 

@@ -240,7 +240,7 @@ final class LinkSimulation {
         transacting = false;
     }
 
-    /** An operator accepts missed tombstones, and retention at a source without topic IDs. No other stop may occur. */
+    /** An operator accepts missed tombstones, and retention or compaction at a source without topic IDs. No other stop may occur. */
     private void awaitCopy(Region region, List<Long> ends) {
         region.await("Progress", () -> {
             for (String reason : region.stops()) {

@@ -35,6 +35,11 @@ class SimulationTest {
     }
 
     @Test
+    void aLinkStopsAtARecreatedAndCompactedTopicWithoutAnId() {
+        assertEquals(0, SimMain.run("--links", "--seeds", "308", "--no-shrink"));
+    }
+
+    @Test
     void tieredStorageKeepsItsInvariantsAndRepeatsExactly() {
         assertEquals(0, SimMain.run("--tiered", "--seeds", "1..6", "--twice", "--no-shrink"));
     }

@@ -91,7 +91,7 @@ final class Steps {
             if (test.equals("ManyClientsIT")) {
                 all.addLongTest(test, "-Dlograft.consumers=2000", "-Dtest.jvm.tuning=-XX:+UseParallelGC -Xmx8g");
             } else {
-                all.addLongTest(test);
+                all.addLongTest(test, test.endsWith("IT") ? "-Dgroups=long" : "-Dtest.tags=long");
             }
         }
         all.steps.add(new Step(
@@ -157,7 +157,7 @@ final class Steps {
                     + " --threads 1 --stop --no-shrink";
             steps.add(new Step(Section.CANARIES, name, "", 0.4, Kind.CANARY_SEED, words(command)));
         } else {
-            String command = "./mvnw -B -ntp test -pl torture -am -Dtest=CanaryTest#itsNamedTestFindsIt"
+            String command = "torture/maven-test test -pl torture -am -Dtest=CanaryTest#itsNamedTestFindsIt"
                     + " -Dlograft.canary=" + name;
             steps.add(new Step(Section.CANARIES, name, "", 2, Kind.MAVEN_TEST, words(command)));
         }
@@ -187,9 +187,9 @@ final class Steps {
 
     private void addLongTest(String test, String... options) {
         String goal = test.endsWith("IT") ? "verify -Pintegration,long -Dtest=NONE -Dit.test=" : "package -Dtest=";
-        List<String> command = new ArrayList<>(words("./mvnw -B -ntp " + goal + test));
+        List<String> command = new ArrayList<>(words("torture/maven-test " + goal + test));
         command.addAll(List.of(options));
-        steps.add(new Step(Section.LONG_TESTS, test, "", 10, Kind.MAVEN_TEST, List.copyOf(command)));
+        steps.add(new Step(Section.LONG_TESTS, test, "", USUAL_MINUTES, Kind.MAVEN_TEST, List.copyOf(command)));
     }
 
     private static List<String> longTests(Path root) throws IOException {

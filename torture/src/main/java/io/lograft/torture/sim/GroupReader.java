@@ -131,6 +131,7 @@ final class GroupReader {
                     .setPartition(id.partition())
                     .setOffset(positions.get(id))
                     .setLeaderEpoch(epochs.get(id))
+                    .setLeaderEpochKnown(epochs.get(id) == 0)
                     .build());
         }
         if (!offsets.isEmpty()) {

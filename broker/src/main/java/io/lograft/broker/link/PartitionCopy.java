@@ -330,12 +330,6 @@ final class PartitionCopy {
                             + "; give the brokers a larger heap, then resume");
                 }
             }
-            if (tail.end() == unverifiedEnd && !maySkip) {
-                throw new Stop("the source has no topic IDs, and no longer has the copy's last batch at offset "
-                        + (unverifiedEnd - 1)
-                        + "; if its topic was recreated, delete the copy to mirror it again;"
-                        + " if compaction removed the batch, resume with " + LinkChanges.SKIP_FLAG);
-            }
             long retentionMs = tombstoneRetentionMs();
             boolean hasRecords = tail.end() > Math.max(start, sourceStart);
             if (hasRecords
@@ -345,6 +339,12 @@ final class PartitionCopy {
                 throw new Stop(
                         "the copy has been behind for longer than delete.retention.ms=" + retentionMs
                                 + ", so it may have missed tombstones; delete it to mirror the topic again, or resume with --keep-deleted-keys");
+            }
+            if (tail.end() == unverifiedEnd && !maySkip) {
+                throw new Stop("the source has no topic IDs, and no record is left to compare at offset "
+                        + (unverifiedEnd - 1)
+                        + "; if its topic was recreated, delete the copy to mirror it again;"
+                        + " if compaction or retention removed the record, resume with " + LinkChanges.SKIP_FLAG);
             }
         }
 

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 record Verification(Source source, Source.Partition partition) {
     private static final int SCAN_BYTES = 256 << 10;
 
-    /** {@code compacted} says that the source has no record of the copy's last batch left to compare. */
+    /** {@code compacted} says that one side has no record of the copy's last batch left to compare. */
     record Result(long sourceStart, boolean compacted) {}
 
     CompletableFuture<Result> check(MirrorLogs.Position copy, PartitionMirror stored) {
@@ -69,7 +69,10 @@ record Verification(Source source, Source.Partition partition) {
             if (last != null && differ(RecordBatch.of(last), theirs)) {
                 throw Stop.diverged("the source has other records than the copy at offset " + (copy.end() - 1));
             }
-            return CompletableFuture.completedFuture(theirs.recordCount() == 0 || theirs.baseOffset() >= copy.end());
+            return CompletableFuture.completedFuture(last == null
+                    || RecordBatch.of(last).recordCount() == 0
+                    || theirs.recordCount() == 0
+                    || theirs.baseOffset() >= copy.end());
         });
     }
 

@@ -29,7 +29,7 @@ public final class LinkResume implements Callable<Integer> {
 
     @Option(
             names = "--skip-deleted-records",
-            description = "Continue stopped partitions whose next records the source has deleted.")
+            description = "Continue stopped partitions whose next records the source has deleted or compacted.")
     private boolean skipDeletedRecords;
 
     @Override

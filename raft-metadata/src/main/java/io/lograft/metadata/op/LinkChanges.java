@@ -35,7 +35,7 @@ public final class LinkChanges {
     /** A completion time that never expires: the operator has accepted that tombstones may be missing. */
     public static final long GAPS_ACCEPTED = Long.MAX_VALUE;
 
-    /** Ends the reason of the only stop that the flag lifts. */
+    /** Ends the reasons of the stops that the flag lifts. */
     public static final String SKIP_FLAG = "--skip-deleted-records";
 
     /** {@code random} is the ID of a topic that the change creates. */

@@ -12,6 +12,7 @@ import io.lograft.dataplane.api.OffsetReply;
 import io.lograft.dataplane.api.PartitionState;
 import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.dataplane.coordinator.HostedReplica;
+import io.lograft.dataplane.coordinator.ReplayScheduler;
 import io.lograft.dataplane.coordinator.ShardHost;
 import io.lograft.dataplane.link.FollowerLink;
 import io.lograft.dataplane.link.OfferIntake;
@@ -60,6 +61,7 @@ final class LoopReplicas implements OfferIntake, LeaderLines, ReplicaRepairs {
 
     private final ReplicaContext context;
     private final Net net;
+    private final ReplayScheduler replays;
     private final Map<String, ShardHost<?>> hosts;
     private final Map<TopicIdPartition, Partition> partitions = new LinkedHashMap<>();
     private final Map<TopicIdPartition, ParkedOffers> offersForUnknown = new HashMap<>();
@@ -77,6 +79,7 @@ final class LoopReplicas implements OfferIntake, LeaderLines, ReplicaRepairs {
     LoopReplicas(ReplicaContext context, Net net, Map<String, ShardHost<?>> hosts, Collection<TopicIdPartition> found) {
         this.context = context;
         this.net = net;
+        this.replays = new ReplayScheduler(context.loop());
         this.hosts = hosts;
         this.unclaimed = new HashSet<>(found);
     }
@@ -311,7 +314,7 @@ final class LoopReplicas implements OfferIntake, LeaderLines, ReplicaRepairs {
         partitions.put(id, opened);
         ShardHost<?> host = hosts.get(state.topic());
         if (host != null) {
-            opened.listen(new HostedReplica<>(host, opened, context));
+            opened.listen(new HostedReplica<>(host, opened, context, replays));
         }
         opened.start();
     }

@@ -19,6 +19,8 @@ import io.lograft.dataplane.coordinator.Accounts;
 import io.lograft.dataplane.coordinator.Accounts.Entry;
 import io.lograft.dataplane.coordinator.HostedPeek;
 import io.lograft.dataplane.coordinator.HostedReplica;
+import io.lograft.dataplane.coordinator.PolledLoop;
+import io.lograft.dataplane.coordinator.ReplayScheduler;
 import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.replica.Counters;
 import io.lograft.dataplane.replica.FollowerState;
@@ -53,6 +55,7 @@ class HostedReplicaTest {
     private final SimScheduler scheduler = new SimScheduler(1);
     private final SimNode node = new SimNode(scheduler, "broker");
     private final EventLoop loop = node.newDataLoop("data");
+    private final PolledLoop polls = new PolledLoop(loop, () -> 0);
     private final List<Integer> led = new ArrayList<>();
     private final SimHost host = new SimHost(shard -> led.add(shard.partition()));
     private final MemoryStore.Medium medium = new MemoryStore.Medium(node.rng("medium"));
@@ -76,7 +79,7 @@ class HostedReplicaTest {
                 new LargePushes());
         onLoop(() -> {
             partition = new Partition(context, this::open, id -> {}, new ParkedOffers(), state(1, 5));
-            partition.listen(new HostedReplica<>(host, partition, context));
+            partition.listen(new HostedReplica<>(host, partition, context, new ReplayScheduler(polls)));
             partition.start();
         });
         attach(0);
@@ -90,6 +93,37 @@ class HostedReplicaTest {
         push(ByteBuffer.allocate(0), 2);
         assertEquals(Map.of("a", 1L, "b", 2L), image());
         assertEquals(2, HostedPeek.endOffset(partition));
+    }
+
+    @Test
+    void aBacklogIsAppliedOneSlicePerPoll() {
+        push(backlog(600), 600);
+        for (int applied : List.of(0, 250, 500)) {
+            assertEquals(applied, host.applied());
+            onLoop(polls::poll);
+        }
+        assertEquals(Map.of("a", 600L), image());
+    }
+
+    @Test
+    void aLeaderWithABacklogCoordinatesOnlyAfterIt() {
+        push(backlog(300), 300);
+        onLoop(() -> partition.apply(state(SELF, 6)));
+        onLoop(polls::poll);
+        assertEquals(List.of(), led);
+        onLoop(polls::poll);
+        assertEquals(300, Accounts.valueOf(host.led(0).shard().committed(), "a"));
+    }
+
+    @Test
+    void aTruncationDropsTheWaitingSlice() {
+        push(batch(Compression.NONE, "b", 1), 1);
+        push(backlog(300), 301);
+        follow(6);
+        cutTo(1);
+        onLoop(polls::poll);
+        assertEquals(1, host.applied());
+        assertEquals(Map.of("b", 1L), image());
     }
 
     @Test
@@ -281,6 +315,15 @@ class HostedReplicaTest {
             try (RecordCompressor compressor = RecordCompressor.of(compression)) {
                 builder.compress(compressor);
             }
+        }
+        return builder.build(-1, (short) -1, -1);
+    }
+
+    private static ByteBuffer backlog(int records) {
+        BatchBuilder builder = new BatchBuilder(64, 1 << 20);
+        for (long value = 1; value <= records; value++) {
+            byte[] number = ByteBuffer.allocate(Long.BYTES).putLong(value).array();
+            builder.tryAppend(7, "a".getBytes(UTF_8), number, List.of());
         }
         return builder.build(-1, (short) -1, -1);
     }

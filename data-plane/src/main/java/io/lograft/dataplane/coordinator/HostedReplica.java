@@ -28,7 +28,7 @@ import org.apache.logging.log4j.Logger;
 public final class HostedReplica<I> implements ReplicaListener {
     private static final Logger LOG = LogManager.getLogger(HostedReplica.class);
     private static final int SLICE_BYTES = 256 << 10;
-    private static final int SLICE_RECORDS = 1_000;
+    private static final int SLICE_RECORDS = 250;
     private static final long RETRY_MS = 100;
     private static final long COMMIT_TIMEOUT_MS = 10_000;
 
@@ -39,6 +39,7 @@ public final class HostedReplica<I> implements ReplicaListener {
     private final Partition partition;
     private final ReplicaContext context;
     private final EventLoop loop;
+    private final ReplayScheduler replays;
 
     /** What is committed; null while a shard leads. */
     private Applied<I> committed;
@@ -59,11 +60,12 @@ public final class HostedReplica<I> implements ReplicaListener {
     private int attempt;
 
     /** Nothing is read before the replica starts. */
-    public HostedReplica(ShardHost<I> host, Partition partition, ReplicaContext context) {
+    public HostedReplica(ShardHost<I> host, Partition partition, ReplicaContext context, ReplayScheduler replays) {
         this.host = host;
         this.partition = partition;
         this.context = context;
         this.loop = context.loop();
+        this.replays = replays;
         rewind(startOfLog());
     }
 
@@ -225,6 +227,12 @@ public final class HostedReplica<I> implements ReplicaListener {
         log.read(applied.endOffset(), bound, SLICE_BYTES, new Slice(attempt, bound));
     }
 
+    /** Clients wait for leaders, so those come first, starting with the shortest backlog. */
+    private void applyInTurn(int mine, BatchReplay<I> replay, long nextOffset) {
+        long backlog = bound() - applied.endOffset();
+        replays.enqueue(() -> leading ? backlog : Long.MAX_VALUE, () -> apply(mine, replay, nextOffset));
+    }
+
     private void apply(int mine, BatchReplay<I> replay, long nextOffset) {
         if (mine != attempt) {
             return;
@@ -245,7 +253,7 @@ public final class HostedReplica<I> implements ReplicaListener {
             return;
         }
         if (more) {
-            loop.execute(() -> apply(mine, replay, nextOffset));
+            applyInTurn(mine, replay, nextOffset);
             return;
         }
         applied = new Applied<>(replay.image(), nextOffset);
@@ -273,10 +281,13 @@ public final class HostedReplica<I> implements ReplicaListener {
                 return;
             }
             if (!batches.isEmpty()) {
-                apply(
-                        mine,
-                        new BatchReplay<>(host.stateMachine(), applied.image(), applied.endOffset(), batches),
-                        nextOffset);
+                BatchReplay<I> replay =
+                        new BatchReplay<>(host.stateMachine(), applied.image(), applied.endOffset(), batches);
+                if (bound - applied.endOffset() < SLICE_RECORDS) {
+                    apply(mine, replay, nextOffset);
+                } else {
+                    applyInTurn(mine, replay, nextOffset);
+                }
                 return;
             }
             // The bound lies within a batch: the rest of it has to be committed first.

@@ -545,7 +545,6 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all</arg>
-              <arg>-Werror</arg>
               <!-- Strings are joined by plain code: to have the JVM spin that code at each place costs a short command tenths of a second. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
@@ -770,6 +769,16 @@
         <skipITs>false</skipITs>
         <it.excluded.tags />
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- CI builds on 17. Each newer JDK adds warnings, which must not stop a user's build. -->
+      <id>jdk-17</id>
+      <activation>
+        <jdk>[17,18)</jdk>
+      </activation>
+      <properties>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
       </properties>
     </profile>
     <profile>

@@ -101,6 +101,10 @@ final class Steps {
                 25,
                 Kind.SCRIPT,
                 words("deploy/src/test/containers/run kubernetes")));
+        for (String jdk : List.of("17", "25")) {
+            List<String> command = words("torture/new-user " + jdk);
+            all.steps.add(new Step(Section.LONG_TESTS, "new-user." + jdk, "", 22, Kind.SCRIPT, command));
+        }
         return all.steps.stream()
                 .sorted(Comparator.comparing(Step::section).thenComparing(Step::row))
                 .toList();

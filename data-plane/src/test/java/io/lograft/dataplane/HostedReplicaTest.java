@@ -56,6 +56,7 @@ class HostedReplicaTest {
     private final SimNode node = new SimNode(scheduler, "broker");
     private final EventLoop loop = node.newDataLoop("data");
     private final PolledLoop polls = new PolledLoop(loop, () -> 0);
+    private final ReplayScheduler replays = new ReplayScheduler(polls);
     private final List<Integer> led = new ArrayList<>();
     private final SimHost host = new SimHost(shard -> led.add(shard.partition()));
     private final MemoryStore.Medium medium = new MemoryStore.Medium(node.rng("medium"));
@@ -79,7 +80,7 @@ class HostedReplicaTest {
                 new LargePushes());
         onLoop(() -> {
             partition = new Partition(context, this::open, id -> {}, new ParkedOffers(), state(1, 5));
-            partition.listen(new HostedReplica<>(host, partition, context, new ReplayScheduler(polls)));
+            partition.listen(new HostedReplica<>(host, partition, context, replays));
             partition.start();
         });
         attach(0);
@@ -106,7 +107,8 @@ class HostedReplicaTest {
     }
 
     @Test
-    void aLeaderWithABacklogCoordinatesOnlyAfterIt() {
+    void aLeaderReplaysBeforeLongerBacklogsAndThenCoordinates() {
+        HostedPeek.enqueueBacklog(replays, 301);
         push(backlog(300), 300);
         onLoop(() -> partition.apply(state(SELF, 6)));
         onLoop(polls::poll);

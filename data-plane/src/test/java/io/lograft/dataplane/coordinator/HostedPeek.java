@@ -19,4 +19,9 @@ public final class HostedPeek {
     private static HostedReplica<?> replica(Partition partition) {
         return (HostedReplica<?>) partition.listener();
     }
+
+    /** A slice of another leader, which has this many records to replay. */
+    public static void enqueueBacklog(ReplayScheduler replays, long records) {
+        replays.enqueue(() -> records, () -> {});
+    }
 }

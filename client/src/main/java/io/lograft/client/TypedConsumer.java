@@ -1,5 +1,7 @@
 package io.lograft.client;
 
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +32,7 @@ public final class TypedConsumer<K, V> implements AutoCloseable {
      * thrown, once, and the poll after goes on behind it.
      *
      * @throws DeserializationException with the record's place and bytes
+     * @throws LograftException without moving on, if the deserializer's schema registry is unavailable or refuses the user
      */
     public List<TypedConsumerRecord<K, V>> poll(Duration timeout) {
         List<ConsumerRecord> polled = consumer.poll(timeout);
@@ -39,6 +42,16 @@ public final class TypedConsumer<K, V> implements AutoCloseable {
                 records.add(objects(polled.get(i)));
             } catch (DeserializationException bad) {
                 boolean first = records.isEmpty();
+                if (first && bad.getCause() instanceof LograftException lookup && isOfLookup(lookup.code())) {
+                    goBackTo(polled);
+                    throw new LograftException(
+                            lookup.code(),
+                            "offset " + bad.record().offset() + " of "
+                                    + bad.record().partition()
+                                    + " cannot be deserialized now, and the next poll tries it again: "
+                                    + lookup.getMessage(),
+                            lookup);
+                }
                 goBackTo(polled.subList(first ? i + 1 : i, polled.size()));
                 if (first) {
                     throw bad;
@@ -47,6 +60,11 @@ public final class TypedConsumer<K, V> implements AutoCloseable {
             }
         }
         return records;
+    }
+
+    /** Such a failure says nothing about the record. */
+    private static boolean isOfLookup(ErrorCode code) {
+        return code.retriable() || code == ErrorCode.NOT_ALLOWED || code == ErrorCode.UNAUTHENTICATED;
     }
 
     /** The consumer of bytes, to assign or subscribe, commit, seek, pause and ask. */

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
 import io.lograft.proto.batch.RecordHeader;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -79,6 +81,32 @@ class TypedClientTest {
                     assertInstanceOf(LograftException.class, failed.getCause()).getMessage();
             assertTrue(why.contains("its value of type java.lang.String cannot be serialized"), why);
             producer.send("flights", "k", null).join();
+        }
+    }
+
+    @Test
+    void aRecordIsNotSkippedWhileItsSchemaCannotBeLookedUp() {
+        try (Producer producer = client.producer()) {
+            producer.send(new ProducerRecord("flights", new byte[1])).join();
+        }
+        List<ErrorCode> codes = List.of(ErrorCode.UNREACHABLE, ErrorCode.NOT_ALLOWED, ErrorCode.UNAUTHENTICATED);
+        Iterator<ErrorCode> failures = codes.iterator();
+        try (TypedConsumer<byte[], Long> consumer =
+                client.consumer(ConsumerConfig.defaults(), Serdes.bytes(), (topic, bytes) -> {
+                    if (failures.hasNext()) {
+                        throw new LograftException(failures.next(), "no schema");
+                    }
+                    return 1L;
+                })) {
+            consumer.consumer().assign(List.of(FLIGHTS_0));
+            consumer.consumer().seek(FLIGHTS_0, 0);
+            for (ErrorCode code : codes) {
+                assertEquals(
+                        code,
+                        assertThrows(LograftException.class, () -> consumer.poll(PATIENCE))
+                                .code());
+            }
+            assertEquals(List.of(0L), offsets(poll(consumer, 1)));
         }
     }
 

@@ -125,14 +125,20 @@ public final class GroupReading {
 
     private void write(List<ConsumerRecord> records, GroupEnd end) {
         Map<TopicPartition, Long> unwritten = new LinkedHashMap<>();
+        RuntimeException failure = null;
         for (ConsumerRecord record : records) {
             if (end != null && end.isBehind(record)) {
                 consumer.pause(List.of(record.partition()));
                 unwritten.putIfAbsent(record.partition(), record.offset());
-            } else if (isFull()) {
+            } else if (isFull() || failure != null) {
                 unwritten.putIfAbsent(record.partition(), record.offset());
             } else {
-                out.write(record);
+                try {
+                    out.write(record);
+                } catch (RuntimeException unwritable) {
+                    failure = unwritable;
+                    unwritten.putIfAbsent(record.partition(), record.offset());
+                }
             }
         }
         out.flush();
@@ -142,6 +148,9 @@ public final class GroupReading {
             records.forEach(record -> unwritten.putIfAbsent(record.partition(), record.offset()));
         }
         unwritten.forEach(consumer::seek);
+        if (failure != null) {
+            throw failure;
+        }
         if (!records.isEmpty()) {
             isSettled = false;
             lastRecordMs = clock.monotonicMs();

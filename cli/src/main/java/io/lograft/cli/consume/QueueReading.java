@@ -68,9 +68,20 @@ final class QueueReading {
             if (next.isEmpty()) {
                 break;
             }
-            out.write(next.get().record());
+            try {
+                out.write(next.get().record());
+            } catch (RuntimeException unwritable) {
+                var unused = next.get().giveBack();
+                settle(written);
+                throw unwritable;
+            }
             written.add(next.get());
         }
+        settle(written);
+        return !written.isEmpty();
+    }
+
+    private void settle(List<QueueDelivery> written) {
         out.flush();
         for (QueueDelivery delivery : written) {
             if (out.isClosed()) {
@@ -81,7 +92,6 @@ final class QueueReading {
             }
         }
         out.report(-1);
-        return !written.isEmpty();
     }
 
     private boolean isEmpty() {

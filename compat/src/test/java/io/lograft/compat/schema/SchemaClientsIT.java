@@ -2,6 +2,8 @@ package io.lograft.compat.schema;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lograft.base.TopicPartition;
@@ -12,6 +14,8 @@ import io.lograft.client.ProducerRecord;
 import io.lograft.compat.Programs;
 import io.lograft.junit.LograftCluster;
 import io.lograft.junit.LograftTest;
+import io.lograft.proto.v1.Schema;
+import io.lograft.schema.Frame;
 import io.lograft.schema.model.JsonText;
 import java.lang.reflect.Method;
 import java.net.URL;
@@ -29,6 +33,8 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Unmodified serializers and the command line read each other's records, on topics that validate them. Each topic is named after its
@@ -139,6 +145,32 @@ class SchemaClientsIT {
         }
         assertEquals(expected, printed.stream().sorted().toList());
         assertEquals("[1]", new Rest(cluster.httpAddress(1)).get("/subjects/avro-value/versions"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"group", "queue"})
+    void aFailedLookupNeitherSkipsNorRepeatsARecord(String kind, LograftCluster cluster, Producer producer)
+            throws Exception {
+        cluster.createTopic(kind, 1);
+        int id = cluster.admin()
+                .schemas()
+                .register(
+                        kind + "-value", Schema.newBuilder().setText("\"int\"").build())
+                .join()
+                .getRegistered()
+                .getId();
+        producer.send(new ProducerRecord(kind, new byte[] {'a'})).join();
+        producer.send(new ProducerRecord(kind, Frame.write(id, List.of(), new byte[] {2})))
+                .join();
+        String consume = "consume " + kind + " --decode --exit-at-end --" + kind + " " + kind
+                + (kind.equals("group") ? " --from-beginning" : "");
+        String mistyped = consume + " --schema-registry http://" + cluster.httpAddress(1) + "/absent";
+
+        String failure = assertThrows(AssertionError.class, () -> cli(cluster, "", mistyped.split(" ")))
+                .getMessage();
+
+        assertTrue(failure.contains("cannot be decoded"), failure);
+        assertEquals("1", cli(cluster, "", consume.split(" ")).strip());
     }
 
     private String cli(LograftCluster cluster, String input, String... arguments) throws Exception {

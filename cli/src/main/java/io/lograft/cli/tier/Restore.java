@@ -91,6 +91,12 @@ public final class Restore implements Callable<Integer> {
         }
         String what = report.getTopicsCount() + " topics, with the metadata of " + time(report.getMetadataAtMs());
         terminal.say(dryRun.told("restored " + what, "restore " + what));
+        report.getTopicsList().stream()
+                .filter(topic -> topic.getOffsets() > 0 && topic.getName().matches(".*connect.*-offsets?"))
+                .forEach(
+                        topic -> terminal.say(
+                                "the positions of source connectors in topic " + topic.getName()
+                                        + " can be ahead of their restored records; so that none is skipped, leave it out with --skip-topics, or use `lograft connect offsets NAME --reset`"));
         if (!report.getObstacle().isEmpty()) {
             terminal.say("a restore into this cluster would be refused: " + report.getObstacle());
             return ExitCode.FAILED;

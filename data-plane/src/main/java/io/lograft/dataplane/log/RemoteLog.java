@@ -10,6 +10,9 @@ public interface RemoteLog {
     /** Where the first later epoch begins, by what is known without a request; {@link Long#MAX_VALUE} if nothing is. */
     long endOfEpoch(int epoch);
 
+    /** Where an epoch ended before a compacted log was loaded from its backup; 0 if that is unknown, and -1 while it is being read. */
+    long endOfLoadedEpoch(int epoch);
+
     /** The bound is at most the local start offset. */
     void offsetForTimestamp(long timestampMs, long boundOffset, ReplicaLog.TimestampCallback callback);
 }

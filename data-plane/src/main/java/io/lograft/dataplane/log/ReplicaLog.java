@@ -126,7 +126,7 @@ public interface ReplicaLog {
      */
     EpochEnd endOffsetFor(int epoch);
 
-    /** For a consumer, the end of an epoch for which {@link #endOffsetFor} knows none. */
+    /** For a consumer, the end of an epoch for which {@link #endOffsetFor} knows none; -1 if it is not known yet. */
     default long endOfOlderEpoch(int epoch) {
         return tiered().map(tiered -> tiered.endOfEvictedEpoch(epoch)).orElseGet(this::localStartOffset);
     }

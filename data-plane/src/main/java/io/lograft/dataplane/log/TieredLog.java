@@ -18,7 +18,7 @@ public interface TieredLog {
     /** The store has the records from this offset up to the local start offset, and they belong to the log again. */
     void lowerStartOffset(long offset);
 
-    /** For a consumer, the end of an epoch that is older than all local batches. At most the local start offset. */
+    /** For a consumer, the end of an epoch that is older than all local batches; -1 if it is not known yet. */
     long endOfEvictedEpoch(int epoch);
 
     /** About the size of the local batches from this offset on. */

@@ -16,4 +16,8 @@ final class LeaderEpochs {
                 ? "the request names leader epoch " + requested + ", this leader's is " + known + "; refresh metadata"
                 : "the request names leader epoch " + requested + ", but this node is still at " + known + "; retry";
     }
+
+    static String endUnknown(int epoch) {
+        return "the end of leader epoch " + epoch + " is being read from tiered storage; retry";
+    }
 }

@@ -186,7 +186,11 @@ final class LeaderState {
             case MAX_TIMESTAMP -> new MaxTimestampSearch(log, bound, callbackOf(reply)).start();
             case END_OF_EPOCH -> {
                 EpochEnd end = endOfEpoch(query.epoch());
-                reply.onOffset(end.endOffset(), -1, end.epoch());
+                if (end.epoch() >= 0 && end.endOffset() < 0) {
+                    reply.onError(ErrorCode.NOT_READY, LeaderEpochs.endUnknown(end.epoch()), context.hint(id()));
+                } else {
+                    reply.onOffset(end.endOffset(), -1, end.epoch());
+                }
             }
         }
     }

@@ -175,8 +175,12 @@ final class ReplicaReads {
         EpochEnd known = log.endOffsetFor(subscription.lastEpoch());
         boolean belowStart = known.epoch() < 0;
         long agreedEnd = belowStart ? log.endOfOlderEpoch(subscription.lastEpoch()) : known.endOffset();
-        if (subscription.offset() <= agreedEnd) {
+        if (subscription.offset() <= (agreedEnd < 0 ? log.startOffset() : agreedEnd)) {
             return false;
+        }
+        if (agreedEnd < 0) {
+            end(subscription, ErrorCode.NOT_READY, LeaderEpochs.endUnknown(subscription.lastEpoch()));
+            return true;
         }
         endAtWrongPosition(
                 subscription,

@@ -24,16 +24,20 @@ final class Manifests {
         return own.epoch() == manifest.getLastEpoch() && own.endOffset() >= end;
     }
 
-    /** Notes the epoch and the transaction of the next batch that the draft gets. */
-    static void note(Manifest.Builder draft, RecordBatch batch, boolean aborted) {
+    /** Notes that the log has this epoch at this offset. */
+    static void noteEpoch(Manifest.Builder draft, int epoch, long offset) {
         int epochs = draft.getEpochsCount();
-        if (epochs == 0 || draft.getEpochs(epochs - 1).getEpoch() < batch.leaderEpoch()) {
-            draft.addEpochsBuilder().setEpoch(batch.leaderEpoch()).setStartOffset(batch.baseOffset());
+        if (epochs == 0 || draft.getEpochs(epochs - 1).getEpoch() < epoch) {
+            draft.addEpochsBuilder().setEpoch(epoch).setStartOffset(offset);
         }
         while (draft.getEpochsCount() > EPOCHS_MAX
                 || (draft.getEpochsCount() > 1 && draft.getEpochs(1).getStartOffset() <= draft.getStartOffset())) {
             draft.removeEpochs(0);
         }
+    }
+
+    /** Notes the transaction of the next batch that the draft gets. */
+    static void noteTransaction(Manifest.Builder draft, RecordBatch batch, boolean aborted) {
         if (EmptyBatch.endsTransactions(batch)) {
             draft.clearTransactions();
         } else if (batch.isControl() || batch.hasTransactionalRecords()) {
@@ -57,6 +61,16 @@ final class Manifests {
                 .mapToLong(UploadedEpoch::getStartOffset)
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
+    }
+
+    /** The end of an epoch that a backup had before it was loaded under a later one; 0 if that is unknown. */
+    static long endOfLoadedEpoch(Manifest manifest, int epoch) {
+        long end = endOfEpoch(manifest, epoch);
+        return manifest.getCompacted()
+                        && end != Long.MAX_VALUE
+                        && manifest.getEpochs(0).getEpoch() <= epoch
+                ? end
+                : 0;
     }
 
     /** Without the extents below this offset. */

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -36,7 +37,7 @@ final class Reconciliation {
     private static final int ATTEMPTS = 5;
 
     /** The replica, which changes no role between the first two calls. */
-    record Owner(Runnable onCutBegins, Runnable onCutDone, Runnable onDone) {}
+    record Owner(Runnable onCutBegins, Runnable onCutDone, Consumer<Manifest> onLoaded, Runnable onDone) {}
 
     private final PartitionObjects objects;
     private final ReplicaLog log;
@@ -192,9 +193,14 @@ final class Reconciliation {
                     requireOpen();
                     log.noteHighWatermark(log.endOffset());
                     log.advanceStartOffset(startOffset);
-                    return objects.replace(manifest.toBuilder().setLastEpoch(leaderEpoch()), claimed.version());
+                    Manifest.Builder loaded = manifest.toBuilder().setLastEpoch(leaderEpoch());
+                    Manifests.noteEpoch(loaded, leaderEpoch(), manifest.getEndOffset());
+                    return objects.replace(loaded, claimed.version());
                 })
-                .thenRun(() -> {});
+                .thenAccept(stored -> {
+                    requireOpen();
+                    owner.onLoaded().accept(stored.value());
+                });
     }
 
     private <T> CompletableFuture<T> retrying(int attempts, Supplier<CompletableFuture<T>> request) {

@@ -117,6 +117,11 @@ final class RemoteReads implements RemoteLog {
     }
 
     @Override
+    public long endOfLoadedEpoch(int epoch) {
+        return Manifests.isPrefixOf(manifest, log) ? Manifests.endOfLoadedEpoch(manifest, epoch) : 0;
+    }
+
+    @Override
     public void offsetForTimestamp(long timestampMs, long boundOffset, ReplicaLog.TimestampCallback callback) {
         if (admit(callback::onError)) {
             finish(

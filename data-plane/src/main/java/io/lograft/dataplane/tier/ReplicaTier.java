@@ -46,8 +46,11 @@ public final class ReplicaTier implements RemoteLog {
         }
         stop();
         if (needed) {
-            reconciliation =
-                    new Reconciliation(objects(), log, state, new Reconciliation.Owner(onCutBegins, onCutDone, onDone));
+            reconciliation = new Reconciliation(
+                    objects(),
+                    log,
+                    state,
+                    new Reconciliation.Owner(onCutBegins, onCutDone, reads()::onManifest, onDone));
             reconciliation.start();
         }
         return needed;
@@ -87,6 +90,12 @@ public final class ReplicaTier implements RemoteLog {
     @Override
     public long endOfEpoch(int epoch) {
         return reads().endOfEpoch(epoch);
+    }
+
+    @Override
+    public long endOfLoadedEpoch(int epoch) {
+        long end = reads == null ? 0 : reads.endOfLoadedEpoch(epoch);
+        return end == 0 && leader != null && leader.awaitsBackup() ? -1 : end;
     }
 
     @Override

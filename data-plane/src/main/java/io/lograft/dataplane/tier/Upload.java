@@ -197,9 +197,10 @@ final class Upload {
                 .setLength(batchBytes + bitmap.length)
                 .setBatchBytes(batchBytes)
                 .setCrc(Envelope.crc(parts)));
+        batches.forEach(batch -> Manifests.noteEpoch(draft, batch.leaderEpoch(), batch.baseOffset()));
         if (!draft.getCompacted()) {
             for (int index = 0; index < batches.size(); index++) {
-                Manifests.note(draft, batches.get(index), aborted.get(index));
+                Manifests.noteTransaction(draft, batches.get(index), aborted.get(index));
             }
         }
         object.parts.addAll(parts);

@@ -89,6 +89,26 @@ class TieredLinksTest {
     }
 
     @Test
+    void aLoadedBackupStillKnowsWhereItsEpochsEnded() {
+        source.createTopic(Map.of(TierConfigs.ENABLE, "true", "cleanup.policy", "compact"));
+        source.writeBatches(30);
+        scheduler.runFor(10_000);
+        long uploaded = end(source);
+        int epoch = leader(source).orElseThrow().endOffsetFor(Integer.MAX_VALUE).epoch();
+        source.cluster().nodes().forEach(this::loseDisk);
+        source.await("Progress", () -> has(source, log -> log.endOffset() == uploaded));
+
+        assertEquals(uploaded, leader(source).orElseThrow().endOfOlderEpoch(epoch));
+
+        source.await("Progress", source.cluster()::isHealed);
+        source.cluster().nodes().forEach(SimulatedNode::kill);
+        source.cluster().nodes().forEach(SimulatedNode::restart);
+        scheduler.runUntil(
+                "the next leader knows an end", () -> has(source, log -> log.endOfOlderEpoch(epoch) >= 0), 60_000);
+        assertEquals(uploaded, leader(source).orElseThrow().endOfOlderEpoch(epoch));
+    }
+
+    @Test
     void aFullyEvictedMirrorGoesOnWhileItsStoreIsDown() {
         source.createTopic(TIERED);
         source.writeBatches(30);

@@ -82,9 +82,11 @@ final class LogTier implements TieredLog {
 
     @Override
     public long endOfEvictedEpoch(int epoch) {
-        return state.hasEvicted()
-                ? Math.max(state.firstOffset(), Math.min(state.startOffset, remote().endOfEpoch(epoch)))
-                : state.startOffset;
+        if (state.hasEvicted()) {
+            return Math.max(state.firstOffset(), Math.min(state.startOffset, remote().endOfEpoch(epoch)));
+        }
+        long loadedEnd = remote == null ? 0 : remote.endOfLoadedEpoch(epoch);
+        return loadedEnd < 0 ? loadedEnd : Math.max(state.startOffset, loadedEnd);
     }
 
     @Override

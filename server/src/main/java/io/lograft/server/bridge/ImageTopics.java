@@ -39,6 +39,11 @@ record ImageTopics(ClusterImage image) implements TopicCatalog {
         return image.level().number() >= FeatureLevel.QUEUES;
     }
 
+    @Override
+    public boolean isMirrored(TopicId id) {
+        return !image.links().of(id).getLink().isEmpty();
+    }
+
     private static Entry entry(TopicImage topic) {
         return topic == null
                 ? null

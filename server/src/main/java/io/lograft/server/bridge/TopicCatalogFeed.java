@@ -29,9 +29,17 @@ public final class TopicCatalogFeed implements MetadataWatcher {
     public void onImage(ImageDelta delta) {
         if (!delta.removedTopics().isEmpty()
                 || !delta.from().level().equals(delta.to().level())
-                || delta.changedTopics().stream().anyMatch(id -> hasGrown(id, delta))) {
+                || delta.changedTopics().stream().anyMatch(id -> hasGrown(id, delta) || hasOtherLink(id, delta))) {
             groups.accept(new ImageTopics(delta.to()));
         }
+    }
+
+    private static boolean hasOtherLink(TopicId id, ImageDelta delta) {
+        return !delta.from()
+                .links()
+                .of(id)
+                .getLink()
+                .equals(delta.to().links().of(id).getLink());
     }
 
     private static boolean hasGrown(TopicId id, ImageDelta delta) {

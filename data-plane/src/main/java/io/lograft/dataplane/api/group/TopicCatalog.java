@@ -27,6 +27,11 @@ public interface TopicCatalog {
         return true;
     }
 
+    /** Whether a cluster link copies the topic, with its group offsets. */
+    default boolean isMirrored(TopicId id) {
+        return false;
+    }
+
     /** One topic. */
     record Entry(TopicId id, String name, int partitions) {}
 }

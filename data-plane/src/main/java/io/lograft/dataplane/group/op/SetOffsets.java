@@ -10,8 +10,10 @@ import io.lograft.dataplane.coordinator.StateRecord;
 import io.lograft.dataplane.group.image.GroupImage;
 import io.lograft.dataplane.group.image.GroupRecords;
 import io.lograft.dataplane.group.image.GroupsImage;
+import io.lograft.dataplane.group.image.Offsets;
 import io.lograft.proto.group.v1.GroupRecord;
 import io.lograft.proto.group.v1.GroupType;
+import io.lograft.proto.group.v1.OffsetOrigin;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,6 +41,15 @@ public record SetOffsets(
         if (noRoom != null) {
             return CommitReply.refused(ErrorCode.THROTTLED, noRoom);
         }
+        for (GroupOffset offset : offsets) {
+            if (reset && lowersCopy(offset, before.offsets())) {
+                return CommitReply.refused(
+                        ErrorCode.INVALID_REQUEST,
+                        "a cluster link copies the offsets of group '" + group + "' in topic '"
+                                + topics.topic(offset.id().topicId()).name()
+                                + "', and would raise them again; reset them at the source, or promote the topic first");
+            }
+        }
         CheckedOffsets checked = CheckedOffsets.of(group, offsets, topics, before.offsets());
         List<StateRecord> records = new ArrayList<>(checked.records());
         boolean unmarked = !reset && !before.record().getGrpcUsed();
@@ -46,6 +57,14 @@ public record SetOffsets(
             records.add(GroupRecords.group(group, used(before, nowMs, reset)));
         }
         return new Decision<>(records, CommitReply.of(checked.refused()));
+    }
+
+    private boolean lowersCopy(GroupOffset offset, Offsets stored) {
+        GroupOffset known = stored.get(offset.id());
+        return known != null
+                && offset.offset() < known.offset()
+                && stored.origin(offset.id()) == OffsetOrigin.OFFSET_ORIGIN_LINK
+                && topics.isMirrored(offset.id().topicId());
     }
 
     static GroupRecord used(GroupImage group, long nowMs, boolean reset) {

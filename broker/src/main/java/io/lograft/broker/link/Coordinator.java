@@ -108,19 +108,23 @@ final class Coordinator {
                         .thenCompose(progress -> offsets.read(
                                 topics,
                                 problem -> report.accept("group offsets: " + problem),
-                                (group, committed) -> offsets.write(group.name(), committed, progress, false)));
+                                (group, committed) -> offsets.write(group, committed, progress, false)
+                                        .thenCompose(written -> offsets.requireSettings(group))));
     }
 
     static CompletableFuture<Void> followAcls(LocalCluster cluster, LinkFetcher link) {
         return !link.stored().getLink().getAcls()
                 ? Steps.done()
                 : link.source().acls().thenCompose(acls -> {
-                    MirroredAcls.retained(link.stored(), acls)
+                    MirroredAcls.revoked(link.stored(), acls)
                             .forEach(acl -> LOG.warn(
-                                    "The source of link '{}' has revoked an ACL of {} on {}. It stays here, because promoted topics may need it.",
+                                    "The source of link '{}' lacks an ACL of {} on {}. {}",
                                     link.name(),
                                     Values.shown(acl.getPrincipal()),
-                                    Values.shown(acl.getResourceName())));
+                                    Values.shown(acl.getResourceName()),
+                                    MirroredAcls.concerns(acl, link.stored().getPromotedList())
+                                            ? "It stays here, because promoted topics may need it."
+                                            : "It is deleted here."));
                     return cluster.apply(LinkChange.newBuilder()
                             .setName(link.name())
                             .setAcls(SourceAcls.newBuilder().addAllAcls(acls)));
@@ -151,7 +155,13 @@ final class Coordinator {
 
     static CompletableFuture<?> followSchemas(LocalCluster cluster, LinkFetcher link) {
         return link.stored().getLink().getSchemas()
-                ? cluster.onLoop(cluster.node().schemas().copy(LinkChanges.properties(link.stored()), false))
+                ? cluster.onLoop(cluster.node()
+                        .schemas()
+                        .copy(
+                                LinkChanges.properties(link.stored()),
+                                cluster.image().schemas(),
+                                mirrored(cluster, link),
+                                link.stored().getPromotedCount() > 0))
                 : Steps.done();
     }
 }

@@ -1,11 +1,15 @@
 package io.lograft.broker.link;
 
 import io.lograft.base.TopicPartition;
+import io.lograft.base.text.Values;
 import io.lograft.broker.background.Steps;
 import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.metadata.image.GroupSettings;
 import io.lograft.metadata.image.PartitionImage;
+import io.lograft.metadata.image.QueueSettings;
 import io.lograft.metadata.image.TopicImage;
+import io.lograft.metadata.op.LinkChanges;
 import io.lograft.proto.internal.v1.LeaderProgress;
 import io.lograft.proto.internal.v1.MirrorOffsetsRequest;
 import io.lograft.proto.v1.GroupOffset;
@@ -26,9 +30,7 @@ record GroupOffsets(LocalCluster cluster, Source source) {
 
     /** Kafka's simple groups have no protocol type. */
     static boolean hasOffsets(Source.Group group) {
-        return !group.type().equals("share")
-                && !group.type().equals("connect")
-                && !group.type().equals("sr");
+        return !group.type().equals("connect") && !group.type().equals("sr");
     }
 
     /** Passes on each group's offsets in these topics, if it has any. A group's failure goes to {@code problems}, and holds up no other. */
@@ -42,7 +44,7 @@ record GroupOffsets(LocalCluster cluster, Source source) {
                         GROUPS_AT_ONCE,
                         group -> Steps.reporting(
                                 problems,
-                                () -> source.committed(group).thenCompose(all -> {
+                                () -> source.committed(group, topics).thenCompose(all -> {
                                     Map<TopicPartition, Source.Committed> wanted = new TreeMap<>(all);
                                     wanted.keySet().removeIf(partition -> !topics.contains(partition.topic()));
                                     return wanted.isEmpty()
@@ -53,7 +55,7 @@ record GroupOffsets(LocalCluster cluster, Source source) {
 
     /** An offset beyond the copy's high watermark is lowered to it. Leader epochs differ between the clusters, so none is stored. */
     CompletableFuture<Void> write(
-            String group, Map<TopicPartition, Source.Committed> offsets, Progress progress, boolean last) {
+            Source.Group group, Map<TopicPartition, Source.Committed> offsets, Progress progress, boolean last) {
         List<GroupOffset> copies = new ArrayList<>();
         offsets.forEach((partition, committed) -> {
             TopicImage topic = progress.image().topic(partition.topic());
@@ -69,7 +71,33 @@ record GroupOffsets(LocalCluster cluster, Source source) {
             }
         });
         return new OffsetSender(cluster)
-                .write(group, copies, MirrorOffsetsRequest.newBuilder().setLast(last));
+                .write(
+                        group.name(),
+                        copies,
+                        MirrorOffsetsRequest.newBuilder().setLast(last).setQueue(group.isQueue()));
+    }
+
+    /** Fails while a queue would lose one of its settings here, and so might discard dead records or deliver aborted ones. */
+    CompletableFuture<Void> requireSettings(Source.Group group) {
+        if (!group.isQueue()) {
+            return Steps.done();
+        }
+        return source.groupSettings(group).thenAccept(theirs -> {
+            Map<String, String> own = GroupSettings.of(cluster.image(), group.name());
+            Map<String, String> inForce = new TreeMap<>(QueueSettings.DEFAULTS);
+            inForce.putAll(QueueSettings.inForce(cluster.image(), group.name()));
+            List<String> missing = theirs.values().entrySet().stream()
+                    .filter(setting -> theirs.explicit().contains(setting.getKey())
+                            && !own.containsKey(setting.getKey())
+                            && !setting.getValue().equals(inForce.getOrDefault(setting.getKey(), setting.getValue())))
+                    .map(setting -> setting.getKey() + "=" + Values.shown(setting.getValue()))
+                    .toList();
+            if (!missing.isEmpty()) {
+                throw LinkChanges.refused(
+                        "queue " + Values.shown(group.name()) + " has " + String.join(" ", missing)
+                                + " at the source, and links do not copy a queue's settings, so set them here with `lograft queue config`");
+            }
+        });
     }
 
     /** Lowers every local group's offsets in the topic to these ends. */

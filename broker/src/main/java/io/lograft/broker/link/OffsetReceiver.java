@@ -12,6 +12,7 @@ import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.GroupReply;
 import io.lograft.dataplane.api.group.GroupSummary;
+import io.lograft.dataplane.api.group.GroupType;
 import io.lograft.dataplane.api.group.OffsetCopy;
 import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.metadata.image.LinksImage;
@@ -33,11 +34,14 @@ record OffsetReceiver(LocalCluster cluster, GroupCoordinator coordinator) {
                         0))
                 .toList();
         if (request.getRestored()) {
-            return store(
-                    request.getGroup(), offsets, request.getQueue() ? OffsetCopy.RESTORE_QUEUE : OffsetCopy.RESTORE);
+            return store(request.getGroup(), request.getQueue(), offsets, OffsetCopy.RESTORE);
         }
         if (!request.getGroup().isEmpty()) {
-            return store(request.getGroup(), offsets, request.getLast() ? OffsetCopy.LAST : OffsetCopy.FOLLOW);
+            return store(
+                    request.getGroup(),
+                    request.getQueue(),
+                    offsets,
+                    request.getLast() ? OffsetCopy.LAST : OffsetCopy.FOLLOW);
         }
         return this.<List<GroupSummary>>ask(coordinator::list)
                 .thenCompose(groups -> Steps.each(
@@ -46,11 +50,12 @@ record OffsetReceiver(LocalCluster cluster, GroupCoordinator coordinator) {
                         group -> Steps.each(
                                 Steps.parts(offsets, GroupLimits.scaled(GroupLimits.OFFSETS, group.group())),
                                 1,
-                                part -> store(group.group(), part, OffsetCopy.LOWER))));
+                                part -> store(
+                                        group.group(), group.type() == GroupType.SHARE, part, OffsetCopy.LOWER))));
     }
 
     /** A request that arrives after the promotion of its topic is dropped. */
-    private CompletableFuture<Void> store(String group, List<GroupOffset> offsets, OffsetCopy copy) {
+    private CompletableFuture<Void> store(String group, boolean queue, List<GroupOffset> offsets, OffsetCopy copy) {
         LinksImage links = cluster.image().links();
         List<GroupOffset> wanted = offsets.stream()
                 .filter(offset -> {
@@ -58,7 +63,7 @@ record OffsetReceiver(LocalCluster cluster, GroupCoordinator coordinator) {
                     return !links.ownerOf(topic).isEmpty() || links.of(topic).getPromotedAtMs() == 0;
                 })
                 .toList();
-        return this.<List<RefusedOffset>>ask(reply -> coordinator.mirrorOffsets(group, wanted, copy, reply))
+        return this.<List<RefusedOffset>>ask(reply -> coordinator.mirrorOffsets(group, queue, wanted, copy, reply))
                 .thenAccept(refused -> {
                     if (!refused.isEmpty()) {
                         throw new LograftException(

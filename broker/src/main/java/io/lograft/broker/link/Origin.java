@@ -18,10 +18,11 @@ import java.util.stream.Stream;
 
 /**
  * How a promoted topic shows a link in the other direction what the two clusters have in common: as read-only settings, which are
- * returned only by name. Each is {@code TOPIC_ID:GENERATION:TIME:END,END,...}, for up to 1,000 partitions. Pure.
+ * returned only by name. Each is {@code TOPIC_ID:GENERATION:TIME:END,END,...:CLUSTER_ID}, for up to 1,000 partitions. Pure.
  */
 public final class Origin {
     private static final String PREFIX = "link.origin.";
+    private static final int FIELDS = 5;
     private static final int PARTITIONS_PER_KEY = 1_000;
 
     private Origin() {}
@@ -46,7 +47,7 @@ public final class Origin {
                         PREFIX + settings.size(),
                         part.stream()
                                 .map(one -> Long.toString(one.getCommonEnd()))
-                                .collect(Collectors.joining(",", head, "")));
+                                .collect(Collectors.joining(",", head, ":" + mirror.getSourceClusterId())));
             }
         }
         settings.keySet().retainAll(keys);
@@ -57,10 +58,11 @@ public final class Origin {
     static Optional<CommonLog> parse(Map<String, String> settings) {
         CommonLog.Builder origin = CommonLog.newBuilder();
         for (int part = 0; settings.containsKey(PREFIX + part); part++) {
-            String[] fields = settings.getOrDefault(PREFIX + part, "").split(":", -1);
+            String[] fields = settings.getOrDefault(PREFIX + part, "").split(":", FIELDS);
             origin.setTopicId(ByteString.fromHex(fields[0]))
                     .setGeneration(Integer.parseInt(fields[1]))
-                    .setPromotedAtMs(Long.parseLong(fields[2]));
+                    .setPromotedAtMs(Long.parseLong(fields[2]))
+                    .setClusterId(fields[4]);
             Stream.of(fields[3].split(",")).map(Long::valueOf).forEach(origin::addEnds);
         }
         return Optional.of(origin.build()).filter(found -> found.getEndsCount() > 0);

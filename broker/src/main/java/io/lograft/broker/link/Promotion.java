@@ -16,6 +16,7 @@ import io.lograft.proto.v1.MirrorTopic;
 import io.lograft.proto.v1.PromoteLinkRequest;
 import io.lograft.proto.v1.PromoteLinkResponse;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +38,7 @@ final class Promotion {
 
     /** What must not change while a source counts as quiet. */
     private record Snapshot(
-            Map<TopicPartition, Long> ends, Map<String, Map<TopicPartition, Source.Committed>> offsets) {}
+            Map<TopicPartition, Long> ends, Map<Source.Group, Map<TopicPartition, Source.Committed>> offsets) {}
 
     private final LocalCluster cluster;
     private final LinkFetcher link;
@@ -121,7 +122,9 @@ final class Promotion {
     private CompletableFuture<Snapshot> snapshot() {
         Source source = link.source();
         List<String> problems = new ArrayList<>();
-        Map<String, Map<TopicPartition, Source.Committed>> offsets = new TreeMap<>();
+        Map<Source.Group, Map<TopicPartition, Source.Committed>> offsets =
+                new TreeMap<>(Comparator.comparing(Source.Group::name));
+        GroupOffsets groups = new GroupOffsets(cluster, source);
         return source.describe(names)
                 .thenApply(this::partitionsOf)
                 .thenCompose(partitions -> source.offsets(partitions, Source.Bound.LAST_STABLE)
@@ -134,9 +137,8 @@ final class Promotion {
                                     });
                                     return ends;
                                 })))
-                .thenCompose(ends -> new GroupOffsets(cluster, source)
-                        .read(names, problems::add, (group, committed) -> {
-                            offsets.put(group.name(), committed);
+                .thenCompose(ends -> groups.read(names, problems::add, (group, committed) -> {
+                            offsets.put(group, committed);
                             return source.assigned(group)
                                     .thenAccept(assigned -> assigned.stream()
                                             .filter(names::contains)
@@ -145,7 +147,8 @@ final class Promotion {
                                                 throw LinkChanges.refused(
                                                         "group " + Values.shown(group.name()) + " still reads topic '"
                                                                 + topic + "' at the source, so stop its consumers");
-                                            }));
+                                            }))
+                                    .thenCompose(idle -> groups.requireSettings(group));
                         })
                         .thenApply(nothing -> {
                             if (!problems.isEmpty()) {
@@ -210,8 +213,8 @@ final class Promotion {
             throw LinkChanges.refused(partition + " is still written at the source, so stop its producers");
         });
         differing(first.offsets(), second.offsets()).ifPresent(group -> {
-            throw LinkChanges.refused(
-                    "group " + Values.shown(group) + " still commits offsets at the source, so stop its consumers");
+            throw LinkChanges.refused("group " + Values.shown(group.name())
+                    + " still commits offsets at the source, so stop its consumers");
         });
     }
 

@@ -1,6 +1,8 @@
 package io.lograft.broker.link;
 
+import io.lograft.metadata.image.SchemaImage;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Copies the schemas of a link's source. */
@@ -13,6 +15,10 @@ public interface SchemaCopy {
     /** In PEM. */
     String TRUSTED = "schema.registry.ssl.truststore.certificates";
 
-    /** Completes on any thread. A dry run only reads them. */
-    CompletableFuture<?> copy(Map<String, String> sourceProperties, boolean dryRun);
+    /** Only reads them, and fails if they conflict with the local ones. Completes on any thread. */
+    CompletableFuture<?> check(Map<String, String> sourceProperties, SchemaImage local);
+
+    /** Given the topics that the link mirrors, and whether it has promoted any. Completes on any thread. */
+    CompletableFuture<?> copy(
+            Map<String, String> sourceProperties, SchemaImage local, Set<String> mirrored, boolean anyPromoted);
 }

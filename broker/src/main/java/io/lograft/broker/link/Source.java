@@ -59,7 +59,11 @@ public interface Source extends AutoCloseable {
     record Settings(Map<String, String> values, Set<String> explicit) {}
 
     /** {@code type} is the group's protocol type, such as {@code consumer} or {@code share}. */
-    record Group(String name, String type, Address coordinator) {}
+    record Group(String name, String type, Address coordinator) {
+        public boolean isQueue() {
+            return type.equals("share");
+        }
+    }
 
     record Committed(long offset, String metadata) {}
 
@@ -89,7 +93,10 @@ public interface Source extends AutoCloseable {
 
     CompletableFuture<List<Group>> groups();
 
-    CompletableFuture<Map<TopicPartition, Committed>> committed(Group group);
+    CompletableFuture<Settings> groupSettings(Group group);
+
+    /** At least those of these topics. For a queue, its start offsets. */
+    CompletableFuture<Map<TopicPartition, Committed>> committed(Group group, Set<String> topics);
 
     /** The topics that are assigned to the group's members. */
     CompletableFuture<Set<String>> assigned(Group group);

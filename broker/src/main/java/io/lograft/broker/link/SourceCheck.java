@@ -84,10 +84,13 @@ final class SourceCheck {
                     return Steps.all(List.of(
                             source.accounts().thenAccept(this::checkAccounts),
                             Steps.reporting(
-                                    problem -> obstacles.add("the schemas cannot be read: " + problem),
+                                    problem -> obstacles.add("the schemas cannot be copied: " + problem),
                                     () -> link.getSchemas()
-                                            ? cluster.onLoop(
-                                                    cluster.node().schemas().copy(properties, true))
+                                            ? cluster.onLoop(cluster.node()
+                                                    .schemas()
+                                                    .check(
+                                                            properties,
+                                                            cluster.image().schemas()))
                                             : Steps.done()),
                             Steps.reporting(
                                     obstacles::add, () -> Steps.each(Steps.parts(topics, 100), 1, this::checkTopics)),
@@ -98,8 +101,7 @@ final class SourceCheck {
                                     problem -> obstacles.add("the groups cannot be listed: " + problem),
                                     () -> source.groups()
                                             .thenAccept(this::checkGroups)
-                                            .thenCompose(listed -> new GroupOffsets(cluster, source)
-                                                    .read(names, obstacles::add, (group, committed) -> Steps.done()))),
+                                            .thenCompose(listed -> checkOffsets(names))),
                             Steps.reporting(
                                     problem -> (link.getAcls() ? obstacles : warnings)
                                             .add(
@@ -193,13 +195,19 @@ final class SourceCheck {
                 });
     }
 
+    private CompletableFuture<Void> checkOffsets(Set<String> topics) {
+        GroupOffsets groups = new GroupOffsets(cluster, source);
+        return groups.read(
+                topics,
+                obstacles::add,
+                (group, committed) -> Steps.reporting(warnings::add, () -> groups.requireSettings(group)));
+    }
+
     private void checkGroups(List<Source.Group> groups) {
         groups.stream()
-                .filter(group -> group.type().equals("share") || group.type().equals("streams"))
+                .filter(group -> group.type().equals("streams"))
                 .forEach(group -> warnings.add("group " + Values.shown(group.name())
-                        + (group.type().equals("share")
-                                ? " is a share group, whose state is not copied"
-                                : " uses the streams group protocol; set group.protocol=classic in its application")));
+                        + " uses the streams group protocol; set group.protocol=classic in its application"));
     }
 
     private void checkAcls(List<Acl> acls, Set<String> topics) {
@@ -208,6 +216,14 @@ final class SourceCheck {
         if (!needed.isEmpty() && !link.getAcls()) {
             warnings.add(
                     needed.size() + " ACLs of the source concern these topics and their clients; --acls copies them");
+        }
+        if (link.getAcls()) {
+            Set<Acl> theirs = Set.copyOf(needed);
+            MirroredAcls.grants(cluster.image(), topics).stream()
+                    .filter(acl -> !theirs.contains(acl))
+                    .forEach(acl -> warnings.add("an ACL here gives " + Values.shown(acl.getPrincipal())
+                            + " a right on " + Values.shown(acl.getResourceName())
+                            + " that the source does not; delete it if it was revoked there"));
         }
         for (Acl acl : needed) {
             String user = acl.getPrincipal().replaceFirst("^" + AclTable.USER_PREFIX, "");

@@ -54,12 +54,19 @@ record TopicFollower(LocalCluster cluster, Source source, String link) {
     private CompletableFuture<Void> follow(Source.Topic topic, Source.@Nullable Settings settings) {
         LinkChange.Builder follow = LinkChange.newBuilder().setName(link).setFollow(copyOf(topic, settings));
         TopicImage local = cluster.image().topic(topic.name());
+        if (local == null && LinkChanges.hasEffect(cluster.image(), follow.build())) {
+            // The source adopts the copy after its promotion only if that has the higher generation.
+            return origin(topic).thenCompose(origin -> {
+                origin.ifPresent(found -> follow.getFollowBuilder().setGeneration(found.getGeneration()));
+                return cluster.apply(follow);
+            });
+        }
         if (local == null || !cluster.image().links().of(local.id()).getLink().isEmpty()) {
             return cluster.apply(follow);
         }
         return originOf(topic, local).thenCompose(origin -> {
             if (origin.isPresent()) {
-                return adopt(topic, local, origin.get()).thenCompose(nothing -> cluster.apply(follow));
+                return adopt(follow.getFollow(), local, origin.get()).thenCompose(nothing -> cluster.apply(follow));
             }
             return cluster.image().links().require(link).getPromotedList().contains(topic.name())
                     ? Steps.done()
@@ -69,16 +76,28 @@ record TopicFollower(LocalCluster cluster, Source source, String link) {
 
     /** What the topics have in common, if the source's was promoted from the local one, and later than that. */
     CompletableFuture<Optional<CommonLog>> originOf(Source.Topic topic, TopicImage local) {
+        return origin(topic)
+                .thenApply(found -> found.filter(origin -> origin.getTopicId().equals(Messages.bytes(local.id()))
+                                && origin.getGeneration()
+                                        > cluster.image().links().of(local.id()).getGeneration())
+                        .map(origin -> isRestored(origin)
+                                ? origin.toBuilder().clearEnds().build()
+                                : origin));
+    }
+
+    /** A restored topic has its former ID, but may differ from its former log below the origin's ends. */
+    private boolean isRestored(CommonLog origin) {
+        return !origin.getClusterId().equals(cluster.image().clusterId());
+    }
+
+    private CompletableFuture<Optional<CommonLog>> origin(Source.Topic topic) {
         return source.settings(List.of(topic.name()), Origin.keys(topic.partitions()))
                 .thenApply(found -> Optional.ofNullable(found.get(topic.name()))
-                        .flatMap(settings -> Origin.parse(settings.values()))
-                        .filter(origin -> origin.getTopicId().equals(Messages.bytes(local.id()))
-                                && origin.getGeneration()
-                                        > cluster.image().links().of(local.id()).getGeneration()));
+                        .flatMap(settings -> Origin.parse(settings.values())));
     }
 
     /** The topic is read-only before its ends are read, so that no acknowledged record is overlooked. */
-    private CompletableFuture<?> adopt(Source.Topic topic, TopicImage local, CommonLog origin) {
+    private CompletableFuture<?> adopt(SourceTopic topic, TopicImage local, CommonLog origin) {
         return cluster.apply(LinkChange.newBuilder().setName(link).setHold(origin.getTopicId()))
                 .thenCompose(nothing -> Progress.gather(cluster, link))
                 .thenCompose(progress -> {
@@ -96,8 +115,9 @@ record TopicFollower(LocalCluster cluster, Source source, String link) {
                             .toList();
                     Adoption.Builder adoption = Adoption.newBuilder()
                             .setOrigin(origin)
-                            .setSourceTopicId(topic.id())
-                            .setDiscard(mustDiscard(topic, held, ends, progress));
+                            .setSourceTopicId(topic.getId())
+                            .setSource(topic)
+                            .setDiscard(mustDiscard(topic, held, ends, progress, isRestored(origin)));
                     return new GroupOffsets(cluster, source)
                             .lower(held, ends)
                             .thenCompose(lowered -> cluster.change(
@@ -106,9 +126,10 @@ record TopicFollower(LocalCluster cluster, Source source, String link) {
     }
 
     /** Compaction may have removed common records in favour of ones that only this cluster has, and tiered storage cannot be truncated. */
-    private boolean mustDiscard(Source.Topic topic, TopicImage held, List<Long> ends, Progress progress) {
+    private boolean mustDiscard(
+            SourceTopic topic, TopicImage held, List<Long> ends, Progress progress, boolean restored) {
         long surplus = 0;
-        boolean discard = held.partitions().size() > topic.partitions();
+        boolean discard = held.partitions().size() > topic.getPartitions();
         for (int index = 0; index < ends.size(); index++) {
             LeaderProgress log = progress.of(held, index)
                     .orElseThrow(() -> LinkChanges.refused("its adoption waits for the leaders of its partitions"));
@@ -120,11 +141,14 @@ record TopicFollower(LocalCluster cluster, Source source, String link) {
                         && (TopicSettings.of(held.configs()).compact() || TierConfigs.isEnabled(held.configs())));
         if ((surplus > 0 || discard)
                 && !progress.image().links().require(link).getLink().getTruncate()) {
-            throw LinkChanges.refused(
-                    surplus + " offsets" + (held.partitions().size() > topic.partitions() ? " and some partitions" : "")
-                            + " here never reached the source; read what you need of them, then run: lograft link update "
-                            + link + " --truncate"
-                            + (whole ? " (which deletes the whole topic here, and copies what the source has)" : ""));
+            throw LinkChanges.refused(surplus + " offsets"
+                    + (held.partitions().size() > topic.getPartitions() ? " and some partitions" : "")
+                    + (restored
+                            ? " here may differ from the source, because this cluster was restored"
+                            : " here never reached the source")
+                    + "; read what you need of them, then run: lograft link update "
+                    + link + " --truncate"
+                    + (whole ? " (which deletes the whole topic here, and copies what the source has)" : ""));
         }
         return whole;
     }

@@ -71,6 +71,10 @@ final class ClusterLinksIT {
                 "1",
                 "transaction.state.log.num.partitions",
                 "1",
+                "share.coordinator.state.topic.num.partitions",
+                "1",
+                "share.coordinator.state.topic.replication.factor",
+                "2",
                 "log.cleaner.backoff.ms",
                 "200",
                 "log.cleaner.dedupe.buffer.size",
@@ -101,6 +105,7 @@ final class ClusterLinksIT {
                 copyUnderFaults(kafka, admin);
             }
             moveConsumers(source);
+            QueueMove.check(source, cluster.bootstrapServer());
         }
     }
 

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.base.TopicPartition;
 import io.lograft.client.NewTopic;
+import io.lograft.client.OffsetAndMetadata;
+import io.lograft.client.ProducerRecord;
 import io.lograft.compat.service.Workspace;
 import io.lograft.junit.LograftCluster;
 import io.lograft.proto.v1.AlterLinkRequest;
@@ -14,6 +17,7 @@ import io.lograft.proto.v1.CheckLinkResponse;
 import io.lograft.proto.v1.ClusterLink;
 import io.lograft.proto.v1.CreateLinkRequest;
 import io.lograft.proto.v1.DeleteLinkRequest;
+import io.lograft.proto.v1.PromoteLinkRequest;
 import io.lograft.proto.v1.Schema;
 import io.lograft.proto.v1.SchemaVersion;
 import io.lograft.serde.RestRegistry;
@@ -24,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
@@ -105,7 +110,7 @@ final class LinkAdminIT {
                         .build())
                 .join();
 
-        assertTrue(report.getObstacles(0).startsWith("the schemas cannot be read"), report::toString);
+        assertTrue(report.getObstacles(0).startsWith("the schemas cannot be copied"), report::toString);
         assertTrue(report.getWarningsList().toString().contains("1 client quotas"), report::toString);
     }
 
@@ -136,6 +141,52 @@ sasl.mechanism          | OAUTHBEARER                            | use PLAIN
                 .join();
 
         assertEquals(3, copy.admin().describeTopic("early").join().partitions().size());
+    }
+
+    @Test
+    void aQueueContinuesWithItsBacklog() throws Exception {
+        QueueMove.check(source.bootstrapServers(), copy.bootstrapServers());
+    }
+
+    @Test
+    void aResetThatTheLinkWouldUndoIsRefused() {
+        source.createTopic("replayed", 1);
+        try (var producer = source.client().producer()) {
+            producer.send(new ProducerRecord("replayed", new byte[1])).join();
+        }
+        TopicPartition partition = new TopicPartition("replayed", 0);
+        source.admin()
+                .alterGroupOffsets("replay", Map.of(partition, new OffsetAndMetadata(1)))
+                .join();
+        copy.admin()
+                .links()
+                .create(CreateLinkRequest.newBuilder()
+                        .setLink(link("replayed").setName("replayed"))
+                        .build())
+                .join();
+        Supplier<Long> committed = () -> copy.admin()
+                .describeGroup("replay")
+                .join()
+                .offsets()
+                .get(partition)
+                .offset();
+        Runnable reset = () -> copy.admin()
+                .alterGroupOffsets("replay", Map.of(partition, new OffsetAndMetadata(0)))
+                .join();
+        Workspace.eventually().ignoreExceptions().until(() -> committed.get() == 1);
+
+        String refusal = assertThrows(CompletionException.class, reset::run).getMessage();
+
+        assertTrue(refusal.contains("at the source"), refusal);
+        copy.admin()
+                .links()
+                .promote(PromoteLinkRequest.newBuilder()
+                        .setName("replayed")
+                        .setForce(true)
+                        .build())
+                .join();
+        Workspace.eventually().ignoreExceptions().untilAsserted(reset::run);
+        assertEquals(0, committed.get());
     }
 
     @Test

@@ -256,25 +256,20 @@ final class GroupRequests {
     }
 
     void mirrorOffsets(
-            String group, List<GroupOffset> offsets, OffsetCopy copy, GroupReply<List<RefusedOffset>> reply) {
-        boolean restoresQueue = copy == OffsetCopy.RESTORE_QUEUE;
-        boolean asQueue = restoresQueue
-                || (copy == OffsetCopy.LOWER && shard.speculative().group(group).isShare());
+            String group,
+            boolean queue,
+            List<GroupOffset> offsets,
+            OffsetCopy copy,
+            GroupReply<List<RefusedOffset>> reply) {
         commit(
                 group,
                 offsets,
                 reply,
                 topics -> GroupKinds.only(
-                        asQueue,
+                        queue,
                         group,
                         topics,
-                        owner.budget()
-                                .mirror(new MirrorOffsets(
-                                        group,
-                                        offsets,
-                                        restoresQueue ? OffsetCopy.RESTORE : copy,
-                                        topics,
-                                        owner.limits()))));
+                        owner.budget().mirror(new MirrorOffsets(group, offsets, copy, topics, owner.limits()))));
     }
 
     /** Commits as the operation says that is made for the topics of now. */

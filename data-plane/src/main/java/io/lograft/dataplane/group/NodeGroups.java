@@ -298,11 +298,15 @@ public final class NodeGroups implements GroupCoordinator, ShardHost<GroupsImage
 
     @Override
     public void mirrorOffsets(
-            String group, List<GroupOffset> offsets, OffsetCopy copy, GroupReply<List<RefusedOffset>> reply) {
+            String group,
+            boolean queue,
+            List<GroupOffset> offsets,
+            OffsetCopy copy,
+            GroupReply<List<RefusedOffset>> reply) {
         on(
                 partitionOf(group),
                 group,
-                shard -> shard.requests().mirrorOffsets(group, offsets, copy, reply),
+                shard -> shard.requests().mirrorOffsets(group, queue, offsets, copy, reply),
                 reply::onError);
     }
 

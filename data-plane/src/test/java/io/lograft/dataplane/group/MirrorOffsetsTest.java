@@ -9,8 +9,13 @@ import io.lograft.dataplane.api.group.OffsetCopy;
 import io.lograft.dataplane.group.image.GroupRecords;
 import io.lograft.dataplane.group.image.GroupStateMachine;
 import io.lograft.dataplane.group.image.GroupsImage;
+import io.lograft.dataplane.group.op.ExpireGroups;
 import io.lograft.dataplane.group.op.MirrorOffsets;
+import io.lograft.proto.group.v1.GroupRecord;
+import io.lograft.proto.group.v1.GroupType;
+import io.lograft.proto.group.v1.ShareClaim;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class MirrorOffsetsTest {
@@ -18,6 +23,7 @@ class MirrorOffsetsTest {
     private final TopicIdPartition id = topics.partition("t", 0);
     private final GroupStateMachine machine = new GroupStateMachine();
     private GroupsImage image = GroupsImage.EMPTY;
+    private long nowMs = 1;
 
     @Test
     void aCopiedOffsetFollowsItsSourceInBothDirections() {
@@ -48,13 +54,46 @@ class MirrorOffsetsTest {
         assertEquals(100, copy(OffsetCopy.LOWER, 100));
     }
 
+    @Test
+    void anAdoptedQueueKeepsItsWindowUntilTheSourceMovesIt() {
+        ShareClaim claim = ShareClaim.newBuilder().setToken(7).build();
+        image = machine.apply(
+                image,
+                GroupRecords.group(
+                        "g",
+                        GroupRecord.newBuilder()
+                                .setType(GroupType.GROUP_TYPE_SHARE)
+                                .build()),
+                1);
+        image = machine.apply(image, GroupRecords.share("g", id, 100, 1, claim), 1);
+
+        assertEquals(100, copy(OffsetCopy.LOWER, 600));
+        assertEquals(100, copy(OffsetCopy.LAST, 100));
+        assertEquals(claim, image.group("g").offsets().claim(id));
+        assertEquals(20, copy(OffsetCopy.LAST, 20));
+    }
+
+    @Test
+    void aGroupDoesNotExpireWhileTheSourceHasIt() {
+        nowMs = TimeUnit.DAYS.toMillis(1);
+        copy(OffsetCopy.FOLLOW, 50);
+        nowMs = TimeUnit.DAYS.toMillis(7);
+        copy(OffsetCopy.FOLLOW, 50);
+
+        assertEquals(
+                List.of(),
+                new ExpireGroups(TimeUnit.DAYS.toMillis(7))
+                        .decide(image, TimeUnit.DAYS.toMillis(9))
+                        .records());
+    }
+
     private void commit(long offset) {
         image = machine.apply(image, GroupRecords.offset("g", new GroupOffset(id, offset, -1, "", 0)), 1);
     }
 
     private long copy(OffsetCopy copy, long offset) {
         new MirrorOffsets("g", List.of(new GroupOffset(id, offset, -1, "", 0)), copy, topics, GroupLimits.DEFAULTS)
-                .decide(image, 1)
+                .decide(image, nowMs)
                 .records()
                 .forEach(record -> image = machine.apply(image, record, 1));
         return image.group("g").offsets().get(id).offset();

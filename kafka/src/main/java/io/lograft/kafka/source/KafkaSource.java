@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 /** A source that speaks Kafka's protocol. The versions used are those that Kafka has had from 2.4 to 4. */
 public final class KafkaSource implements Source {
     private static final byte TOPIC_RESOURCE = 2;
+    private static final byte GROUP_RESOURCE = 32;
     private static final byte DEFAULT_CONFIG = 5;
     private static final byte ANY = 1;
 
@@ -47,12 +48,14 @@ public final class KafkaSource implements Source {
     private final Brokers brokers;
     private final SourceLogs logs;
     private final SourceGroups groups;
+    private final SourceQueues queues;
 
     public KafkaSource(Wire wire, List<Address> bootstrap) {
         this.wire = wire;
         this.brokers = new Brokers(wire, bootstrap);
         this.logs = new SourceLogs(wire, brokers);
         this.groups = new SourceGroups(brokers);
+        this.queues = new SourceQueues(brokers);
     }
 
     @Override
@@ -145,19 +148,35 @@ public final class KafkaSource implements Source {
                     continue;
                 }
                 Brokers.check(topic.errorCode(), "the settings of topic " + Values.shown(topic.resourceName()));
-                Settings settings = new Settings(new TreeMap<>(), new TreeSet<>());
-                topic.configs().stream()
-                        .filter(config -> config.value() != null)
-                        .forEach(config -> {
-                            settings.values().put(config.name(), config.value());
-                            if (config.configSource() != DEFAULT_CONFIG) {
-                                settings.explicit().add(config.name());
-                            }
-                        });
-                found.put(topic.resourceName(), settings);
+                found.put(topic.resourceName(), settingsOf(topic));
             }
             return found;
         });
+    }
+
+    @Override
+    public CompletableFuture<Settings> groupSettings(Group group) {
+        DescribeConfigsRequestData request = new DescribeConfigsRequestData()
+                .setResources(List.of(new DescribeConfigsRequestData.DescribeConfigsResource()
+                        .setResourceType(GROUP_RESOURCE)
+                        .setResourceName(group.name())
+                        .setConfigurationKeys(null)));
+        return brokers.askLast(request, 2, 4, DescribeConfigsResponseData.class).thenApply(response -> {
+            var result = response.results().get(0);
+            Brokers.check(result.errorCode(), "DescribeConfigs on group " + Values.shown(group.name()));
+            return settingsOf(result);
+        });
+    }
+
+    private static Settings settingsOf(DescribeConfigsResponseData.DescribeConfigsResult result) {
+        Settings settings = new Settings(new TreeMap<>(), new TreeSet<>());
+        result.configs().stream().filter(config -> config.value() != null).forEach(config -> {
+            settings.values().put(config.name(), config.value());
+            if (config.configSource() != DEFAULT_CONFIG) {
+                settings.explicit().add(config.name());
+            }
+        });
+        return settings;
     }
 
     @Override
@@ -166,13 +185,13 @@ public final class KafkaSource implements Source {
     }
 
     @Override
-    public CompletableFuture<Map<TopicPartition, Committed>> committed(Group group) {
-        return groups.committed(group);
+    public CompletableFuture<Map<TopicPartition, Committed>> committed(Group group, Set<String> topics) {
+        return group.isQueue() ? queues.startOffsets(group, topics) : groups.committed(group);
     }
 
     @Override
     public CompletableFuture<Set<String>> assigned(Group group) {
-        return groups.assigned(group);
+        return group.isQueue() ? queues.assigned(group) : groups.assigned(group);
     }
 
     @Override

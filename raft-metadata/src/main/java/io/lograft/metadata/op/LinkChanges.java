@@ -11,11 +11,13 @@ import io.lograft.proto.internal.v1.LinkChange;
 import io.lograft.proto.internal.v1.LinkChangeResponse;
 import io.lograft.proto.metadata.v1.LinkRecord;
 import io.lograft.proto.metadata.v1.MetadataRecord;
+import io.lograft.proto.metadata.v1.SchemaRecord;
 import io.lograft.proto.metadata.v1.SourceProperty;
 import io.lograft.proto.metadata.v1.StoredLink;
 import io.lograft.proto.v1.AlterLinkRequest;
 import io.lograft.proto.v1.ClusterLink;
 import io.lograft.proto.v1.CreateLinkRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,7 +59,7 @@ public final class LinkChanges {
             case DELETE -> mirrors.deleteLink(change.getDelete().getDeleteTopics());
             case FOLLOW -> mirrors.follow(change.getFollow(), request.random(), request.fullBrokers());
             case HOLD -> mirrors.hold(change.getHold());
-            case ADOPT -> mirrors.adopt(change.getAdopt());
+            case ADOPT -> mirrors.adopt(change.getAdopt(), request.random(), request.fullBrokers());
             case PROMOTE -> mirrors.promote(change.getPromote(), request.nowMs());
             case NOTES -> mirrors.note(change.getNotes(), response);
             case ACLS -> MirroredAcls.follow(image, link, change.getAcls().getAclsList());
@@ -120,8 +122,16 @@ public final class LinkChanges {
         if (existing != null || request.getValidateOnly()) {
             return List.of();
         }
-        return List.of(record(
+        List<MetadataRecord> records = new ArrayList<>();
+        records.add(record(
                 LinkRecord.newBuilder().addLinks(link.toBuilder().setSourceClusterId(change.getSourceClusterId()))));
+        if (request.getLink().getSchemas()) {
+            LinkedSchemaIds.above(image, image.schemas().highestId())
+                    .ifPresent(reserved -> records.add(MetadataRecord.newBuilder()
+                            .setSchemas(SchemaRecord.newBuilder().addSchemas(reserved))
+                            .build()));
+        }
+        return records;
     }
 
     /** The link as the request leaves it. */

@@ -22,10 +22,7 @@ import io.lograft.proto.metadata.v1.StoredLink;
 import io.lograft.proto.metadata.v1.TopicMirror;
 import io.lograft.proto.v1.AddPartitionsRequest;
 import io.lograft.proto.v1.AddPartitionsResponse;
-import io.lograft.proto.v1.AlterConfigRequest;
-import io.lograft.proto.v1.AlterConfigResponse;
 import io.lograft.proto.v1.AlterLinkRequest;
-import io.lograft.proto.v1.ConfigResource;
 import io.lograft.proto.v1.CreateTopicResponse;
 import io.lograft.proto.v1.DeleteTopicRequest;
 import io.lograft.proto.v1.DeleteTopicResponse;
@@ -106,7 +103,9 @@ final class MirrorChanges {
     List<MetadataRecord> follow(SourceTopic source, TopicId newId, Set<Integer> fullBrokers) {
         TopicImage topic = image.topic(source.getName());
         if (topic == null) {
-            return link.getPromotedList().contains(source.getName()) ? List.of() : create(source, newId, fullBrokers);
+            return link.getPromotedList().contains(source.getName())
+                    ? List.of()
+                    : create(source, new CreateTopic.Request(MirroredSettings.creation(source), newId, fullBrokers));
         }
         TopicMirror mirror = image.links().of(topic.id());
         if (!mirror.getLink().equals(name)) {
@@ -124,22 +123,17 @@ final class MirrorChanges {
             return LinkChanges.recordsOf(
                     AddPartitions.decide(image, more, fullBrokers), AddPartitionsResponse::getError);
         }
-        AlterConfigRequest settings = AlterConfigRequest.newBuilder()
-                .setResource(ConfigResource.newBuilder().setTopic(topic.name()))
-                .putAllSet(source.getConfigsMap())
-                .addAllRemove(topic.overrides().keySet().stream()
-                        .filter(key -> MirroredSettings.isFollowed(key) && !source.containsConfigs(key))
-                        .toList())
-                .build();
-        return LinkChanges.recordsOf(AlterConfig.decide(image, settings, 0), AlterConfigResponse::getError);
+        return MirroredSettings.follow(image, topic, source);
     }
 
-    private List<MetadataRecord> create(SourceTopic source, TopicId id, Set<Integer> fullBrokers) {
-        others.addAll(LinkChanges.recordsOf(
-                CreateTopic.decide(
-                        image, new CreateTopic.Request(MirroredSettings.creation(source), id, fullBrokers), 0),
-                CreateTopicResponse::getError));
-        record.addTopicsBuilder().setTopicId(RecordIds.bytes(id)).setLink(name).setSourceTopicId(source.getId());
+    private List<MetadataRecord> create(SourceTopic source, CreateTopic.Request request) {
+        ClusterImage before = image.apply(others, ClusterImage.UNCOMMITTED, image.term());
+        others.addAll(LinkChanges.recordsOf(CreateTopic.decide(before, request, 0), CreateTopicResponse::getError));
+        record.addTopicsBuilder()
+                .setTopicId(RecordIds.bytes(request.newId()))
+                .setLink(name)
+                .setSourceTopicId(source.getId())
+                .setGeneration(source.getGeneration());
         return records();
     }
 
@@ -153,29 +147,36 @@ final class MirrorChanges {
         return records();
     }
 
-    List<MetadataRecord> adopt(Adoption adoption) {
+    List<MetadataRecord> adopt(Adoption adoption, TopicId newId, Set<Integer> fullBrokers) {
         CommonLog origin = adoption.getOrigin();
         TopicImage topic = topic(origin.getTopicId());
         if (!image.links().of(topic.id()).getAdoptingLink().equals(name)) {
             return List.of();
         }
-        if (link.getPromotedList().contains(topic.name())) {
-            record.addLinks(link.toBuilder()
-                    .clearPromoted()
-                    .addAllPromoted(link.getPromotedList().stream()
-                            .filter(other -> !other.equals(topic.name()))
-                            .toList()));
+        StoredLink next = link.toBuilder()
+                .clearPromoted()
+                .addAllPromoted(link.getPromotedList().stream()
+                        .filter(other -> !other.equals(topic.name()))
+                        .toList())
+                .addAllAcls(MirroredAcls.adopted(image, link, topic.name()))
+                .build();
+        if (!next.equals(link)) {
+            record.addLinks(next);
         }
         if (adoption.getDiscard()) {
             delete(topic);
-        } else {
-            TopicMirror.Builder mirror = since(topic, origin)
-                    .setLink(name)
-                    .setSourceTopicId(adoption.getSourceTopicId())
-                    .setGeneration(origin.getGeneration());
-            mirror.getPartitionsBuilderList().forEach(partition -> partition.setCompleteAtMs(origin.getPromotedAtMs()));
-            record.addTopics(mirror);
+            SourceTopic source = adoption.getSource().toBuilder()
+                    .setGeneration(origin.getGeneration())
+                    .build();
+            return create(
+                    source, new CreateTopic.Request(MirroredSettings.replacement(topic, source), newId, fullBrokers));
         }
+        TopicMirror.Builder mirror = since(topic, origin)
+                .setLink(name)
+                .setSourceTopicId(adoption.getSourceTopicId())
+                .setGeneration(origin.getGeneration());
+        mirror.getPartitionsBuilderList().forEach(partition -> partition.setCompleteAtMs(origin.getPromotedAtMs()));
+        record.addTopics(mirror);
         return records();
     }
 
@@ -193,6 +194,7 @@ final class MirrorChanges {
                 promoted.add(topic.name());
                 record.addTopics(since(topic, common)
                         .setSourceTopicId(mirror.getSourceTopicId())
+                        .setSourceClusterId(link.getSourceClusterId())
                         .setGeneration(mirror.getGeneration() + 1)
                         .setPromotedAtMs(Math.max(1, nowMs)));
             }

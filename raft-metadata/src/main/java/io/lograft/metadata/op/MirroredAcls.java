@@ -2,6 +2,7 @@ package io.lograft.metadata.op;
 
 import io.lograft.metadata.image.AclTable;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.metadata.v1.LinkRecord;
 import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.metadata.v1.SecurityRecord;
@@ -9,6 +10,7 @@ import io.lograft.proto.metadata.v1.StoredLink;
 import io.lograft.proto.v1.Acl;
 import io.lograft.proto.v1.AclPatternType;
 import io.lograft.proto.v1.AclPermission;
+import io.lograft.proto.v1.AclResourceType;
 import io.lograft.proto.v1.CreateAclsRequest;
 import io.lograft.proto.v1.CreateAclsResponse;
 import java.util.Collection;
@@ -36,7 +38,11 @@ public final class MirroredAcls {
         SecurityRecord.Builder change = SecurityRecord.newBuilder();
         for (Acl given : source) {
             Acl acl = CreateAcls.complete(given);
-            if (!present.add(acl) || image.security().acls().contains(acl) || !concerns(acl, mirrored)) {
+            // One that the link owns and the cluster lacks was deleted here.
+            if (!present.add(acl)
+                    || owned.contains(acl)
+                    || image.security().acls().contains(acl)
+                    || !concerns(acl, mirrored)) {
                 continue;
             }
             Optional<String> problem = problem(acl);
@@ -67,12 +73,36 @@ public final class MirroredAcls {
                         .addLinks(link.toBuilder().clearAcls().addAllAcls(owned))));
     }
 
-    /** The copied ACLs that the source has revoked, and that stay because clients of promoted topics may need them. */
-    public static List<Acl> retained(StoredLink link, List<Acl> source) {
-        Set<Acl> present = source.stream().map(CreateAcls::complete).collect(Collectors.toSet());
-        return link.getAclsList().stream()
-                .filter(acl -> !present.contains(acl) && concerns(acl, link.getPromotedList()))
+    /** The grants that follow the source once the link adopts this topic: those that concern no other topics than the link's. */
+    static List<Acl> adopted(ClusterImage image, StoredLink link, String topic) {
+        if (!link.getLink().getAcls()) {
+            return List.of();
+        }
+        Set<Acl> owned = new HashSet<>(link.getAclsList());
+        List<String> others = image.topics().stream()
+                .filter(other ->
+                        !image.links().ownerOf(other.id()).equals(link.getLink().getName()))
+                .map(TopicImage::name)
                 .toList();
+        return grants(image, List.of(topic)).stream()
+                .filter(acl -> acl.getResourceType() == AclResourceType.ACL_RESOURCE_TYPE_TOPIC
+                        && !acl.getResourceName().equals(AclTable.WILDCARD)
+                        && !owned.contains(acl)
+                        && !concerns(acl, others))
+                .toList();
+    }
+
+    /** This cluster's ACLs that allow something to clients of these topics. */
+    public static List<Acl> grants(ClusterImage image, Collection<String> topics) {
+        return image.security().acls().stream()
+                .filter(acl -> acl.getPermission() == AclPermission.ACL_PERMISSION_ALLOW && concerns(acl, topics))
+                .toList();
+    }
+
+    /** The link's ACLs that the source lacks. */
+    public static List<Acl> revoked(StoredLink link, List<Acl> source) {
+        Set<Acl> present = source.stream().map(CreateAcls::complete).collect(Collectors.toSet());
+        return link.getAclsList().stream().filter(acl -> !present.contains(acl)).toList();
     }
 
     /** Whether clients of these topics may need the ACL. */

@@ -5,9 +5,13 @@ import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.internal.v1.ControlRequest;
 import io.lograft.proto.internal.v1.SourceTopic;
+import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.v1.AlterConfigRequest;
+import io.lograft.proto.v1.AlterConfigResponse;
+import io.lograft.proto.v1.ConfigResource;
 import io.lograft.proto.v1.CreateTopicRequest;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -72,6 +76,48 @@ public final class MirroredSettings {
                 .setPartitions(source.getPartitions())
                 .putAllConfigs(source.getConfigsMap())
                 .build();
+    }
+
+    /** The request for a copy that replaces a topic, and keeps what is this cluster's own. */
+    static CreateTopicRequest replacement(TopicImage topic, SourceTopic source) {
+        Map<String, String> settings = new TreeMap<>(topic.overrides());
+        settings.keySet().removeIf(key -> isFollowed(key) || key.endsWith(".throttled.replicas"));
+        settings.putAll(source.getConfigsMap());
+        Map<String, String> inForce = new TreeMap<>(topic.configs());
+        inForce.putAll(settings);
+        TierConfigs.excessiveRetentions(inForce)
+                .forEach(key -> settings.replace(key, Long.toString(TierConfigs.AS_TOTAL)));
+        return creation(source).toBuilder()
+                .setReplicationFactor(topic.partition(0).replicationFactor())
+                .putAllConfigs(settings)
+                .build();
+    }
+
+    /** A tiered copy cannot become compacted. It first gets a retention that keeps what its source keeps, and is refused from then on. */
+    static List<MetadataRecord> follow(ClusterImage image, TopicImage topic, SourceTopic source) {
+        AlterConfigRequest.Builder change = AlterConfigRequest.newBuilder()
+                .setResource(ConfigResource.newBuilder().setTopic(topic.name()))
+                .putAllSet(source.getConfigsMap());
+        String policy = source.getConfigsOrDefault(TopicConfigs.CLEANUP_POLICY, "");
+        boolean cannotCompact = policy.contains("compact")
+                && TierConfigs.isEnabled(topic.configs())
+                && !TopicSettings.of(topic.configs()).compact();
+        if (cannotCompact) {
+            change.putSet(TopicConfigs.CLEANUP_POLICY, "delete");
+            if (!policy.contains("delete")) {
+                change.putSet(TopicConfigs.RETENTION_MS, "-1").putSet(TopicConfigs.RETENTION_BYTES, "-1");
+            }
+        }
+        change.addAllRemove(topic.overrides().keySet().stream()
+                .filter(key -> isFollowed(key) && !change.containsSet(key))
+                .toList());
+        List<MetadataRecord> records =
+                LinkChanges.recordsOf(AlterConfig.decide(image, change.build(), 0), AlterConfigResponse::getError);
+        if (cannotCompact && records.isEmpty()) {
+            throw LinkChanges.refused(
+                    "it has become compacted at the source, and a tiered topic cannot; delete the copy to mirror it again");
+        }
+        return records;
     }
 
     public static long replicationFactor(ClusterImage image) {

@@ -6,6 +6,7 @@ import io.lograft.base.LograftException;
 import io.lograft.base.text.Values;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.SchemaImage;
+import io.lograft.metadata.op.LinkedSchemaIds;
 import io.lograft.proto.internal.v1.SchemaRegistration;
 import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.metadata.v1.SchemaRecord;
@@ -74,6 +75,9 @@ public final class RegisterSchema {
         if (!schema.hasSchema()) {
             record.addSchemas(schema.toBuilder().setSchema(request.getSchema()));
         }
+        if (imported) {
+            LinkedSchemaIds.afterImport(cluster, schema.getId()).ifPresent(record::addSchemas);
+        }
         return SchemaChanges.write(
                 cluster, record.build(), request.getValidateOnly(), reply(image.apply(record.build()), version, true));
     }
@@ -139,7 +143,7 @@ public final class RegisterSchema {
                     + " is being imported, so a new version must name its ID; or leave the mode IMPORT");
         }
         StoredSchema known = image.schemas().get(id);
-        // A restore reserves an ID without a fingerprint.
+        // A restore or a link reserves an ID without a fingerprint.
         if (known == null || known.getFingerprint().isEmpty()) {
             return identity(image, id, registration);
         }

@@ -14,6 +14,7 @@ import io.lograft.metadata.image.RecordIds;
 import io.lograft.metadata.image.SnapshotReader;
 import io.lograft.metadata.image.SnapshotWriter;
 import io.lograft.metadata.sim.TestCluster;
+import io.lograft.proto.internal.v1.Adoption;
 import io.lograft.proto.internal.v1.CommonLog;
 import io.lograft.proto.internal.v1.LinkChange;
 import io.lograft.proto.internal.v1.Promotions;
@@ -25,7 +26,9 @@ import io.lograft.proto.v1.AclOperation;
 import io.lograft.proto.v1.AclResourceType;
 import io.lograft.proto.v1.AlterLinkRequest;
 import io.lograft.proto.v1.ClusterLink;
+import io.lograft.proto.v1.CreateAclsRequest;
 import io.lograft.proto.v1.CreateLinkRequest;
+import io.lograft.proto.v1.DeleteAclsRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -110,14 +113,65 @@ class LinkChangesTest {
         follow(orders);
         promote();
         assertEquals(
-                List.of(orders), MirroredAcls.retained(cluster.image().links().require("old"), List.of()));
+                List.of(orders), MirroredAcls.revoked(cluster.image().links().require("old"), List.of()));
         follow();
         assertTrue(cluster.image().security().acls().contains(orders));
         assertEquals(List.of(), cluster.image().links().require("old").getAclsList());
     }
 
     @Test
-    void aMirrorFollowsARetentionBelowItsLocalOne() {
+    void aCopiedAclThatIsDeletedHereStaysDeleted() {
+        Acl orders = read("orders");
+        follow(orders);
+        cluster.run(
+                DeleteAcls::decide,
+                DeleteAclsRequest.newBuilder().addFilters(orders).build());
+
+        follow(orders);
+        assertFalse(cluster.image().security().acls().contains(orders));
+
+        follow();
+        follow(orders);
+        assertTrue(cluster.image().security().acls().contains(orders));
+    }
+
+    @Test
+    void anAdoptedTopicLosesTheGrantsThatItsSourceRevoked() {
+        promote();
+        cluster.run(
+                CreateAcls::decide,
+                CreateAclsRequest.newBuilder()
+                        .addAllAcls(List.of(read("orders"), read("other"), read("*")))
+                        .build());
+        run(LinkChange.newBuilder().setHold(RecordIds.bytes(ORDERS)));
+        run(LinkChange.newBuilder()
+                .setAdopt(Adoption.newBuilder().setOrigin(CommonLog.newBuilder().setTopicId(RecordIds.bytes(ORDERS)))));
+
+        follow();
+
+        assertEquals(
+                Set.of(read("other"), read("*")),
+                Set.copyOf(cluster.image().security().acls().stream().toList()));
+    }
+
+    @Test
+    void aTieredMirrorKeepsEverythingWhenItsSourceBecomesCompacted() {
+        tier();
+        LinkChange.Builder compacted = LinkChange.newBuilder()
+                .setFollow(SourceTopic.newBuilder()
+                        .setName("orders")
+                        .setPartitions(1)
+                        .putAllConfigs(Map.of("cleanup.policy", "compact", "retention.ms", "5000")));
+
+        run(compacted);
+
+        assertEquals("-1", cluster.image().topic("orders").configs().get("retention.ms"));
+        String problem =
+                assertThrows(LograftException.class, () -> run(compacted)).getMessage();
+        assertTrue(problem.contains("delete the copy"), problem);
+    }
+
+    private void tier() {
         for (int broker = 1; broker <= 3; broker++) {
             cluster.apply(TierChanges.records(
                     cluster.image(),
@@ -130,6 +184,11 @@ class LinkChangesTest {
         cluster.run(
                 AlterConfig::decide,
                 AlterConfigTest.set("orders", Map.of(TierConfigs.ENABLE, "true", "local.retention.ms", "2000")));
+    }
+
+    @Test
+    void aMirrorFollowsARetentionBelowItsLocalOne() {
+        tier();
         run(LinkChange.newBuilder()
                 .setFollow(SourceTopic.newBuilder()
                         .setName("orders")
@@ -164,7 +223,10 @@ class LinkChangesTest {
     private static LinkChange.Builder creation(String password) {
         return LinkChange.newBuilder()
                 .setCreate(CreateLinkRequest.newBuilder()
-                        .setLink(ClusterLink.newBuilder().setName("old").setTruncate(true))
+                        .setLink(ClusterLink.newBuilder()
+                                .setName("old")
+                                .setTruncate(true)
+                                .setAcls(true))
                         .putSourceConfig("sasl.jaas.config", password));
     }
 

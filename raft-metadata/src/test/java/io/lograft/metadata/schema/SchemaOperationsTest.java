@@ -9,15 +9,20 @@ import com.google.protobuf.ByteString;
 import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
+import io.lograft.base.TopicId;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.LevelRecords;
 import io.lograft.metadata.image.SnapshotReader;
 import io.lograft.metadata.image.SnapshotWriter;
+import io.lograft.metadata.op.LinkChanges;
+import io.lograft.proto.internal.v1.LinkChange;
 import io.lograft.proto.internal.v1.SchemaRegistration;
 import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.metadata.v1.StoredSchema;
 import io.lograft.proto.v1.AlterSchemaSettingsRequest;
+import io.lograft.proto.v1.ClusterLink;
+import io.lograft.proto.v1.CreateLinkRequest;
 import io.lograft.proto.v1.DeleteSchemaVersionsRequest;
 import io.lograft.proto.v1.RegisterSchemaRequest;
 import io.lograft.proto.v1.Schema;
@@ -33,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -205,6 +211,21 @@ class SchemaOperationsTest {
                 image.schemas(),
                 SnapshotReader.read(new ByteArrayInputStream(bytes.toByteArray()))
                         .schemas());
+    }
+
+    @Test
+    void underALinkNewIdsStayFarAboveTheImportedOnes() {
+        LinkChange link = LinkChange.newBuilder()
+                .setCreate(CreateLinkRequest.newBuilder()
+                        .setLink(ClusterLink.newBuilder().setName("old").setSchemas(true)))
+                .build();
+        commit(LinkChanges.decide(image, new LinkChanges.Request(link, new TopicId(1, 1), Set.of(), 1)));
+        register(schema("early", "a"));
+        register(schema("copied", "b").setImported(true).setId(1_000_000));
+        register(schema("late", "c"));
+
+        assertTrue(image.schemas().versions("early").get(1).getId() > 50_000);
+        assertTrue(image.schemas().versions("late").get(1).getId() > 1_050_000);
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.lograft.broker.link.SchemaCopy;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Listener;
 import io.lograft.broker.request.Messages;
+import io.lograft.metadata.image.SchemaImage;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.AlterSchemaSettingsRequest;
 import io.lograft.proto.v1.AlterSchemaSettingsResponse;
@@ -32,10 +33,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -43,14 +48,31 @@ import org.jspecify.annotations.Nullable;
 record RegistryCopy(BrokerApi broker, EventLoop loop, Executor blocking) implements SchemaCopy {
     private static final Caller NODE = new Caller(new Peer("localhost:0", Peer.NODE), Listener.NODE, "lograft-link");
 
+    /** Only an ID that is taken can conflict. Versions with references can be judged only once these are copied. */
     @Override
-    public CompletableFuture<?> copy(Map<String, String> properties, boolean dryRun) {
+    public CompletableFuture<?> check(Map<String, String> properties, SchemaImage local) {
+        return withSource(
+                properties,
+                source -> LocalVersions.of(source, local).stream()
+                        .filter(version -> local.schemas()
+                                .containsKey(version.getRegistered().getId()))
+                        .filter(version -> version.getRegistered().getSchema().getReferencesList().stream()
+                                .allMatch(reference ->
+                                        local.versions(reference.getSubject()).containsKey(reference.getVersion())))
+                        .forEach(version -> register(version, true)));
+    }
+
+    @Override
+    public CompletableFuture<?> copy(
+            Map<String, String> properties, SchemaImage local, Set<String> mirrored, boolean anyPromoted) {
+        return withSource(properties, source -> follow(source, local, mirrored, anyPromoted));
+    }
+
+    private CompletableFuture<?> withSource(Map<String, String> properties, Consumer<OtherRegistry> action) {
         return CompletableFuture.runAsync(
                 () -> {
                     OtherRegistry source = read(properties);
-                    if (!dryRun) {
-                        copy(source);
-                    }
+                    action.accept(source);
                     requireDefaultContext(source);
                 },
                 blocking);
@@ -80,46 +102,90 @@ record RegistryCopy(BrokerApi broker, EventLoop loop, Executor blocking) impleme
                         .context();
     }
 
-    private void copy(OtherRegistry source) {
+    /** After a promotion, applications here may need any subject but those of mirrored topics, so the others only get additions. */
+    private void follow(OtherRegistry source, SchemaImage local, Set<String> mirrored, boolean anyPromoted) {
+        Predicate<String> followed = subject -> !anyPromoted || belongsTo(mirrored, subject);
+        List<LograftException> refusals = new ArrayList<>();
         List<SchemaVersion> deleted = new ArrayList<>();
-        for (SchemaVersion version : source.inOrder()) {
-            RegisterSchemaResponse stored = call(
-                    Rpc.REGISTER_SCHEMA,
-                    OtherRegistry.request(version).build(),
-                    RegisterSchemaResponse::getError,
-                    version.getSubject());
-            if (version.getDeleted() && !stored.getVersion().getDeleted()) {
-                deleted.add(0, version);
-            }
+        for (SchemaVersion version : LocalVersions.of(source, local)) {
+            attempt(refusals, () -> {
+                if (!register(version, false).getDeleted()
+                        && version.getDeleted()
+                        && followed.test(version.getSubject())) {
+                    deleted.add(0, version);
+                }
+            });
         }
-        deleted.forEach(version -> call(
+        deleted.forEach(version -> attempt(refusals, () -> delete(version)));
+        source.settings()
+                .forEach((subject, wanted) ->
+                        attempt(refusals, () -> configure(subject, wanted, followed.test(subject))));
+
+        if (!refusals.isEmpty()) {
+            throw refusals.get(0);
+        }
+    }
+
+    private static boolean belongsTo(Set<String> topics, String subject) {
+        return (subject.endsWith("-key") || subject.endsWith("-value"))
+                && topics.contains(subject.substring(0, subject.lastIndexOf('-')));
+    }
+
+    /** One subject's refusal holds up no other. */
+    private static void attempt(List<LograftException> refusals, Runnable change) {
+        try {
+            change.run();
+        } catch (CompletionException failure) {
+            if (!(failure.getCause() instanceof LograftException refused)
+                    || refused.code().retriable()) {
+                throw failure;
+            }
+            refusals.add(refused);
+        }
+    }
+
+    private SchemaVersion register(SchemaVersion version, boolean validateOnly) {
+        return call(
+                        Rpc.REGISTER_SCHEMA,
+                        OtherRegistry.request(version)
+                                .setValidateOnly(validateOnly)
+                                .build(),
+                        RegisterSchemaResponse::getError,
+                        version.getSubject())
+                .getVersion();
+    }
+
+    private void delete(SchemaVersion version) {
+        call(
                 Rpc.DELETE_SCHEMA_VERSIONS,
                 DeleteSchemaVersionsRequest.newBuilder()
                         .setSubject(version.getSubject())
                         .setVersion(version.getVersion())
                         .build(),
                 DeleteSchemaVersionsResponse::getError,
-                version.getSubject()));
-        source.settings().forEach((subject, wanted) -> {
-            SchemaSettings own = call(
-                            Rpc.DESCRIBE_SCHEMA_SETTINGS,
-                            DescribeSchemaSettingsRequest.newBuilder()
-                                    .setSubject(subject)
-                                    .build(),
-                            DescribeSchemaSettingsResponse::getError,
-                            subject)
-                    .getOwn();
-            if (!own.toBuilder().mergeFrom(wanted).build().equals(own)) {
-                call(
-                        Rpc.ALTER_SCHEMA_SETTINGS,
-                        AlterSchemaSettingsRequest.newBuilder()
+                version.getSubject());
+    }
+
+    private void configure(String subject, SchemaSettings wanted, boolean replaces) {
+        SchemaSettings own = call(
+                        Rpc.DESCRIBE_SCHEMA_SETTINGS,
+                        DescribeSchemaSettingsRequest.newBuilder()
                                 .setSubject(subject)
-                                .setSet(wanted)
                                 .build(),
-                        AlterSchemaSettingsResponse::getError,
-                        subject);
-            }
-        });
+                        DescribeSchemaSettingsResponse::getError,
+                        subject)
+                .getOwn();
+        if ((replaces || own.equals(SchemaSettings.getDefaultInstance()))
+                && !own.toBuilder().mergeFrom(wanted).build().equals(own)) {
+            call(
+                    Rpc.ALTER_SCHEMA_SETTINGS,
+                    AlterSchemaSettingsRequest.newBuilder()
+                            .setSubject(subject)
+                            .setSet(wanted)
+                            .build(),
+                    AlterSchemaSettingsResponse::getError,
+                    subject);
+        }
     }
 
     private static void requireDefaultContext(OtherRegistry source) {

@@ -190,9 +190,11 @@ final class LinkSimulation {
         copy.stopWriting();
         source.await("Progress", () -> !source.mirror().getLink().isEmpty());
         awaitCopy(source, copy.ends());
+        copy.invariants().mirrors(source.ledgers()::get);
         source.promote(false);
         source.await("Progress", source.cluster()::isHealed);
         source.invariants().checkReplicas("WayBackKeepsOnlyCommonRecords", copy.ledgers()::get);
+        copy.await("Progress", () -> !copy.mirror().getLink().isEmpty());
     }
 
     /** The source loses its records, or its topic, and gets others while the link is not looking. */

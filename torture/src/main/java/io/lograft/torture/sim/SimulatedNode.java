@@ -12,7 +12,6 @@ import io.lograft.base.sim.UnsyncedFate;
 import io.lograft.broker.BrokerApi;
 import io.lograft.broker.ClusterAccess;
 import io.lograft.broker.audit.ChangeLog;
-import io.lograft.broker.background.Steps;
 import io.lograft.broker.link.LinkResources;
 import io.lograft.broker.link.Source;
 import io.lograft.broker.memory.NodeMemory;
@@ -303,8 +302,7 @@ final class SimulatedNode {
             boolean oldSource = LinkSimulation.hasOldSource(node.seed()) && !cluster.isSourceUpgraded();
             Source.Factory sources =
                     (bootstrap, properties) -> new KafkaSource(new SimulatedWire(net, loop, oldSource), bootstrap);
-            broker.links()
-                    .start(new LinkResources(id, loop, made, sources, (properties, dryRun) -> Steps.done()), deferred);
+            broker.links().start(new LinkResources(id, loop, made, sources, new NoSchemas()), deferred);
             broker.tiers().start(new TierResources(id, loop, remote, "simulated", url -> cluster.restorable()));
         }
         GrpcFrontEnd frontEnd = new GrpcFrontEnd(broker, Listener.DEFAULT);

@@ -48,9 +48,12 @@ class BackupFaultsTest {
         }
     }
 
-    /** Returns the error's message, which is empty on success. */
     private String restore() {
-        Region fresh = start('b', new SimulatedStore(scheduler, "new"));
+        return restore(start('b', new SimulatedStore(scheduler, "new")));
+    }
+
+    /** Returns the error's message, which is empty on success. */
+    static String restore(Region fresh) {
         RestoreRequest.Builder request = RestoreRequest.newBuilder().setFrom("old");
         RestoreResponse step;
         do {

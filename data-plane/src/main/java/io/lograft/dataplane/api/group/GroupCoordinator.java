@@ -86,7 +86,11 @@ public interface GroupCoordinator {
 
     /** Stores what a cluster link has copied, and makes the group if need be. */
     default void mirrorOffsets(
-            String group, List<GroupOffset> offsets, OffsetCopy copy, GroupReply<List<RefusedOffset>> reply) {
+            String group,
+            boolean queue,
+            List<GroupOffset> offsets,
+            OffsetCopy copy,
+            GroupReply<List<RefusedOffset>> reply) {
         reply.onError(
                 ErrorCode.UNSUPPORTED_VERSION, "this coordinator does not support cluster links", LeaderHint.UNKNOWN);
     }

@@ -7,8 +7,6 @@ import org.jspecify.annotations.NullMarked;
 public enum OffsetCopy {
     /** Only where the group has no offset, whether or not it reads the topic. */
     RESTORE,
-    /** As {@link #RESTORE}, for a share group. */
-    RESTORE_QUEUE,
     /** The source's offsets. They replace copied ones, and never lower one that was committed here. Topics that members read are skipped. */
     FOLLOW,
     /** As {@link #FOLLOW}, but a late {@link #FOLLOW} cannot lower them. */

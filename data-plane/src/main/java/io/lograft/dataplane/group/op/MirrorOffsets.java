@@ -36,22 +36,34 @@ public record MirrorOffsets(
                 .filter(offset -> (copy == OffsetCopy.LOWER
                                 || copy == OffsetCopy.RESTORE
                                 || !read.contains(offset.id().topicId()))
-                        && replaces(offset, before.offsets())
-                        && !keepsWindow(before, offset))
+                        && replaces(offset, before.offsets()))
                 .map(offset -> lowered(offset, before.offsets().get(offset.id())))
                 .toList();
         String noRoom = changed.isEmpty() ? null : GroupErrors.noRoomForGroup(image, before, group, limits);
         if (noRoom != null) {
             return CommitReply.refused(ErrorCode.THROTTLED, noRoom);
         }
-        CheckedOffsets checked = CheckedOffsets.of(group, changed, topics, before.offsets());
+        CheckedOffsets checked = CheckedOffsets.of(
+                group,
+                changed.stream().filter(offset -> !keepsWindow(before, offset)).toList(),
+                topics,
+                before.offsets());
         List<StateRecord> records = new ArrayList<>(checked.records());
+        changed.stream()
+                .filter(offset -> keepsWindow(before, offset))
+                .forEach(offset -> records.add(GroupRecords.share(
+                        group,
+                        offset.id(),
+                        offset.offset(),
+                        before.offsets().knownPartitions(offset.id().topicId()),
+                        before.offsets().claim(offset.id()))));
         records.replaceAll(record -> GroupRecords.copied(
                 record,
                 copy == OffsetCopy.LAST || copy == OffsetCopy.RESTORE
                         ? OffsetOrigin.OFFSET_ORIGIN_PROMOTION
                         : OffsetOrigin.OFFSET_ORIGIN_LINK));
-        if (!records.isEmpty()
+        // A group that the source still has must not expire here.
+        if ((!records.isEmpty() || (copy == OffsetCopy.FOLLOW && before.exists()))
                 && before.members().isEmpty()
                 && nowMs - before.record().getEmptySinceMs() > SetOffsets.EMPTY_SINCE_PRECISION_MS) {
             records.add(GroupRecords.group(group, SetOffsets.used(before, nowMs, true)));
@@ -59,10 +71,10 @@ public record MirrorOffsets(
         return new Decision<>(records, CommitReply.of(checked.refused()));
     }
 
-    /** A queue's next leader truncates its window by itself, and a new record would forget which records are finished. */
-    private static boolean keepsWindow(GroupImage group, GroupOffset limit) {
-        GroupOffset known = group.offsets().get(limit.id());
-        return group.isShare() && known != null && known.offset() <= limit.offset();
+    /** A queue whose start offset stays still knows which later records are finished. Its next leader truncates that window by itself. */
+    private static boolean keepsWindow(GroupImage group, GroupOffset next) {
+        GroupOffset known = group.offsets().get(next.id());
+        return group.isShare() && known != null && known.offset() == next.offset();
     }
 
     private boolean replaces(GroupOffset offset, Offsets stored) {
@@ -74,7 +86,7 @@ public record MirrorOffsets(
         boolean followed = origin == OffsetOrigin.OFFSET_ORIGIN_LINK;
         boolean differs = known.offset() != offset.offset() || !known.metadata().equals(offset.metadata());
         return switch (copy) {
-            case RESTORE, RESTORE_QUEUE -> false;
+            case RESTORE -> false;
             case LOWER -> !followed || known.offset() > offset.offset();
             case FOLLOW -> followed ? differs : offset.offset() > known.offset();
             case LAST -> origin != OffsetOrigin.OFFSET_ORIGIN_UNSPECIFIED || offset.offset() > known.offset();

@@ -9,6 +9,7 @@ import io.lograft.base.TopicPartition;
 import io.lograft.client.LograftClient;
 import io.lograft.client.NewTopic;
 import io.lograft.client.Producer;
+import io.lograft.client.ProducerConfig;
 import io.lograft.client.ProducerRecord;
 import io.lograft.client.QueueWorker;
 import io.lograft.client.WorkerConfig;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -48,6 +50,35 @@ final class QueueCommandsIT {
         if (client != null) {
             client.close();
         }
+    }
+
+    @Test
+    void aRefusedLetterRepeatsNoOtherAndCanBePassedOver() throws IOException, InterruptedException {
+        run("queue config picky --dead-letter-topic picky-dead", 0);
+        reject(
+                new ProducerRecord("picky", bytes("first")),
+                new ProducerRecord("picky", noise(100_000)),
+                new ProducerRecord("picky", bytes("last")));
+        run("topic config set picky max.message.bytes=10000", 0);
+
+        assertContains("max.message.bytes", run("queue redrive picky", 1).err());
+        run("queue redrive picky", 1);
+        assertEquals(
+                "first\n", run("consume picky --queue picky --exit-at-end", 0).out());
+        assertContains(
+                "cannot return offset 1",
+                run("queue redrive picky --skip-missing", 0).err());
+        assertEquals(
+                "last\n", run("consume picky --queue picky --exit-at-end", 0).out());
+    }
+
+    @Test
+    void recordsAsLargeAsTheTopicAllowsReturnAlsoIfTheyOnlyFitCompressed() throws IOException, InterruptedException {
+        run("queue config large --dead-letter-topic large-dead", 0);
+        reject(new ProducerRecord("large", noise(1_500_000)), new ProducerRecord("large", new byte[2_500_000]));
+        run("topic config set large max.message.bytes=2000000", 0);
+
+        assertContains("returned 2 dead letters", run("queue redrive large", 0).err());
     }
 
     @Test
@@ -109,8 +140,11 @@ final class QueueCommandsIT {
     /** Creates the records' topic, and makes them dead letters. */
     private void reject(ProducerRecord... records) {
         String name = records[0].topic();
-        client.admin().createTopic(new NewTopic(name, 1, 1)).join();
-        try (Producer producer = client.producer();
+        client.admin()
+                .createTopic(new NewTopic(name, 1, 1, Map.of("max.message.bytes", "3000000")))
+                .join();
+        try (Producer producer =
+                        client.producer(ProducerConfig.defaults().with(ProducerConfig.MAX_REQUEST_SIZE, 3_000_000));
                 QueueWorker worker = client.worker(WorkerConfig.of(name, name))) {
             for (ProducerRecord record : records) {
                 producer.send(record).join();
@@ -131,6 +165,12 @@ final class QueueCommandsIT {
 
     private Result run(String command, int exitCode) throws IOException, InterruptedException {
         return shell.lograft(command.split(" ")).expect(exitCode);
+    }
+
+    private static byte[] noise(int length) {
+        byte[] bytes = new byte[length];
+        new Random(1).nextBytes(bytes);
+        return bytes;
     }
 
     private static byte[] bytes(String text) {

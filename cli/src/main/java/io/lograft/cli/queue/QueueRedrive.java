@@ -50,7 +50,7 @@ public final class QueueRedrive implements Callable<Integer> {
     @Option(
             names = "--skip-missing",
             description =
-                    "Pass over letters whose record is gone, or whose topic the queue does not read. By default the run stops there.")
+                    "Pass over letters whose record is gone or is refused as too large or invalid, or whose topic the queue does not read. By default the run stops there.")
     private boolean skipMissing;
 
     @Option(
@@ -93,7 +93,7 @@ public final class QueueRedrive implements Callable<Integer> {
                 if (redrive.skipped() > 0 && !skipMissing) {
                     throw new CommandFailure(
                             ExitCode.FAILED,
-                            "stopped at a dead letter that cannot be returned; check your rights on its topic, or pass over it with --skip-missing");
+                            "stopped at a dead letter that cannot be returned; check its topic's settings and your rights on it, or pass over it with --skip-missing");
                 }
             }
         }

@@ -5,32 +5,37 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
+import io.lograft.cli.common.Connection;
 import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
 import io.lograft.client.ConsumerRecord;
 import io.lograft.client.LograftClient;
 import io.lograft.client.OffsetAndMetadata;
 import io.lograft.client.Producer;
+import io.lograft.client.ProducerConfig;
 import io.lograft.client.ProducerRecord;
 import io.lograft.client.QueueDescription;
-import io.lograft.client.RecordMetadata;
+import io.lograft.proto.batch.BatchSizes;
 import io.lograft.proto.batch.DeadLetterHeaders;
 import io.lograft.proto.batch.DeliveryDelay;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Copies a queue's dead letters back to their partitions. A letter counts as done only when its copy is acknowledged. */
+/**
+ * Copies a queue's dead letters back to their partitions. A letter counts as done only when its copy is acknowledged. Copies are sent one at
+ * a time, because a committed offset cannot say that letters after a refused one are done.
+ */
 final class Redrive implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final int EMPTY_POLLS_MAX = 150;
+    private static final Set<ErrorCode> CONTENT_REFUSALS = Set.of(ErrorCode.BATCH_TOO_LARGE, ErrorCode.INVALID_BATCH);
 
     private final String queue;
     private final Set<TopicPartition> sources;
@@ -39,6 +44,7 @@ final class Redrive implements AutoCloseable {
     private final Consumer letters;
     private final Consumer originals;
     private final Producer producer;
+    private final Producer compressing;
     private long returned;
     private long skipped;
 
@@ -56,7 +62,12 @@ final class Redrive implements AutoCloseable {
                 config.with(ConsumerConfig.GROUP_ID, DeadLetterHeaders.REDRIVE_GROUP_PREFIX + this.queue)
                         .with(ConsumerConfig.ENABLE_AUTO_COMMIT, false));
         this.originals = client.consumer(config);
-        this.producer = client.producer();
+        ProducerConfig sending = ProducerConfig.defaults()
+                .with(ProducerConfig.LINGER_MS, 0)
+                .with(ProducerConfig.MAX_REQUEST_SIZE, BatchSizes.BYTES_MAX)
+                .with(ProducerConfig.BUFFER_MEMORY, 2L * BatchSizes.BYTES_MAX);
+        this.producer = client.producer(sending);
+        this.compressing = client.producer(sending.with(ProducerConfig.COMPRESSION_TYPE, "gzip"));
     }
 
     /** Stops at the present end of the topic, so records that die again stay there. */
@@ -72,19 +83,47 @@ final class Redrive implements AutoCloseable {
             List<ConsumerRecord> polled = letters.poll(POLL);
             emptyPolls = waited(polled.isEmpty() ? emptyPolls + 1 : 0, topic);
             Map<TopicPartition, OffsetAndMetadata> done = new HashMap<>();
-            List<CompletableFuture<RecordMetadata>> sent = new ArrayList<>();
-            for (ConsumerRecord letter : polled) {
-                if (goesOn.getAsBoolean() && letter.offset() < ends.getOrDefault(letter.partition(), 0L)) {
-                    copy(letter).filter(record -> !dryRun).map(producer::send).ifPresent(sent::add);
-                    if (passesSkipped || skipped == 0) {
-                        done.put(letter.partition(), new OffsetAndMetadata(letter.offset() + 1));
+            try {
+                for (ConsumerRecord letter : polled) {
+                    if (goesOn.getAsBoolean() && letter.offset() < ends.getOrDefault(letter.partition(), 0L)) {
+                        copy(letter).ifPresent(record -> giveBack(letter, record));
+                        if (passesSkipped || skipped == 0) {
+                            done.put(letter.partition(), new OffsetAndMetadata(letter.offset() + 1));
+                        }
                     }
                 }
+            } finally {
+                if (!dryRun && !done.isEmpty()) {
+                    letters.commitSync(done);
+                }
             }
-            sent.forEach(CompletableFuture::join);
-            if (!dryRun && !done.isEmpty()) {
-                letters.commitSync(done);
+        }
+    }
+
+    private void giveBack(ConsumerRecord letter, ProducerRecord record) {
+        try {
+            if (!dryRun) {
+                send(record);
             }
+            returned++;
+        } catch (CompletionException failure) {
+            if (!(failure.getCause() instanceof LograftException refusal)
+                    || !CONTENT_REFUSALS.contains(refusal.code())) {
+                throw failure;
+            }
+            skip(letter, "topic " + record.topic() + " refuses it: " + refusal.getMessage());
+        }
+    }
+
+    private void send(ProducerRecord record) {
+        try {
+            producer.send(record).join();
+        } catch (CompletionException failure) {
+            if (!Connection.isRefusal(failure, ErrorCode.BATCH_TOO_LARGE)) {
+                throw failure;
+            }
+            // The original may have fitted only because it was compressed.
+            compressing.send(record).join();
         }
     }
 
@@ -116,7 +155,6 @@ final class Redrive implements AutoCloseable {
         if (content == null || isOfNewTopic(content, letter)) {
             return skip(letter, "it holds no copy, and the record is no longer in " + source);
         }
-        returned++;
         return Optional.of(new ProducerRecord(
                 source.topic(),
                 source.partition(),
@@ -175,6 +213,7 @@ final class Redrive implements AutoCloseable {
     @Override
     public void close() {
         producer.close();
+        compressing.close();
         originals.close();
         letters.close();
     }

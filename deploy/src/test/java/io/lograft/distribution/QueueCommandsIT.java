@@ -120,6 +120,34 @@ final class QueueCommandsIT {
     }
 
     @Test
+    void anotherRecordAtTheLettersOffsetDoesNotReturn() throws IOException, InterruptedException {
+        run("queue config reused --dead-letter-topic reused-dead errors.deadletterqueue.copy.record.enable=false", 0);
+        long nowMs = System.currentTimeMillis();
+        reject(new ProducerRecord("reused", bytes("dead")).withTimestampMs(nowMs));
+        client.admin().deleteTopic("reused").join();
+        client.admin().createTopic(new NewTopic("reused", 1, 1)).join();
+        try (Producer producer = client.producer()) {
+            producer.send(new ProducerRecord("reused", bytes("unrelated")).withTimestampMs(nowMs - 1))
+                    .join();
+        }
+        assertEquals(
+                "unrelated\n",
+                run("consume reused --queue reused --exit-at-end", 0).out());
+
+        assertContains("no longer in", run("queue redrive reused", 1).err());
+    }
+
+    @Test
+    void anExportNamesTheQueuesWhoseSettingsItOmits() throws IOException, InterruptedException {
+        run("queue config audit --dead-letter-topic audit-dead", 0);
+        reject(new ProducerRecord("audit", bytes("v")));
+
+        assertContains(
+                "omitted the settings of queues and groups: audit",
+                run("export", 0).err());
+    }
+
+    @Test
     void anExistingTopicThatTakesNoLettersIsRefused() throws IOException, InterruptedException {
         client.admin()
                 .createTopic(new NewTopic(

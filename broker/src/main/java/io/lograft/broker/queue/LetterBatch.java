@@ -128,14 +128,13 @@ final class LetterBatch implements QueueRecords.Visitor {
         if (!origins.isEmpty()) {
             headers.add(text(DeadLetterHeaders.ORIGINS, String.join(",", origins)));
         }
-        long nowMs = led.loop().clock().wallMs();
         // Redrive tells the record from a later one at the same offset by its timestamp.
-        if (record != null && record.timestamp() > nowMs + DeadLetterHeaders.CLOCK_SKEW_MS) {
+        if (record != null && (!copied || (record.keyLength() < 0 && record.valueLength() < 0))) {
             headers.add(text(DeadLetterHeaders.TIMESTAMP, record.timestamp()));
         }
         closed = closed
                 || !builder.tryAppend(
-                        nowMs,
+                        led.loop().clock().wallMs(),
                         copied && record != null ? record.key() : null,
                         copied && record != null ? record.value() : null,
                         headers);

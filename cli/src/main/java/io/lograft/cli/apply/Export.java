@@ -2,6 +2,10 @@ package io.lograft.cli.apply;
 
 import io.lograft.cli.common.Connection;
 import io.lograft.cli.common.ConnectionOptions;
+import io.lograft.client.Admin;
+import io.lograft.client.ConfigSetting;
+import io.lograft.client.ConfigTarget;
+import io.lograft.client.GroupSummary;
 import io.lograft.client.SecurityAdmin;
 import io.lograft.proto.v1.SchemaVersion;
 import io.lograft.service.command.ExitCode;
@@ -12,6 +16,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,6 +31,8 @@ import picocli.CommandLine.Option;
         footerHeading = "%nExamples:%n",
         footer = {"  lograft export > cluster.yaml", "  lograft export --only topics,quotas"})
 public final class Export implements Callable<Integer> {
+    private static final long GROUPS_LIMIT_S = 3;
+
     @Mixin
     private ConnectionOptions target;
 
@@ -56,6 +64,9 @@ public final class Export implements Callable<Integer> {
                     security);
             partial =
                     caller.isRestricted() && (sections.contains(Section.topics) || sections.contains(Section.schemas));
+            if (only.isEmpty()) {
+                reportGroupSettings(connection.admin(), terminal);
+            }
         }
         if (partial) {
             System.out.print(
@@ -72,5 +83,29 @@ public final class Export implements Callable<Integer> {
             terminal.say("omitted the topics of the cluster and its services: " + String.join(", ", omitted));
         }
         return ExitCode.DONE;
+    }
+
+    /** Best effort: an export needs neither the group coordinators nor rights on groups. */
+    private static void reportGroupSettings(Admin admin, Terminal terminal) {
+        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(GROUPS_LIMIT_S);
+        List<String> configured = new ArrayList<>();
+        for (GroupSummary group : orEmpty(admin.listGroups(), deadlineNs)) {
+            if (deadlineNs - System.nanoTime() > 0
+                    && orEmpty(admin.describeConfig(ConfigTarget.group(group.group())), deadlineNs).stream()
+                            .anyMatch(ConfigSetting::isSet)) {
+                configured.add(group.group());
+            }
+        }
+        if (!configured.isEmpty()) {
+            terminal.say(
+                    "omitted the settings of queues and groups: " + Terminal.printable(String.join(", ", configured))
+                            + "; save them separately, as `lograft queue config NAME` shows them");
+        }
+    }
+
+    private static <T> List<T> orEmpty(CompletableFuture<List<T>> call, long deadlineNs) {
+        return call.orTimeout(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS)
+                .exceptionally(failure -> List.of())
+                .join();
     }
 }

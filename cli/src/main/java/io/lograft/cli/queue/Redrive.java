@@ -152,7 +152,7 @@ final class Redrive implements AutoCloseable {
         }
         ConsumerRecord content =
                 letter.key() != null || letter.value() != null ? letter : original(source, Long.parseLong(offset));
-        if (content == null || isOfNewTopic(content, letter)) {
+        if (content == null || !isNamedBy(content, letter)) {
             return skip(letter, "it holds no copy, and the record is no longer in " + source);
         }
         return Optional.of(new ProducerRecord(
@@ -167,10 +167,12 @@ final class Redrive implements AutoCloseable {
                         .toList()));
     }
 
-    /** A record that is later than its letter belongs to a new topic of the same name, unless the letter has its timestamp. */
-    private static boolean isOfNewTopic(ConsumerRecord record, ConsumerRecord letter) {
-        return record.timestampMs() > letter.timestampMs() + DeadLetterHeaders.CLOCK_SKEW_MS
-                && !header(letter, DeadLetterHeaders.TIMESTAMP).equals(Long.toString(record.timestampMs()));
+    /** Offsets can be reused. A letter has no timestamp header if it came from Kafka, or if the broker could not read the record. */
+    private static boolean isNamedBy(ConsumerRecord record, ConsumerRecord letter) {
+        String timestamp = header(letter, DeadLetterHeaders.TIMESTAMP);
+        return timestamp.isEmpty()
+                ? record.timestampMs() <= letter.timestampMs()
+                : timestamp.equals(Long.toString(record.timestampMs()));
     }
 
     private Optional<ProducerRecord> skip(ConsumerRecord letter, String why) {

@@ -38,9 +38,10 @@ import org.junit.jupiter.api.io.TempDir;
 class DeadLettersIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofMillis(100);
+    private static final long TIMESTAMP_MS = System.currentTimeMillis();
 
     @Test
-    void lettersEqualKafkas(@TempDir Path directory) throws Exception {
+    void lettersEqualKafkasExceptForTheTimestampOfAnUncopiedRecord(@TempDir Path directory) throws Exception {
         KafkaJava java = new KafkaJava(
                 Programs.installed("kafka-4.4"), List.of("-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
         Map<String, String> options = Map.of(
@@ -56,7 +57,12 @@ class DeadLettersIT {
                 LograftCluster lograft = LograftCluster.start(1, Map.of())) {
             kafka.start();
             for (boolean copies : List.of(false, true)) {
-                assertEquals(letters(kafka.bootstrapServers(), copies), letters(lograft.bootstrapServers(), copies));
+                String added = copies ? "" : "__dlq.errors.timestamp=" + TIMESTAMP_MS + ", ";
+                // Headers are sorted by name.
+                List<String> expected = letters(kafka.bootstrapServers(), copies).stream()
+                        .map(letter -> letter.replace("__dlq.errors.topic=", added + "__dlq.errors.topic="))
+                        .toList();
+                assertEquals(expected, letters(lograft.bootstrapServers(), copies));
             }
         }
     }
@@ -92,7 +98,7 @@ class DeadLettersIT {
                     .get();
             for (int partition = 1; partition <= 2; partition++) {
                 for (String decision : List.of("ACCEPT", "REJECT", "RELEASE")) {
-                    producer.send(new ProducerRecord<>(name, partition, "key", decision))
+                    producer.send(new ProducerRecord<>(name, partition, TIMESTAMP_MS, "key", decision))
                             .get();
                 }
             }

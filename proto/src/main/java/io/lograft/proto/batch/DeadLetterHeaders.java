@@ -16,10 +16,7 @@ public final class DeadLetterHeaders {
     /** Only if the dead record was a dead letter itself: the earlier topics, separated by commas. */
     public static final String ORIGINS = PREFIX + "origins";
 
-    /** How far a producer's clock may be ahead of the broker's. */
-    public static final long CLOCK_SKEW_MS = 60_000;
-
-    /** Only if the dead record's timestamp is more than {@link #CLOCK_SKEW_MS} after its letter's: that timestamp. */
+    /** Only if the letter has neither key nor value, and the dead record could be read: its timestamp. Kafka lacks this header. */
     public static final String TIMESTAMP = PREFIX + "timestamp";
 
     /** With a queue's name, the group that remembers which of its letters were redriven. It does not expire. */

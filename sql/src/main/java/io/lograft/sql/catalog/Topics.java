@@ -64,6 +64,10 @@ public final class Topics implements AutoCloseable {
         return admin;
     }
 
+    public String clusterId() {
+        return await(admin.describeCluster().clusterId());
+    }
+
     public Set<String> names() {
         return new TreeSet<>(await(admin.listTopics().names()));
     }

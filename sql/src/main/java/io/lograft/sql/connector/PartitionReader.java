@@ -3,6 +3,7 @@ package io.lograft.sql.connector;
 import io.lograft.sql.operator.Internals;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +40,9 @@ final class PartitionReader extends KafkaPartitionSplitReader {
 
     private final Map<TopicPartition, Uuid> topicIds = new HashMap<>();
 
+    /** Those that came without a topic ID, so that their offsets may be an earlier topic's. */
+    private final Set<TopicPartition> unidentified = new HashSet<>();
+
     /** The offset after what has been handed to the task. */
     private final Map<TopicPartition, Long> delivered = new HashMap<>();
 
@@ -68,6 +72,9 @@ final class PartitionReader extends KafkaPartitionSplitReader {
     public void handleSplitsChanges(SplitsChange<KafkaPartitionSplit> change) {
         change.splits().forEach(split -> topicIds.put(split.getTopicPartition(), new PartitionState(split).topicId));
         change.splits().forEach(split -> delivered.put(split.getTopicPartition(), split.getStartingOffset()));
+        topicIds.keySet().stream()
+                .filter(partition -> Uuid.ZERO_UUID.equals(topicIds.get(partition)))
+                .forEach(unidentified::add);
         super.handleSplitsChanges(change);
     }
 
@@ -171,8 +178,10 @@ final class PartitionReader extends KafkaPartitionSplitReader {
     private RecordsWithSplitIds<ConsumerRecord<byte[], byte[]>> skip(OffsetOutOfRangeException missing) {
         Jumps jumps = new Jumps();
         Map<TopicPartition, Long> starts;
+        Map<TopicPartition, Long> ends;
         try {
             starts = client.beginningOffsets(missing.partitions());
+            ends = client.endOffsets(missing.partitions());
         } catch (WakeupException otherWork) {
             // The next fetch fails in the same way.
             return jumps.build();
@@ -181,7 +190,12 @@ final class PartitionReader extends KafkaPartitionSplitReader {
                 missing instanceof LogTruncationException truncation ? truncation.divergentOffsets() : Map.of();
         missing.offsetOutOfRangePartitions().forEach((partition, wanted) -> {
             OffsetAndMetadata fork = divergent.get(partition);
-            long next = fork == null ? starts.getOrDefault(partition, 0L) : fork.offset();
+            long start = starts.getOrDefault(partition, 0L);
+            // The query has already counted what remains of a truncated log.
+            long nearest = unidentified.contains(partition)
+                    ? start
+                    : Math.max(start, Math.min(wanted, ends.getOrDefault(partition, 0L)));
+            long next = fork == null ? nearest : fork.offset();
             client.seek(partition, next);
             jumps.add(
                     partition,

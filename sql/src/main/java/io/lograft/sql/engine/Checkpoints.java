@@ -21,6 +21,9 @@ final class Checkpoints {
 
     private static final String PREFIX = "chk-";
 
+    /** With a cluster's ID, the name of an empty file. Servers of earlier releases delete it when they resume. */
+    private static final String CLUSTER_PREFIX = "cluster-";
+
     private final Path directory;
 
     private record Checkpoint(Path path, long number, long completedMs) {}
@@ -44,6 +47,26 @@ final class Checkpoints {
         files().delete(directory, true);
     }
 
+    /** Marks unmarked checkpoints as this cluster's. If they are another's, returns why the query must not run. */
+    Optional<String> claim(String clusterId) throws IOException {
+        List<Path> markers = list(directory).stream()
+                .map(FileStatus::getPath)
+                .filter(path -> path.getName().startsWith(CLUSTER_PREFIX))
+                .toList();
+        if (markers.isEmpty()) {
+            files().create(new Path(directory, CLUSTER_PREFIX + clusterId), FileSystem.WriteMode.OVERWRITE)
+                    .close();
+        }
+        return markers.stream()
+                .filter(marker -> !marker.getName().equals(CLUSTER_PREFIX + clusterId))
+                .findFirst()
+                .map(marker -> "its checkpoints are from cluster "
+                        + marker.getName().substring(CLUSTER_PREFIX.length())
+                        + ", not " + clusterId + ", and may include records and results that a restore has lost;"
+                        + " drop the query and create it again, or, if its topics are complete, delete " + marker
+                        + " to resume");
+    }
+
     /** The options of a job that resumes from the latest checkpoint. No job of the query may be running. */
     Map<String, String> resume() throws IOException {
         if (!exist()) {
@@ -60,7 +83,7 @@ final class Checkpoints {
                 "NO_CLAIM"));
         Optional<Path> latest = latestPath();
         latest.ifPresent(path -> options.put("execution.state-recovery.path", path.toString()));
-        for (FileStatus job : list(directory)) {
+        for (FileStatus job : jobs()) {
             if (latest.filter(path ->
                             path.getParent().getName().equals(job.getPath().getName()))
                     .isEmpty()) {
@@ -82,7 +105,7 @@ final class Checkpoints {
     /** Flink writes {@code _metadata} atomically, and commits a checkpoint's transactions only afterwards. */
     private Optional<Checkpoint> latest() throws IOException {
         List<Checkpoint> complete = new ArrayList<>();
-        for (FileStatus job : list(directory)) {
+        for (FileStatus job : jobs()) {
             for (FileStatus checkpoint : list(job.getPath())) {
                 String name = checkpoint.getPath().getName();
                 try {
@@ -99,6 +122,10 @@ final class Checkpoints {
             }
         }
         return complete.stream().max(Comparator.comparingLong(Checkpoint::number));
+    }
+
+    private List<FileStatus> jobs() throws IOException {
+        return list(directory).stream().filter(FileStatus::isDir).toList();
     }
 
     private List<FileStatus> list(Path parent) throws IOException {

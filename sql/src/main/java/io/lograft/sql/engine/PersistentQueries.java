@@ -61,6 +61,9 @@ public final class PersistentQueries {
     /** The IDs that were reserved since the last supervision step. */
     private final Set<String> reserved = new HashSet<>();
 
+    /** Changes if a restored cluster takes over the brokers' addresses. */
+    private String clusterId;
+
     public enum State {
         STARTING,
         RUNNING,
@@ -99,6 +102,9 @@ public final class PersistentQueries {
         volatile boolean settled;
 
         final AtomicLong failures = new AtomicLong();
+        /** The cluster that the checkpoints are known to belong to. */
+        String clusterId = "";
+
         Duration backoff = RETRY_MIN;
         long retryNs = System.nanoTime();
     }
@@ -117,6 +123,7 @@ public final class PersistentQueries {
         this.planner = planner;
         this.metastore = metastore;
         this.topics = topics;
+        this.clusterId = topics.clusterId();
     }
 
     /** Reserves an ID and its checkpoint directory. Call it before the statement's other effects, and hold the lock until {@link #add}. */
@@ -229,6 +236,7 @@ public final class PersistentQueries {
                     .filter(id -> metastore.queries.find(id).isEmpty())
                     .forEach(id -> attempt(id, checkpoints(id)::delete));
             reserved.clear();
+            clusterId = topics.clusterId();
             Collection<JobStatusMessage> jobs;
             try {
                 jobs = cluster.jobs();
@@ -306,15 +314,18 @@ public final class PersistentQueries {
             return;
         }
         List<JobID> active = active(jobs, query);
+        Optional<String> foreign = claimCheckpoints(query, run);
         if (query.paused()) {
             run.state = State.STARTING;
             run.error = null;
             halt(query, run, active);
             return;
         }
-        Optional<String> objection = Optional.ofNullable(query.owner()).flatMap(objections);
+        Optional<String> objection = foreign.or(() -> Optional.ofNullable(query.owner())
+                .flatMap(objections)
+                .map(why -> why + "; restore that, or TERMINATE the query"));
         if (objection.isPresent()) {
-            suspend(query, run, "stopped, because " + objection.get() + "; restore that, or TERMINATE the query");
+            suspend(query, run, "stopped, because " + objection.get());
             halt(query, run, active);
             return;
         }
@@ -336,6 +347,22 @@ public final class PersistentQueries {
             }
         } else if (System.nanoTime() - run.retryNs >= 0) {
             start(query, run);
+        }
+    }
+
+    /** Returns why the query must not use its checkpoints. Missing ones are reported when it starts. */
+    private Optional<String> claimCheckpoints(StoredQuery query, Run run) {
+        Checkpoints checkpoints = checkpoints(query.id());
+        try {
+            if (run.clusterId.equals(clusterId) || !checkpoints.exist()) {
+                return Optional.empty();
+            }
+            Optional<String> objection = checkpoints.claim(clusterId);
+            run.clusterId = objection.isEmpty() ? clusterId : "";
+            return objection;
+        } catch (IOException failure) {
+            return Optional.of(
+                    "its checkpoints are inaccessible: " + FlinkErrors.cause(failure) + "; check checkpoint.dir");
         }
     }
 

@@ -39,6 +39,22 @@ final class CheckpointsTest {
         assertNull(checkpoints().resume().get(RECOVERY_PATH));
     }
 
+    @Test
+    void checkpointsBelongToTheFirstClusterUntilItsMarkerIsDeleted() throws IOException {
+        complete("of-a-release/chk-1");
+        assertTrue(checkpoints().claim("east").isEmpty());
+        assertEquals(
+                "file:" + root.resolve("q/of-a-release/chk-1"),
+                checkpoints().resume().get(RECOVERY_PATH));
+
+        Path marker = root.resolve("q/cluster-east");
+        assertTrue(checkpoints().claim("west").orElseThrow().contains("delete file:" + marker));
+        assertTrue(checkpoints().claim("east").isEmpty());
+
+        Files.delete(marker);
+        assertTrue(checkpoints().claim("west").isEmpty());
+    }
+
     private Checkpoints checkpoints() {
         return new Checkpoints("file:" + root, "q");
     }

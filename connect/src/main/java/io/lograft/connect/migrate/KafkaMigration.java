@@ -158,7 +158,7 @@ public final class KafkaMigration implements Migration {
             return Optional.empty();
         }
         return Optional.of((relaxed.isEmpty() ? "the topics of an unfinished migration" : "the topics " + relaxed)
-                + " keep the settings for copying on Lograft: compaction, the retention of compacted topics, and the"
+                + " keep the settings for copying on Lograft: compaction, the retention and tiering of compacted topics, and the"
                 + " limits on timestamps and batch size are lifted; run this command until it is safe to switch, or set them"
                 + " with `lograft topic config set`");
     }

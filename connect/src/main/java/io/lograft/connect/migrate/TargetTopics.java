@@ -72,6 +72,11 @@ final class TargetTopics {
                         topic.name(), Optional.of(topic.partitions().size()), Optional.empty()))
                 .toList();
         target.await("create topics", target.admin().createTopics(missing).all());
+        for (String topic : topics.keySet()) {
+            if (TopicSettings.isTieredTooEarly(describe(source, topic), describe(target, topic), given)) {
+                configure(topic, TopicSettings.TIERING_DEFERRED, false);
+            }
+        }
         check(topics.keySet());
         if (scans) {
             sizes.check(

@@ -18,6 +18,11 @@ final class TopicSettings {
     private static final String BEFORE = "message.timestamp.before.max.ms";
     private static final String AFTER = "message.timestamp.after.max.ms";
     private static final String UNLIMITED = Long.toString(Long.MAX_VALUE);
+    private static final String TIERED = "remote.storage.enable";
+    private static final String DELETE_ON_DISABLE = "remote.log.delete.on.disable";
+
+    /** A tiered topic cannot become compacted. These settings also tell a later run to enable tiering together with compaction. */
+    static final Map<String, String> TIERING_DEFERRED = Map.of(TIERED, "false", DELETE_ON_DISABLE, "true");
 
     /** These describe Kafka's brokers and storage rather than the data. */
     private static final Pattern NOT_COPIED =
@@ -46,8 +51,30 @@ final class TopicSettings {
         // Always set: Kafka's producers get a bound of one hour from a topic that has none of its own.
         settings.put(AFTER, timestampBound(original, AFTER));
         settings.put(BEFORE, timestampBound(original, BEFORE));
+        if (becomesCompacted(original, copy, given) && has(copy, TIERING_DEFERRED)) {
+            settings.putAll(Map.of(TIERED, "true", DELETE_ON_DISABLE, "false"));
+        }
         settings.putAll(given);
         return settings;
+    }
+
+    /** Whether the copy must leave tiered storage before it can get its final settings. */
+    static boolean isTieredTooEarly(Config original, Config copy, Map<String, String> given) {
+        return becomesCompacted(original, copy, given) && Boolean.parseBoolean(value(copy, TIERED));
+    }
+
+    private static boolean becomesCompacted(Config original, Config copy, Map<String, String> given) {
+        return policy(original, given).contains("compact")
+                && !policy(copy, Map.of()).contains("compact");
+    }
+
+    private static String policy(Config config, Map<String, String> given) {
+        return given.getOrDefault(POLICY, Objects.requireNonNullElse(value(config, POLICY), "delete"));
+    }
+
+    private static boolean has(Config config, Map<String, String> settings) {
+        return settings.entrySet().stream()
+                .allMatch(setting -> setting.getValue().equals(value(config, setting.getKey())));
     }
 
     /** Before Kafka 3.6 one setting bounded both directions, and until 4.0 it applied if the newer one was not set. */
@@ -68,14 +95,20 @@ final class TopicSettings {
         Map<String, String> settings = atSwitch(original, copy, given);
         settings.putAll(relaxations(original, given));
         settings.put(BATCH_BYTES, Integer.toString(batchBytesMax));
+        if (isTieredTooEarly(original, copy, given)) {
+            // Unlike a compacted copy, it may have records only in the store.
+            settings.remove(TIERED);
+        } else if (policy(original, given).contains("compact")
+                && (Boolean.parseBoolean(settings.get(TIERED)) || Boolean.parseBoolean(value(copy, TIERED)))) {
+            settings.putAll(TIERING_DEFERRED);
+        }
         return settings;
     }
 
     /** Whether the copy still has the settings of {@link #whileCopying}, and its final ones differ. */
     static boolean isRelaxed(Config original, Config copy, Map<String, String> given, int batchBytesMax) {
         Map<String, String> last = atSwitch(original, copy, given);
-        return relaxations(original, given).entrySet().stream()
-                        .allMatch(relaxed -> relaxed.getValue().equals(value(copy, relaxed.getKey())))
+        return has(copy, relaxations(original, given))
                 && whileCopying(original, copy, given, batchBytesMax).entrySet().stream()
                         .anyMatch(relaxed -> relaxed.getValue().equals(value(copy, relaxed.getKey()))
                                 && !relaxed.getValue().equals(last.getOrDefault(relaxed.getKey(), relaxed.getValue())));
@@ -88,7 +121,7 @@ final class TopicSettings {
         Stream.of("confluent.key.schema.validation", "confluent.value.schema.validation")
                 .filter(key -> "true".equals(value(original, key)))
                 .forEach(key -> settings.put(key, "false"));
-        String policy = given.getOrDefault(POLICY, Objects.requireNonNullElse(value(original, POLICY), "delete"));
+        String policy = policy(original, given);
         // Compaction refuses records without a key. Without it the copy outgrows the original, and a size limit would
         // delete live keys.
         if (policy.contains("compact")) {

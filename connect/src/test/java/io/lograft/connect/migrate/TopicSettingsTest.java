@@ -7,12 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.junit.jupiter.api.Test;
 
 class TopicSettingsTest {
     private static final String AFTER = "message.timestamp.after.max.ms";
+    private static final String POLICY = "cleanup.policy";
+    private static final String TIERED = "remote.storage.enable";
+    private static final String DELETES = "remote.log.delete.on.disable";
+    private static final Config COMPACTED = defaults(Map.of(POLICY, "compact"));
     private static final String UNLIMITED = Long.toString(Long.MAX_VALUE);
 
     private static Config defaults(Map<String, String> values) {
@@ -70,6 +75,39 @@ class TopicSettingsTest {
         assertEquals("delete", both.get("cleanup.policy"));
         assertEquals("-1", both.get("retention.bytes"));
         assertFalse(both.containsKey("retention.ms"));
+    }
+
+    @Test
+    void aCompactedCopyIsTieredOnlyAtTheSwitch() {
+        assertTieredOnlyWhileCompacted(Map.of(POLICY, "delete", TIERED, "false"), Map.of(TIERED, "true"));
+        assertTieredOnlyWhileCompacted(Map.of(POLICY, "compact", TIERED, "true"), Map.of());
+    }
+
+    private static void assertTieredOnlyWhileCompacted(Map<String, String> first, Map<String, String> given) {
+        Map<String, String> copy = new HashMap<>(first);
+        // Writes can resume on Kafka after a switch.
+        for (int switches = 0; switches < 2; switches++) {
+            copy.putAll(TopicSettings.whileCopying(COMPACTED, defaults(copy), given, 1));
+            assertEquals(
+                    List.of("delete", "false", "true"),
+                    Stream.of(POLICY, TIERED, DELETES).map(copy::get).toList());
+            assertTrue(TopicSettings.isRelaxed(COMPACTED, defaults(copy), given, 1));
+
+            copy.putAll(TopicSettings.atSwitch(COMPACTED, defaults(copy), given));
+            assertEquals(
+                    List.of("compact", "true", "false"),
+                    Stream.of(POLICY, TIERED, DELETES).map(copy::get).toList());
+        }
+    }
+
+    @Test
+    void tieringIsLeftAloneWhereItIsUnusedOrMayHoldTheOnlyCopyOfRecords() {
+        for (String tiered : List.of("false", "true")) {
+            Config copy = defaults(Map.of(POLICY, "delete", TIERED, tiered));
+
+            assertFalse(TopicSettings.whileCopying(COMPACTED, copy, Map.of(), 1).containsKey(TIERED));
+            assertFalse(TopicSettings.atSwitch(COMPACTED, copy, Map.of()).containsKey(TIERED));
+        }
     }
 
     @Test

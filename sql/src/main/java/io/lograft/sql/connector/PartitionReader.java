@@ -3,7 +3,6 @@ package io.lograft.sql.connector;
 import io.lograft.sql.operator.Internals;
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,8 +39,8 @@ final class PartitionReader extends KafkaPartitionSplitReader {
 
     private final Map<TopicPartition, Uuid> topicIds = new HashMap<>();
 
-    /** Those that came without a topic ID, so that their offsets may be an earlier topic's. */
-    private final Set<TopicPartition> unidentified = new HashSet<>();
+    /** The starting offsets that came without a topic ID, and so may be an earlier topic's. */
+    private final Map<TopicPartition, Long> unidentified = new HashMap<>();
 
     /** The offset after what has been handed to the task. */
     private final Map<TopicPartition, Long> delivered = new HashMap<>();
@@ -72,9 +71,9 @@ final class PartitionReader extends KafkaPartitionSplitReader {
     public void handleSplitsChanges(SplitsChange<KafkaPartitionSplit> change) {
         change.splits().forEach(split -> topicIds.put(split.getTopicPartition(), new PartitionState(split).topicId));
         change.splits().forEach(split -> delivered.put(split.getTopicPartition(), split.getStartingOffset()));
-        topicIds.keySet().stream()
-                .filter(partition -> Uuid.ZERO_UUID.equals(topicIds.get(partition)))
-                .forEach(unidentified::add);
+        change.splits().stream()
+                .filter(split -> Uuid.ZERO_UUID.equals(topicIds.get(split.getTopicPartition())))
+                .forEach(split -> unidentified.put(split.getTopicPartition(), split.getStartingOffset()));
         super.handleSplitsChanges(change);
     }
 
@@ -192,7 +191,7 @@ final class PartitionReader extends KafkaPartitionSplitReader {
             OffsetAndMetadata fork = divergent.get(partition);
             long start = starts.getOrDefault(partition, 0L);
             // The query has already counted what remains of a truncated log.
-            long nearest = unidentified.contains(partition)
+            long nearest = unidentified.remove(partition, wanted)
                     ? start
                     : Math.max(start, Math.min(wanted, ends.getOrDefault(partition, 0L)));
             long next = fork == null ? nearest : fork.offset();

@@ -32,7 +32,8 @@ public final class TypedConsumer<K, V> implements AutoCloseable {
      * thrown, once, and the poll after goes on behind it.
      *
      * @throws DeserializationException with the record's place and bytes
-     * @throws LograftException without moving on, if the deserializer's schema registry is unavailable or refuses the user
+     * @throws LograftException without moving on, if the deserializer's schema registry is unavailable or refuses the user. Its cause is a
+     *     {@link DeserializationException}, whose record the application may seek past.
      */
     public List<TypedConsumerRecord<K, V>> poll(Duration timeout) {
         List<ConsumerRecord> polled = consumer.poll(timeout);
@@ -50,7 +51,7 @@ public final class TypedConsumer<K, V> implements AutoCloseable {
                                     + bad.record().partition()
                                     + " cannot be deserialized now, and the next poll tries it again: "
                                     + lookup.getMessage(),
-                            lookup);
+                            bad);
                 }
                 goBackTo(polled.subList(first ? i + 1 : i, polled.size()));
                 if (first) {

@@ -157,11 +157,7 @@ final class Coordinator {
         return link.stored().getLink().getSchemas()
                 ? cluster.onLoop(cluster.node()
                         .schemas()
-                        .copy(
-                                LinkChanges.properties(link.stored()),
-                                cluster.image().schemas(),
-                                mirrored(cluster, link),
-                                link.stored().getPromotedCount() > 0))
+                        .copy(LinkChanges.properties(link.stored()), new LinkedSubjects(cluster.image(), link.name())))
                 : Steps.done();
     }
 }

@@ -1,8 +1,6 @@
 package io.lograft.broker.link;
 
-import io.lograft.metadata.image.SchemaImage;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Copies the schemas of a link's source. */
@@ -16,9 +14,8 @@ public interface SchemaCopy {
     String TRUSTED = "schema.registry.ssl.truststore.certificates";
 
     /** Only reads them, and fails if they conflict with the local ones. Completes on any thread. */
-    CompletableFuture<?> check(Map<String, String> sourceProperties, SchemaImage local);
+    CompletableFuture<?> check(Map<String, String> sourceProperties, LinkedSubjects local);
 
-    /** Given the topics that the link mirrors, and whether it has promoted any. Completes on any thread. */
-    CompletableFuture<?> copy(
-            Map<String, String> sourceProperties, SchemaImage local, Set<String> mirrored, boolean anyPromoted);
+    /** Completes on any thread. */
+    CompletableFuture<?> copy(Map<String, String> sourceProperties, LinkedSubjects local);
 }

@@ -90,7 +90,7 @@ final class SourceCheck {
                                                     .schemas()
                                                     .check(
                                                             properties,
-                                                            cluster.image().schemas()))
+                                                            new LinkedSubjects(cluster.image(), link.getName())))
                                             : Steps.done()),
                             Steps.reporting(
                                     obstacles::add, () -> Steps.each(Steps.parts(topics, 100), 1, this::checkTopics)),

@@ -117,6 +117,39 @@ final class LinkedSchemasIT {
     }
 
     @Test
+    void aSchemaThatTheSourceRegistersAgainIsLiveAgain() {
+        delete(source, "second-value", false);
+        moveFirst();
+        source.admin()
+                .schemas()
+                .delete(DeleteSchemaVersionsRequest.newBuilder()
+                        .setSubject("second-value")
+                        .setPermanent(true)
+                        .build())
+                .join();
+        int again = register(source, "second-value", "second");
+
+        promote("second");
+
+        assertEquals(again, latestId(copy, "second-value"));
+    }
+
+    @Test
+    void theSourceDoesNotReplaceTheLatestVersionOfAPromotedTopic() {
+        moveFirst();
+        int own = latestId(copy, "first-value");
+        delete(source, "first-value", true);
+        int other = register(source, "first-value", "other");
+
+        promote("second");
+
+        assertEquals(own, latestId(copy, "first-value"));
+        assertEquals(
+                rest(source).get("/schemas/ids/" + other).get("schema"),
+                rest(copy).get("/schemas/ids/" + other).get("schema"));
+    }
+
+    @Test
     void aRefusedSubjectHoldsUpNoOther() {
         copy.admin()
                 .schemas()
@@ -175,6 +208,13 @@ final class LinkedSchemasIT {
 
     private static SchemaVersion version(LograftCluster cluster, String subject) {
         return rest(cluster).version(subject, 1);
+    }
+
+    private static int latestId(LograftCluster cluster, String subject) {
+        return rest(cluster)
+                .get("/subjects/" + subject + "/versions/latest")
+                .get("id")
+                .asInt();
     }
 
     private static RestRegistry rest(LograftCluster cluster) {

@@ -1,6 +1,6 @@
 package io.lograft.server.link;
 
-import io.lograft.metadata.image.SchemaImage;
+import io.lograft.broker.link.LinkedSubjects;
 import io.lograft.proto.metadata.v1.StoredVersion;
 import io.lograft.proto.v1.SchemaVersion;
 import io.lograft.serde.OtherRegistry;
@@ -20,12 +20,14 @@ final class LocalVersions {
     private LocalVersions() {}
 
     /** In the order of their import, and with references to the local numbers. */
-    static List<SchemaVersion> of(OtherRegistry source, SchemaImage local) {
+    static List<SchemaVersion> of(OtherRegistry source, LinkedSubjects local) {
         Map<String, Map<Integer, Integer>> numbers = new HashMap<>();
         source.versions()
                 .all()
                 .collect(Collectors.groupingBy(SchemaVersion::getSubject))
-                .forEach((subject, versions) -> numbers.put(subject, numbers(versions, local.versions(subject))));
+                .forEach((subject, versions) -> numbers.put(
+                        subject,
+                        numbers(versions, local.image().schemas().versions(subject), local.isOfMirror(subject))));
         ToIntBiFunction<String, Integer> here =
                 (subject, number) -> numbers.getOrDefault(subject, Map.of()).getOrDefault(number, number);
         return source.inOrder().stream()
@@ -37,18 +39,22 @@ final class LocalVersions {
                             .getReferencesBuilderList()
                             .forEach(reference -> reference.setVersion(
                                     here.applyAsInt(reference.getSubject(), reference.getVersion())));
-                    return copy.build();
+                    // Its ID is needed, but it must not become the latest version of a local topic.
+                    boolean displaces =
+                            copy.getVersion() != version.getVersion() && local.isLocal(version.getSubject());
+                    return copy.setDeleted(version.getDeleted() || displaces).build();
                 })
                 .toList();
     }
 
     /** A version whose ID is here keeps that place, so that links in both directions do not copy each other's copies. */
-    private static Map<Integer, Integer> numbers(List<SchemaVersion> ascending, Map<Integer, StoredVersion> own) {
+    private static Map<Integer, Integer> numbers(
+            List<SchemaVersion> ascending, Map<Integer, StoredVersion> own, boolean revives) {
         Map<Integer, Integer> numbers = new HashMap<>();
         Map<Integer, StoredVersion> unmatched = new TreeMap<>(own);
         for (SchemaVersion version : ascending) {
             StoredVersion same = own.get(version.getVersion());
-            if (same != null && isCopy(same, version)) {
+            if (same != null && isCopy(same, version, revives)) {
                 numbers.put(version.getVersion(), version.getVersion());
                 unmatched.remove(version.getVersion());
             }
@@ -59,7 +65,7 @@ final class LocalVersions {
                 continue;
             }
             Optional<StoredVersion> moved = unmatched.values().stream()
-                    .filter(stored -> isCopy(stored, version))
+                    .filter(stored -> isCopy(stored, version, revives))
                     .findFirst();
             if (moved.isPresent()) {
                 unmatched.remove(moved.get().getVersion());
@@ -75,7 +81,9 @@ final class LocalVersions {
         return numbers;
     }
 
-    private static boolean isCopy(StoredVersion stored, SchemaVersion version) {
-        return stored.getId() == version.getRegistered().getId();
+    /** With {@code revives}, a live version is imported again if its copy is deleted. */
+    private static boolean isCopy(StoredVersion stored, SchemaVersion version, boolean revives) {
+        return stored.getId() == version.getRegistered().getId()
+                && !(revives && stored.getDeleted() && !version.getDeleted());
     }
 }

@@ -9,11 +9,11 @@ import io.lograft.base.LograftException;
 import io.lograft.base.Peer;
 import io.lograft.base.text.Values;
 import io.lograft.broker.BrokerApi;
+import io.lograft.broker.link.LinkedSubjects;
 import io.lograft.broker.link.SchemaCopy;
 import io.lograft.broker.request.Caller;
 import io.lograft.broker.request.Listener;
 import io.lograft.broker.request.Messages;
-import io.lograft.metadata.image.SchemaImage;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.AlterSchemaSettingsRequest;
 import io.lograft.proto.v1.AlterSchemaSettingsResponse;
@@ -33,14 +33,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -50,22 +48,25 @@ record RegistryCopy(BrokerApi broker, EventLoop loop, Executor blocking) impleme
 
     /** Only an ID that is taken can conflict. Versions with references can be judged only once these are copied. */
     @Override
-    public CompletableFuture<?> check(Map<String, String> properties, SchemaImage local) {
+    public CompletableFuture<?> check(Map<String, String> properties, LinkedSubjects local) {
         return withSource(
                 properties,
                 source -> LocalVersions.of(source, local).stream()
-                        .filter(version -> local.schemas()
+                        .filter(version -> local.image()
+                                .schemas()
+                                .schemas()
                                 .containsKey(version.getRegistered().getId()))
                         .filter(version -> version.getRegistered().getSchema().getReferencesList().stream()
-                                .allMatch(reference ->
-                                        local.versions(reference.getSubject()).containsKey(reference.getVersion())))
+                                .allMatch(reference -> local.image()
+                                        .schemas()
+                                        .versions(reference.getSubject())
+                                        .containsKey(reference.getVersion())))
                         .forEach(version -> register(version, true)));
     }
 
     @Override
-    public CompletableFuture<?> copy(
-            Map<String, String> properties, SchemaImage local, Set<String> mirrored, boolean anyPromoted) {
-        return withSource(properties, source -> follow(source, local, mirrored, anyPromoted));
+    public CompletableFuture<?> copy(Map<String, String> properties, LinkedSubjects local) {
+        return withSource(properties, source -> follow(source, local));
     }
 
     private CompletableFuture<?> withSource(Map<String, String> properties, Consumer<OtherRegistry> action) {
@@ -102,16 +103,14 @@ record RegistryCopy(BrokerApi broker, EventLoop loop, Executor blocking) impleme
                         .context();
     }
 
-    /** After a promotion, applications here may need any subject but those of mirrored topics, so the others only get additions. */
-    private void follow(OtherRegistry source, SchemaImage local, Set<String> mirrored, boolean anyPromoted) {
-        Predicate<String> followed = subject -> !anyPromoted || belongsTo(mirrored, subject);
+    private void follow(OtherRegistry source, LinkedSubjects local) {
         List<LograftException> refusals = new ArrayList<>();
         List<SchemaVersion> deleted = new ArrayList<>();
         for (SchemaVersion version : LocalVersions.of(source, local)) {
             attempt(refusals, () -> {
                 if (!register(version, false).getDeleted()
                         && version.getDeleted()
-                        && followed.test(version.getSubject())) {
+                        && local.isFollowed(version.getSubject())) {
                     deleted.add(0, version);
                 }
             });
@@ -119,16 +118,11 @@ record RegistryCopy(BrokerApi broker, EventLoop loop, Executor blocking) impleme
         deleted.forEach(version -> attempt(refusals, () -> delete(version)));
         source.settings()
                 .forEach((subject, wanted) ->
-                        attempt(refusals, () -> configure(subject, wanted, followed.test(subject))));
+                        attempt(refusals, () -> configure(subject, wanted, local.isFollowed(subject))));
 
         if (!refusals.isEmpty()) {
             throw refusals.get(0);
         }
-    }
-
-    private static boolean belongsTo(Set<String> topics, String subject) {
-        return (subject.endsWith("-key") || subject.endsWith("-value"))
-                && topics.contains(subject.substring(0, subject.lastIndexOf('-')));
     }
 
     /** One subject's refusal holds up no other. */

@@ -1,10 +1,9 @@
 package io.lograft.torture.sim;
 
 import io.lograft.broker.background.Steps;
+import io.lograft.broker.link.LinkedSubjects;
 import io.lograft.broker.link.SchemaCopy;
-import io.lograft.metadata.image.SchemaImage;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
@@ -12,13 +11,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class NoSchemas implements SchemaCopy {
     @Override
-    public CompletableFuture<?> check(Map<String, String> sourceProperties, SchemaImage local) {
+    public CompletableFuture<?> check(Map<String, String> sourceProperties, LinkedSubjects local) {
         return Steps.done();
     }
 
     @Override
-    public CompletableFuture<?> copy(
-            Map<String, String> sourceProperties, SchemaImage local, Set<String> mirrored, boolean anyPromoted) {
+    public CompletableFuture<?> copy(Map<String, String> sourceProperties, LinkedSubjects local) {
         return Steps.done();
     }
 }

@@ -105,7 +105,8 @@ final class ClusterLinksIT {
                 copyUnderFaults(kafka, admin);
             }
             moveConsumers(source);
-            QueueMove.check(source, cluster.bootstrapServer());
+            // Kafka stores a start offset only with the next write of the state.
+            assertEquals(1, QueueMove.check(source, cluster.bootstrapServer()));
         }
     }
 

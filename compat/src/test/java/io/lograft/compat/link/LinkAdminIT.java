@@ -145,7 +145,7 @@ sasl.mechanism          | OAUTHBEARER                            | use PLAIN
 
     @Test
     void aQueueContinuesWithItsBacklog() throws Exception {
-        QueueMove.check(source.bootstrapServers(), copy.bootstrapServers());
+        assertEquals(2, QueueMove.check(source.bootstrapServers(), copy.bootstrapServers()));
     }
 
     @Test

@@ -18,9 +18,11 @@ import java.util.concurrent.CompletionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
@@ -28,17 +30,19 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 final class QueueMove {
     private static final String NAME = "jobs";
     private static final String ISOLATION = "share.isolation.level";
+    private static final List<String> RECORDS = List.of("finished first", "finished last", "waiting");
 
     private QueueMove() {}
 
-    static void check(String source, String target) throws Exception {
+    /** Finishes two records, and returns the start offset that the source reports, at which the target has continued. */
+    static long check(String source, String target) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", source));
                 var producer = TopicContents.producer(source, Map.of());
                 LograftClient client = LograftClient.connect(target)) {
             admin.createTopics(List.of(new NewTopic(NAME, 1, (short) 1))).all().get();
             set(source, ISOLATION, "read_committed");
             set(source, "share.auto.offset.reset", "earliest");
-            producer.send(new ProducerRecord<>(NAME, "finished")).get();
+
             LinkAdmin links = client.admin().links();
             links.create(CreateLinkRequest.newBuilder()
                             .setLink(ClusterLink.newBuilder()
@@ -49,18 +53,27 @@ final class QueueMove {
                     .join();
             set(target, "share.auto.offset.reset", "latest");
             try (var worker = worker(source)) {
-                assertEquals("finished", next(worker));
-                worker.commitSync();
+                for (String finished : RECORDS.subList(0, 2)) {
+                    producer.send(new ProducerRecord<>(NAME, finished)).get();
+                    assertEquals(finished, next(worker));
+                    worker.commitSync();
+                }
                 assertRefused(links, "stop its consumers");
             }
-            producer.send(new ProducerRecord<>(NAME, "waiting")).get();
+            producer.send(new ProducerRecord<>(NAME, RECORDS.get(2))).get();
             eventually().untilAsserted(() -> assertRefused(links, ISOLATION + "='read_committed'"));
             set(target, ISOLATION, "read_committed");
             promote(links);
             links.delete(DeleteLinkRequest.newBuilder().setName(NAME).build()).join();
-        }
-        try (var worker = worker(target)) {
-            assertEquals("waiting", next(worker));
+            long start = admin.listShareGroupOffsets(Map.of(NAME, new ListShareGroupOffsetsSpec()))
+                    .partitionsToOffsetInfo(NAME)
+                    .get()
+                    .get(new TopicPartition(NAME, 0))
+                    .startOffset();
+            try (var worker = worker(target)) {
+                assertEquals(RECORDS.get((int) start), next(worker));
+            }
+            return start;
         }
     }
 

@@ -128,10 +128,15 @@ final class Attachment {
                 () -> then.accept(List.of(), List.of()));
     }
 
-    /** The session has delivered the last records. */
+    /** The session delivers the last records. Their locks start only now, because it may have waited for the read of another partition. */
     void delivered() {
         hasDelivered = true;
-        there.loop().execute(() -> last = Taken.NONE);
+        there.loop().execute(() -> {
+            if (partition != null) {
+                partition.startLocks(this, last);
+            }
+            last = Taken.NONE;
+        });
     }
 
     boolean hasDelivered() {

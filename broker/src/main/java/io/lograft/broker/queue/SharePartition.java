@@ -233,6 +233,13 @@ final class SharePartition {
         pumpSoon();
     }
 
+    /** No lock is shorter than a tick, so the next tick is in time to schedule their end. */
+    void startLocks(Attachment worker, Taken sent) {
+        if (open != null) {
+            open.window().settle(worker, sent.records(), QueueOutcome.QUEUE_OUTCOME_RENEW, led.nowMs());
+        }
+    }
+
     /** Returns the records without counting their delivery, and lets the others pass. */
     void holdBack(Attachment worker, Undecodable held) {
         settle(worker, held.records(), QueueOutcome.QUEUE_OUTCOME_RETURN);
@@ -287,7 +294,6 @@ final class SharePartition {
                     && !read.found().isEmpty()
                     && open != null
                     && open.window().holds(worker, read.found().get(0))) {
-                settle(worker, read.found(), QueueOutcome.QUEUE_OUTCOME_RENEW);
                 then.accept(read.batches(), read.found());
                 return;
             }

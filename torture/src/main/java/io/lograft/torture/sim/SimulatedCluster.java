@@ -121,6 +121,11 @@ final class SimulatedCluster {
         return cluster;
     }
 
+    /** Call it before the nodes start. */
+    void enableGateways() {
+        runsGateways = true;
+    }
+
     boolean runsGateways() {
         return runsGateways;
     }

@@ -39,6 +39,7 @@ final class SimulatedStore implements ObjectStore {
     private Consumer<String> onChange = key -> {};
     private int faultsPerMille;
     private boolean down;
+    private long delayMsMax = 10;
     private long changes;
 
     SimulatedStore(SimScheduler scheduler, String name) {
@@ -54,6 +55,10 @@ final class SimulatedStore implements ObjectStore {
 
     void setFaultsPerMille(int perMille) {
         faultsPerMille = perMille;
+    }
+
+    void setDelayMsMax(long ms) {
+        delayMsMax = ms;
     }
 
     void setDown(boolean isDown) {
@@ -72,7 +77,8 @@ final class SimulatedStore implements ObjectStore {
     /** The workers of one node's life. */
     Executor workers(SimNode node) {
         SimLoop loop = node.newLoop("remote");
-        return task -> loop.schedule(rng.chance(faultsPerMille) ? rng.between(100, 2_000) : rng.between(0, 10), task);
+        return task ->
+                loop.schedule(rng.chance(faultsPerMille) ? rng.between(100, 2_000) : rng.between(0, delayMsMax), task);
     }
 
     private void mayFail() throws IOException {

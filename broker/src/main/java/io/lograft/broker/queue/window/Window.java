@@ -27,7 +27,7 @@ public final class Window {
     /** Further than any read goes. */
     private static final long GAP_BYTES = Integer.MAX_VALUE;
 
-    /** The deadline of an acquired record until it is ready to be sent, when a renewal starts its lock. */
+    /** The deadline of an acquired record until it is sent, when a renewal starts its lock. */
     private static final long UNSENT = Long.MAX_VALUE;
 
     private static final Comparator<Slot> BY_OFFSET = Comparator.comparingLong(slot -> slot.offset);

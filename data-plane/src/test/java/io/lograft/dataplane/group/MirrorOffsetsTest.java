@@ -11,6 +11,7 @@ import io.lograft.dataplane.group.image.GroupStateMachine;
 import io.lograft.dataplane.group.image.GroupsImage;
 import io.lograft.dataplane.group.op.ExpireGroups;
 import io.lograft.dataplane.group.op.MirrorOffsets;
+import io.lograft.dataplane.group.op.SetOffsets;
 import io.lograft.proto.group.v1.GroupRecord;
 import io.lograft.proto.group.v1.GroupType;
 import io.lograft.proto.group.v1.ShareClaim;
@@ -19,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class MirrorOffsetsTest {
-    private final TestTopics topics = TestTopics.none().with("t", 1);
+    private final TestTopics topics = TestTopics.none().with("t", 1).mirrored();
     private final TopicIdPartition id = topics.partition("t", 0);
     private final GroupStateMachine machine = new GroupStateMachine();
     private GroupsImage image = GroupsImage.EMPTY;
@@ -37,6 +38,25 @@ class MirrorOffsetsTest {
         assertEquals(50, copy(OffsetCopy.FOLLOW, 20));
         assertEquals(50, copy(OffsetCopy.LAST, 20));
         assertEquals(60, copy(OffsetCopy.FOLLOW, 60));
+    }
+
+    @Test
+    void aRewindHoldsUntilTheSourcePassesWhereTheGroupWas() {
+        copy(OffsetCopy.FOLLOW, 50);
+        commit(100);
+        commit(10);
+        assertEquals(10, copy(OffsetCopy.FOLLOW, 70));
+        commit(20);
+        assertEquals(20, copy(OffsetCopy.LAST, 100));
+        assertEquals(101, copy(OffsetCopy.FOLLOW, 101));
+    }
+
+    @Test
+    void aTruncationIsNoRewind() {
+        commit(500);
+        copy(OffsetCopy.LOWER, 100);
+        commit(110);
+        assertEquals(120, copy(OffsetCopy.FOLLOW, 120));
     }
 
     @Test
@@ -88,7 +108,10 @@ class MirrorOffsetsTest {
     }
 
     private void commit(long offset) {
-        image = machine.apply(image, GroupRecords.offset("g", new GroupOffset(id, offset, -1, "", 0)), 1);
+        new SetOffsets("g", List.of(new GroupOffset(id, offset, -1, "", 0)), topics, GroupLimits.DEFAULTS, false)
+                .decide(image, nowMs)
+                .records()
+                .forEach(record -> image = machine.apply(image, record, 1));
     }
 
     private long copy(OffsetCopy copy, long offset) {

@@ -15,6 +15,7 @@ public final class TestTopics implements TopicCatalog {
     private final Map<TopicId, Entry> byId = new TreeMap<>();
 
     private boolean expiresUnusedOffsets = true;
+    private boolean mirrored;
 
     private TestTopics(long version, Map<String, Entry> byName) {
         this.version = version;
@@ -84,5 +85,15 @@ public final class TestTopics implements TopicCatalog {
     @Override
     public Collection<String> names() {
         return byName.keySet();
+    }
+
+    public TestTopics mirrored() {
+        mirrored = true;
+        return this;
+    }
+
+    @Override
+    public boolean isMirrored(TopicId id) {
+        return mirrored;
     }
 }

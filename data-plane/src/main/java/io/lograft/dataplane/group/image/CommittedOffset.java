@@ -13,8 +13,9 @@ public record CommittedOffset(
         long committedAtMs,
         int knownPartitions,
         OffsetOrigin origin,
+        long rewoundFrom,
         ShareClaim share) {
-    private static final int OVERHEAD_BYTES = 104;
+    private static final int OVERHEAD_BYTES = 112;
 
     long bytes() {
         return OVERHEAD_BYTES

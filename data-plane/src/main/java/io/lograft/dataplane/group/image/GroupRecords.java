@@ -24,6 +24,7 @@ import io.lograft.proto.group.v1.ShareClaim;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** The records of groups, as operations write them. Pure; {@link GroupStateMachine} reads them. */
 public final class GroupRecords {
@@ -127,15 +128,24 @@ public final class GroupRecords {
 
     /** The same committed offset, as one that a cluster link has copied. */
     public static StateRecord copied(StateRecord offset, OffsetOrigin origin) {
-        // Concatenated messages are merged.
-        return new StateRecord(
-                offset.key(),
-                bytes(offset.value())
-                        .concat(OffsetRecord.newBuilder()
-                                .setOrigin(origin)
-                                .build()
-                                .toByteString())
-                        .toByteArray());
+        return changed(offset, value -> value.setOrigin(origin).clearRewoundFrom());
+    }
+
+    /** The same committed offset, with {@link Offsets#reached}. */
+    public static StateRecord rewound(StateRecord offset, long from) {
+        return changed(offset, value -> value.setRewoundFrom(from));
+    }
+
+    private static StateRecord changed(StateRecord offset, UnaryOperator<OffsetRecord.Builder> change) {
+        try {
+            return new StateRecord(
+                    offset.key(),
+                    change.apply(OffsetRecord.newBuilder().mergeFrom(offset.value()))
+                            .build()
+                            .toByteArray());
+        } catch (InvalidProtocolBufferException foreign) {
+            throw new IllegalArgumentException("not an offset record", foreign);
+        }
     }
 
     /** A committed offset is gone. */

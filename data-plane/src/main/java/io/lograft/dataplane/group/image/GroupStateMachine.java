@@ -161,6 +161,7 @@ public final class GroupStateMachine implements StateMachine<GroupsImage> {
                                 timestampMs,
                                 record.getKnownPartitions(),
                                 record.getOrigin(),
+                                record.getRewoundFrom(),
                                 record.getShare()));
     }
 }

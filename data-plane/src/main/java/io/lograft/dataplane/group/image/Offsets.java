@@ -39,6 +39,12 @@ public final class Offsets {
         return offset == null ? OffsetOrigin.OFFSET_ORIGIN_UNSPECIFIED : offset.origin();
     }
 
+    /** The committed offset, or the higher one from which the group has moved back in a mirror topic; 0 if there is none. */
+    public long reached(TopicIdPartition id) {
+        CommittedOffset offset = committed(id);
+        return offset == null ? 0 : Math.max(offset.offset(), offset.rewoundFrom());
+    }
+
     /** Without a token unless a leader has claimed the partition for a share group. */
     public ShareClaim claim(TopicIdPartition id) {
         CommittedOffset offset = committed(id);

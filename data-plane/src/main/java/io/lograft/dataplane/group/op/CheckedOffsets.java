@@ -49,12 +49,22 @@ public record CheckedOffsets(List<StateRecord> records, List<RefusedOffset> refu
             problem = problem == null ? check(topics, offset) : problem;
             if (problem == null) {
                 TopicCatalog.Entry topic = topics.topic(offset.id().topicId());
-                records.add(GroupRecords.offset(group, offset, knownPartitions(topic, before, firstPartitionCounts)));
+                StateRecord record =
+                        GroupRecords.offset(group, offset, knownPartitions(topic, before, firstPartitionCounts));
+                records.add(withRewind(record, offset.id(), offset.offset(), topics, before));
             } else {
                 refused.add(problem);
             }
         }
         return new CheckedOffsets(records, refused);
+    }
+
+    /** Keeps a cluster link from undoing a move backwards. */
+    static StateRecord withRewind(
+            StateRecord record, TopicIdPartition id, long offset, TopicCatalog topics, Offsets before) {
+        return topics.isMirrored(id.topicId()) && offset < before.reached(id)
+                ? GroupRecords.rewound(record, before.reached(id))
+                : record;
     }
 
     /** The count stays as it was at the first commit until every partition has an offset of its own. */

@@ -85,11 +85,12 @@ public record MirrorOffsets(
         OffsetOrigin origin = stored.origin(offset.id());
         boolean followed = origin == OffsetOrigin.OFFSET_ORIGIN_LINK;
         boolean differs = known.offset() != offset.offset() || !known.metadata().equals(offset.metadata());
+        boolean ahead = offset.offset() > stored.reached(offset.id());
         return switch (copy) {
             case RESTORE -> false;
             case LOWER -> !followed || known.offset() > offset.offset();
-            case FOLLOW -> followed ? differs : offset.offset() > known.offset();
-            case LAST -> origin != OffsetOrigin.OFFSET_ORIGIN_UNSPECIFIED || offset.offset() > known.offset();
+            case FOLLOW -> followed ? differs : ahead;
+            case LAST -> origin != OffsetOrigin.OFFSET_ORIGIN_UNSPECIFIED || ahead;
         };
     }
 

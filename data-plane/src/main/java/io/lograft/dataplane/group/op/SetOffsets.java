@@ -47,7 +47,7 @@ public record SetOffsets(
                         ErrorCode.INVALID_REQUEST,
                         "a cluster link copies the offsets of group '" + group + "' in topic '"
                                 + topics.topic(offset.id().topicId()).name()
-                                + "', and would raise them again; reset them at the source, or promote the topic first");
+                                + "', and raises them whenever the source commits a higher one; reset them at the source, or promote the topic first");
             }
         }
         CheckedOffsets checked = CheckedOffsets.of(group, offsets, topics, before.offsets());

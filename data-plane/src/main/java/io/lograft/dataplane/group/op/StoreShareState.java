@@ -64,7 +64,7 @@ public record StoreShareState(ShareState state, TopicCatalog topics, long token)
                 .setSequence(0)
                 .build();
         return new Decision<>(
-                List.of(GroupRecords.share(state.getGroup(), id, offset, knownPartitions, claim)),
+                records(group, id, offset, knownPartitions, claim),
                 TransactionResponse.newBuilder()
                         .setShare(state.toBuilder().setOffset(offset).setClaim(claim))
                         .build());
@@ -80,8 +80,13 @@ public record StoreShareState(ShareState state, TopicCatalog topics, long token)
             return Decision.noChange(TransactionResponses.DONE);
         }
         return new Decision<>(
-                List.of(GroupRecords.share(state.getGroup(), id, state.getOffset(), knownPartitions, state.getClaim())),
-                TransactionResponses.DONE);
+                records(group, id, state.getOffset(), knownPartitions, state.getClaim()), TransactionResponses.DONE);
+    }
+
+    private List<StateRecord> records(
+            GroupImage group, TopicIdPartition id, long offset, int knownPartitions, ShareClaim claim) {
+        StateRecord record = GroupRecords.share(state.getGroup(), id, offset, knownPartitions, claim);
+        return List.of(CheckedOffsets.withRewind(record, id, offset, topics, group.offsets()));
     }
 
     private static Decision<StateRecord, TransactionResponse> fenced() {

@@ -60,21 +60,30 @@ final class QueueMove {
                 }
                 assertRefused(links, "stop its consumers");
             }
+            try (Admin copy = Admin.create(Map.of("bootstrap.servers", target))) {
+                eventually()
+                        .ignoreExceptions()
+                        .untilAsserted(() -> assertEquals(2, startOffset(copy), "while it is drained"));
+            }
             producer.send(new ProducerRecord<>(NAME, RECORDS.get(2))).get();
             eventually().untilAsserted(() -> assertRefused(links, ISOLATION + "='read_committed'"));
             set(target, ISOLATION, "read_committed");
             promote(links);
             links.delete(DeleteLinkRequest.newBuilder().setName(NAME).build()).join();
-            long start = admin.listShareGroupOffsets(Map.of(NAME, new ListShareGroupOffsetsSpec()))
-                    .partitionsToOffsetInfo(NAME)
-                    .get()
-                    .get(new TopicPartition(NAME, 0))
-                    .startOffset();
+            long start = startOffset(admin);
             try (var worker = worker(target)) {
                 assertEquals(RECORDS.get((int) start), next(worker));
             }
             return start;
         }
+    }
+
+    private static long startOffset(Admin admin) throws Exception {
+        return admin.listShareGroupOffsets(Map.of(NAME, new ListShareGroupOffsetsSpec()))
+                .partitionsToOffsetInfo(NAME)
+                .get()
+                .get(new TopicPartition(NAME, 0))
+                .startOffset();
     }
 
     private static void promote(LinkAdmin links) {

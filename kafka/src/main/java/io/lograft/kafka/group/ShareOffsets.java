@@ -117,7 +117,10 @@ final class ShareOffsets {
                         .setLag(
                                 request.version() < 1 || found.getWaiting() < 0
                                         ? -1
-                                        : found.getWaiting() + found.getInFlight() + found.getDelayed());
+                                        : found.getWaiting()
+                                                + found.getInFlight()
+                                                + found.getDelayed()
+                                                + found.getDeadPending());
             }
             topic.partitions().add(entry);
         }

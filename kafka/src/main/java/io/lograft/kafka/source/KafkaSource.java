@@ -55,7 +55,7 @@ public final class KafkaSource implements Source {
         this.brokers = new Brokers(wire, bootstrap);
         this.logs = new SourceLogs(wire, brokers);
         this.groups = new SourceGroups(brokers);
-        this.queues = new SourceQueues(brokers);
+        this.queues = new SourceQueues(brokers, this);
     }
 
     @Override

@@ -17,18 +17,57 @@ import org.apache.kafka.common.message.ShareGroupDescribeResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Reads a source's share groups. */
-record SourceQueues(Brokers brokers) {
-    /** Empty for a group that is gone. */
+record SourceQueues(Brokers brokers, Source source) {
+    private record Position(long startOffset, boolean drained) {}
+
+    /** Empty for a group that is gone. Kafka's start offset trails its last acknowledgements, so a drained partition gets its end instead. */
     CompletableFuture<Map<TopicPartition, Source.Committed>> startOffsets(Source.Group group, Set<String> topics) {
+        return positions(group, topics)
+                .thenCompose(first -> endsOfDrained(first)
+                        .thenCompose(ends ->
+                                // Only a lag that was read after an end proves that all records before it are finished.
+                                (ends.isEmpty() ? CompletableFuture.completedFuture(first) : positions(group, topics))
+                                        .thenApply(second -> startOffsets(second, ends))));
+    }
+
+    private static Map<TopicPartition, Source.Committed> startOffsets(
+            Map<TopicPartition, Position> positions, Map<TopicPartition, Long> ends) {
+        Map<TopicPartition, Source.Committed> offsets = new TreeMap<>();
+        positions.forEach((partition, position) -> {
+            long end = position.drained() ? ends.getOrDefault(partition, 0L) : 0;
+            offsets.put(partition, new Source.Committed(Math.max(position.startOffset(), end), ""));
+        });
+        return offsets;
+    }
+
+    private CompletableFuture<Map<TopicPartition, Long>> endsOfDrained(Map<TopicPartition, Position> positions) {
+        Map<TopicPartition, Position> drained = new TreeMap<>(positions);
+        drained.values().removeIf(position -> !position.drained());
+        if (drained.isEmpty()) {
+            return CompletableFuture.completedFuture(Map.of());
+        }
+        return source.describe(drained.keySet().stream()
+                        .map(TopicPartition::topic)
+                        .distinct()
+                        .toList())
+                .thenCompose(cluster -> source.offsets(
+                        cluster.topics().values().stream()
+                                .flatMap(topic -> topic.led().values().stream())
+                                .filter(partition -> drained.containsKey(partition.name()))
+                                .toList(),
+                        Source.Bound.LAST_STABLE));
+    }
+
+    private CompletableFuture<Map<TopicPartition, Position>> positions(Source.Group group, Set<String> topics) {
         var request = new DescribeShareGroupOffsetsRequestData()
                 .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup()
                         .setGroupId(group.name())
                         .setTopics(null)));
-        return brokers.ask(group.coordinator(), request, 0, 0, DescribeShareGroupOffsetsResponseData.class)
+        return brokers.ask(group.coordinator(), request, 0, 1, DescribeShareGroupOffsetsResponseData.class)
                 .thenApply(response -> {
                     var described = response.groups().get(0);
                     check(described.errorCode(), "offsets", group);
-                    Map<TopicPartition, Source.Committed> offsets = new TreeMap<>();
+                    Map<TopicPartition, Position> offsets = new TreeMap<>();
                     described.topics().stream()
                             .filter(topic -> topics.contains(topic.topicName()))
                             .forEach(topic -> topic.partitions().forEach(partition -> {
@@ -36,7 +75,7 @@ record SourceQueues(Brokers brokers) {
                                 if (partition.errorCode() == Errors.NONE.code() && partition.startOffset() >= 0) {
                                     offsets.put(
                                             new TopicPartition(topic.topicName(), partition.partitionIndex()),
-                                            new Source.Committed(partition.startOffset(), ""));
+                                            new Position(partition.startOffset(), partition.lag() == 0));
                                 }
                             }));
                     return offsets;

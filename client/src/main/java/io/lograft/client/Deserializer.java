@@ -4,7 +4,7 @@ package io.lograft.client;
 @FunctionalInterface
 public interface Deserializer<T> {
     /**
-     * The object; what is thrown becomes a {@link DeserializationException}.
+     * The object; what is thrown is reported as {@link TypedConsumer#poll} describes.
      *
      * @param topic that the record is from
      * @param bytes never null: null stays null

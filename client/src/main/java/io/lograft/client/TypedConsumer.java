@@ -32,7 +32,7 @@ public final class TypedConsumer<K, V> implements AutoCloseable {
      * thrown, once, and the poll after goes on behind it.
      *
      * @throws DeserializationException with the record's place and bytes
-     * @throws LograftException without moving on, if the deserializer's schema registry is unavailable or refuses the user. Its cause is a
+     * @throws LograftException without moving on, if the deserializer's schema registry is unavailable, refuses the user or lacks the schema. Its cause is a
      *     {@link DeserializationException}, whose record the application may seek past.
      */
     public List<TypedConsumerRecord<K, V>> poll(Duration timeout) {
@@ -49,7 +49,7 @@ public final class TypedConsumer<K, V> implements AutoCloseable {
                             lookup.code(),
                             "offset " + bad.record().offset() + " of "
                                     + bad.record().partition()
-                                    + " cannot be deserialized now, and the next poll tries it again: "
+                                    + " cannot be deserialized now, and the next poll tries it again unless you seek past it: "
                                     + lookup.getMessage(),
                             bad);
                 }
@@ -63,9 +63,12 @@ public final class TypedConsumer<K, V> implements AutoCloseable {
         return records;
     }
 
-    /** Such a failure says nothing about the record. */
+    /** The record may be readable later, such as when a cluster link has copied its schema. */
     private static boolean isOfLookup(ErrorCode code) {
-        return code.retriable() || code == ErrorCode.NOT_ALLOWED || code == ErrorCode.UNAUTHENTICATED;
+        return switch (code) {
+            case NOT_ALLOWED, UNAUTHENTICATED, UNKNOWN_SCHEMA, INVALID_SCHEMA -> true;
+            default -> code.retriable();
+        };
     }
 
     /** The consumer of bytes, to assign or subscribe, commit, seek, pause and ask. */

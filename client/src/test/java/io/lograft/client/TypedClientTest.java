@@ -89,7 +89,12 @@ class TypedClientTest {
         try (Producer producer = client.producer()) {
             producer.send(new ProducerRecord("flights", new byte[1])).join();
         }
-        List<ErrorCode> codes = List.of(ErrorCode.UNREACHABLE, ErrorCode.NOT_ALLOWED, ErrorCode.UNAUTHENTICATED);
+        List<ErrorCode> codes = List.of(
+                ErrorCode.UNREACHABLE,
+                ErrorCode.NOT_ALLOWED,
+                ErrorCode.UNAUTHENTICATED,
+                ErrorCode.UNKNOWN_SCHEMA,
+                ErrorCode.INVALID_SCHEMA);
         Iterator<ErrorCode> failures = codes.iterator();
         try (TypedConsumer<byte[], Long> consumer =
                 client.consumer(ConsumerConfig.defaults(), Serdes.bytes(), (topic, bytes) -> {

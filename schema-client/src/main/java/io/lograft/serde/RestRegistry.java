@@ -203,6 +203,8 @@ public final class RestRegistry implements SchemaRegistry {
                 switch (status) {
                     case 401 -> ErrorCode.UNAUTHENTICATED;
                     case 403 -> ErrorCode.NOT_ALLOWED;
+                    // No registry is at this URL.
+                    case 301, 302, 303, 307, 308, 404 -> ErrorCode.UNREACHABLE;
                     case 409 -> ErrorCode.INCOMPATIBLE_SCHEMA;
                     case 429 -> ErrorCode.THROTTLED;
                     default -> status >= 500 ? ErrorCode.NOT_READY : ErrorCode.INVALID_REQUEST;

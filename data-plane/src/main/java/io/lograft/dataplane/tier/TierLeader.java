@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TierLeader {
     private static final int RETRY_TICKS_MAX = 8;
-    private static final long BACKUP_WAIT_MS = 5_000;
     private static final long REWRITE_MS_MIN = 24 * 3_600_000L;
     private static final long NOTHING_PENDING = Long.MAX_VALUE;
 
@@ -39,7 +38,6 @@ final class TierLeader {
     private final RemoteSettings settings;
     private final RemoteRetention retention;
     private final Sweep sweep;
-    private final long beganMs;
     private LogConfig config;
     private volatile boolean closed;
 
@@ -81,7 +79,6 @@ final class TierLeader {
         this.settings = objects.bucket().storage().settings();
         this.retention = new RemoteRetention(this.objects, log);
         this.sweep = new Sweep(this.objects);
-        this.beganMs = loop.clock().monotonicMs();
     }
 
     void start() {
@@ -94,12 +91,12 @@ final class TierLeader {
         dropEvictedIfDisabled();
     }
 
-    /** Whether the manifest of a compacted log is about to be known. A slow store is not waited for. */
+    /** Whether the log may have been loaded from a backup whose manifest is not read yet. */
     boolean awaitsBackup() {
         return config.compact()
                 && config.tiering().isEnabled()
                 && manifest.getRevision() == 0
-                && loop.clock().monotonicMs() - beganMs < BACKUP_WAIT_MS;
+                && log.startOffset() < log.endOffset();
     }
 
     void close() {

@@ -102,7 +102,11 @@ class TieredLinksTest {
 
         source.await("Progress", source.cluster()::isHealed);
         source.cluster().nodes().forEach(SimulatedNode::kill);
+        sourceStore.setDown(true);
         source.cluster().nodes().forEach(SimulatedNode::restart);
+        scheduler.runFor(30_000);
+        assertEquals(-1, leader(source).orElseThrow().endOfOlderEpoch(epoch));
+        sourceStore.setDown(false);
         scheduler.runUntil(
                 "the next leader knows an end", () -> has(source, log -> log.endOfOlderEpoch(epoch) >= 0), 60_000);
         assertEquals(uploaded, leader(source).orElseThrow().endOfOlderEpoch(epoch));

@@ -53,6 +53,15 @@ public final class AddPartitions {
                         : NewPartitions.place(
                                 image, topic.id(), existing, (int) wanted - existing, factor, fullBrokers));
         ClusterImage after = image.apply(records, ClusterImage.UNCOMMITTED, image.term());
+        Outcome stores = TierConfigs.checkNewReplicas(
+                image,
+                topic,
+                after.topic(topic.id()).partitions().stream()
+                        .skip(existing)
+                        .flatMap(partition -> partition.replicas().stream()));
+        if (!stores.done()) {
+            return refused(stores);
+        }
         AddPartitionsResponse reply = AddPartitionsResponse.newBuilder()
                 .setTopic(TopicDescription.topic(after.topic(topic.id())))
                 .build();

@@ -94,6 +94,12 @@ public final class AlterPartitionReassignments {
             Outcome refused = change.getCancel()
                     ? checkCancel(name, partition, change)
                     : checkTarget(name, partition, change.getReplicasList());
+            if (refused.done()) {
+                refused = TierConfigs.checkNewReplicas(
+                        image,
+                        topic,
+                        change.getReplicasList().stream().filter(broker -> !partition.hasReplicaOn(broker)));
+            }
             if (refused.done()
                     && change.getKeepReplicationFactor()
                     && !change.getCancel()

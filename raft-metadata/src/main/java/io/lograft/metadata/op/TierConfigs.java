@@ -89,10 +89,21 @@ public final class TierConfigs {
     /** Checks these valid settings of a topic or the cluster. */
     static Outcome checkStore(ClusterImage image, Map<String, String> set) {
         boolean enables = isEnabled(set) || Boolean.parseBoolean(set.get(DEFAULT_ENABLE));
-        List<Integer> without = image.brokers().stream()
-                .filter(broker -> enables && !broker.fenced() && !hasStore(image, broker.id()))
-                .map(BrokerImage::id)
-                .toList();
+        return checkBrokers(
+                image,
+                image.brokers().stream()
+                        .filter(broker -> enables && !broker.fenced())
+                        .map(BrokerImage::id));
+    }
+
+    /** A replica without the store could lead, and then serve no evicted record. */
+    static Outcome checkNewReplicas(ClusterImage image, TopicImage topic, Stream<Integer> brokers) {
+        return isEnabled(topic.configs()) ? checkBrokers(image, brokers) : Outcome.DONE;
+    }
+
+    private static Outcome checkBrokers(ClusterImage image, Stream<Integer> brokers) {
+        List<Integer> without =
+                brokers.filter(broker -> !hasStore(image, broker)).distinct().toList();
         return without.isEmpty()
                 ? Outcome.DONE
                 : refused(

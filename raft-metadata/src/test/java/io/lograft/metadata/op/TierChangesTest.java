@@ -25,6 +25,8 @@ import io.lograft.proto.v1.AclOperation;
 import io.lograft.proto.v1.AclPatternType;
 import io.lograft.proto.v1.AclPermission;
 import io.lograft.proto.v1.AclResourceType;
+import io.lograft.proto.v1.AddPartitionsRequest;
+import io.lograft.proto.v1.AlterPartitionReassignmentsRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -85,6 +87,28 @@ class TierChangesTest {
         apply(cluster, TierChange.newBuilder().setStoreId("private").setBindStore(2));
         assertEquals("shared", TierConfigs.storeId(cluster.image()));
         assertTrue(refusal(cluster, TIERED).contains("the brokers [2] have no usable tiered storage"));
+    }
+
+    @Test
+    void aBrokerWithoutTheStoreGetsNoTieredReplica() {
+        TestCluster cluster = withStore("shared");
+        cluster.createTopic("t", 1, 1, TIERED);
+        int other = cluster.partition("t", 0).leader() % 3 + 1;
+        apply(cluster, TierChange.newBuilder().setStoreId("private").setBindStore(other));
+        var move = AlterPartitionReassignmentsRequest.newBuilder();
+        move.addChangesBuilder().setTopic("t").addReplicas(other);
+        var grow = AddPartitionsRequest.newBuilder().setName("t").setPartitions(6);
+
+        String refusal = "the brokers [" + other + "] have no usable tiered storage";
+        assertTrue(cluster.run(AlterPartitionReassignments::decide, move.build())
+                .getError()
+                .getMessage()
+                .startsWith(refusal));
+        assertTrue(AddPartitions.decide(cluster.image(), grow.build(), Set.of())
+                .reply()
+                .getError()
+                .getMessage()
+                .startsWith(refusal));
     }
 
     @Test

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /**
  * Continues a restore from its cursor for a few seconds: first settings, users, ACLs and schemas, then topic by topic. Every part can be repeated, so a
@@ -40,6 +41,7 @@ final class RestoreStep {
     private final RestoreSource source;
     private final MetadataBackup metadata;
     private final boolean dryRun;
+    private final boolean keepsConnectorOffsets;
     private final RestoreCursor.Builder cursor;
     private final RestoreResponse.Builder response = RestoreResponse.newBuilder();
     private final CompletableFuture<RestoreResponse> result = new CompletableFuture<>();
@@ -51,6 +53,7 @@ final class RestoreStep {
         this.cluster = cluster;
         this.source = source;
         this.dryRun = request.getDryRun();
+        this.keepsConnectorOffsets = request.getKeepConnectorOffsets();
         this.cursor = cursor.toBuilder();
         this.deadlineMs = cluster.loop().clock().monotonicMs() + STEP_MS;
     }
@@ -102,11 +105,29 @@ final class RestoreStep {
     }
 
     private CompletableFuture<Void> begin() {
-        CompletableFuture<Void> valid =
-                cluster.currentImage().thenAccept(image -> TierChanges.validate(image, source.storeId(), metadata));
+        CompletableFuture<Void> valid = cluster.currentImage()
+                .thenAccept(image -> TierChanges.validate(image, source.storeId(), metadata))
+                .thenRun(this::checkConnectorOffsets);
         return dryRun
                 ? Steps.reporting(response::setObstacle, () -> valid)
                 : valid.thenCompose(nothing -> cluster.change(change().setBeginRestore(true)));
+    }
+
+    /** Such positions are opaque, so they cannot be lowered as a group's offsets are. */
+    private void checkConnectorOffsets() {
+        String topics = metadata.getTopicsList().stream()
+                .filter(topic -> topic.getName().matches("(.*[-_.])?offsets?([-_.].*)?")
+                        && TierConfigs.isEnabled(topic.getConfigsMap())
+                        && topic.getConfigsOrDefault("cleanup.policy", "").contains("compact"))
+                .map(TopicBackup::getName)
+                .collect(Collectors.joining(","));
+        if (!topics.isEmpty() && !keepsConnectorOffsets) {
+            throw new LograftException(
+                    ErrorCode.INVALID_REQUEST,
+                    "the backup seems to have positions of source connectors, which can be ahead of their restored records; give --skip-topics "
+                            + topics
+                            + " to have them start over, or --keep-connector-offsets to accept that they may skip records");
+        }
     }
 
     private void then(CompletableFuture<Void> part) {

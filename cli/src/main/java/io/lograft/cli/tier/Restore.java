@@ -54,6 +54,11 @@ public final class Restore implements Callable<Integer> {
             description = "Give no topic more replicas. Default: as many as it had.")
     private int factorMax;
 
+    @Option(
+            names = "--keep-connector-offsets",
+            description = "Restore Connect's offsets topic, although sources may then skip records.")
+    private boolean keepConnectorOffsets;
+
     @Mixin
     private DryRunOption dryRun;
 
@@ -68,6 +73,7 @@ public final class Restore implements Callable<Integer> {
                 .setFrom(from)
                 .setDryRun(dryRun.isSet())
                 .addAllSkipTopics(skipTopics)
+                .setKeepConnectorOffsets(keepConnectorOffsets)
                 .setMaxReplicationFactor(factorMax);
         try (Connection connection = Connection.open(target.resolved(), terminal)) {
             do {
@@ -91,12 +97,6 @@ public final class Restore implements Callable<Integer> {
         }
         String what = report.getTopicsCount() + " topics, with the metadata of " + time(report.getMetadataAtMs());
         terminal.say(dryRun.told("restored " + what, "restore " + what));
-        report.getTopicsList().stream()
-                .filter(topic -> topic.getOffsets() > 0 && topic.getName().matches(".*connect.*-offsets?"))
-                .forEach(
-                        topic -> terminal.say(
-                                "the positions of source connectors in topic " + topic.getName()
-                                        + " can be ahead of their restored records; so that none is skipped, leave it out with --skip-topics, or use `lograft connect offsets NAME --reset`"));
         if (!report.getObstacle().isEmpty()) {
             terminal.say("a restore into this cluster would be refused: " + report.getObstacle());
             return ExitCode.FAILED;

@@ -8,6 +8,8 @@ import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.tier.PartitionObjects;
 import io.lograft.metadata.op.TierConfigs;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.CreateTopicRequest;
+import io.lograft.proto.v1.CreateTopicResponse;
 import io.lograft.proto.v1.RestoreRequest;
 import io.lograft.proto.v1.RestoreResponse;
 import java.io.IOException;
@@ -54,7 +56,11 @@ class BackupFaultsTest {
 
     /** Returns the error's message, which is empty on success. */
     static String restore(Region fresh) {
-        RestoreRequest.Builder request = RestoreRequest.newBuilder().setFrom("old");
+        return restore(fresh, RestoreRequest.newBuilder());
+    }
+
+    private static String restore(Region fresh, RestoreRequest.Builder request) {
+        request.setFrom("old");
         RestoreResponse step;
         do {
             step = fresh.call(
@@ -76,6 +82,28 @@ class BackupFaultsTest {
                 .orElseThrow());
         String refusal = restore();
         assertTrue(refusal.contains("the manifest of partition 0 is missing"), refusal);
+    }
+
+    @Test
+    void connectorOffsetsAreRestoredOnlyOnRequest() {
+        BackupFaultsTest other = new BackupFaultsTest();
+        other.old.call(
+                Rpc.CREATE_TOPIC,
+                CreateTopicRequest.newBuilder()
+                        .setName("cdc-offset")
+                        .setPartitions(1)
+                        .setReplicationFactor(3)
+                        .putConfigs(TierConfigs.ENABLE, "true")
+                        .putConfigs("cleanup.policy", "compact")
+                        .build(),
+                CreateTopicResponse::getError);
+        other.upload();
+        Region fresh = other.start('b', new SimulatedStore(other.scheduler, "new"));
+
+        String refusal = restore(fresh);
+
+        assertTrue(refusal.contains("--skip-topics cdc-offset "), refusal);
+        assertEquals("", restore(fresh, RestoreRequest.newBuilder().setKeepConnectorOffsets(true)));
     }
 
     @Test

@@ -11,9 +11,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Kafka with its own Java client. */
 final class KafkaContestant extends KafkaClientContestant {
@@ -82,17 +86,28 @@ final class KafkaContestant extends KafkaClientContestant {
         configs.putAll(settings);
         int begun = Math.min(partitions, PARTITIONS_AT_ONCE);
         NewTopic wanted = new NewTopic(topic, begun, (short) REPLICAS).configs(configs);
-        answer(() -> admin.createTopics(List.of(wanted)).all().get());
+        change(admin.createTopics(List.of(wanted)).all(), TopicExistsException.class);
         while (begun < partitions) {
             begun = Math.min(partitions, begun + PARTITIONS_AT_ONCE);
             Map<String, NewPartitions> more = Map.of(topic, NewPartitions.increaseTo(begun));
-            answer(() -> admin.createPartitions(more).all().get());
+            change(admin.createPartitions(more).all(), InvalidPartitionsException.class);
         }
     }
 
     @Override
     public void deleteTopic(String topic) {
-        answer(() -> admin.deleteTopics(List.of(topic)).all().get());
+        change(admin.deleteTopics(List.of(topic)).all(), UnknownTopicOrPartitionException.class);
+    }
+
+    /** The admin client repeats a change when the controller fails over, and then finds it already made. */
+    private static void change(Future<Void> result, Class<? extends Exception> alreadyMade) {
+        try {
+            answer(result::get);
+        } catch (IllegalStateException refused) {
+            if (!(refused.getCause() instanceof ExecutionException why && alreadyMade.isInstance(why.getCause()))) {
+                throw refused;
+            }
+        }
     }
 
     private interface Call<T> {

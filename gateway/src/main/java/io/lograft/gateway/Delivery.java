@@ -153,7 +153,7 @@ final class Delivery {
 
     private void seek(PartitionReading reading) {
         reading.setGeneration(++seeks);
-        consumer.seek(reading.partition(), reading.generation(), reading.next());
+        consumer.seek(reading.partition(), reading.generation(), reading.next(), reading.lastEpoch());
     }
 
     /** Comes from within the consumer: what follows must not disturb it. */
@@ -233,7 +233,7 @@ final class Delivery {
                     messageBytes +=
                             reader.recordBytes() + GatewayLimits.RECORD_OVERHEAD_BYTES * (1 + record.getHeadersCount());
                     credit.spend(reader.recordBytes());
-                    reading.moveTo(reader.offset() + 1);
+                    reading.moveTo(reader.offset() + 1, reader.leaderEpoch());
                 }
             }
         } finally {

@@ -61,6 +61,7 @@ final class GroupPlace {
     /** One partition that this subscriber reads, or has yet to give up. */
     private static final class Held {
         private final TopicIdPartition id;
+        private PartitionReading reading;
         private long delivered;
         private long acknowledged;
 
@@ -166,12 +167,14 @@ final class GroupPlace {
         settleIfDone();
     }
 
+    /** The epoch may be that of a later record, which detects the same truncations. */
     private static GroupOffset offset(Held of, long next) {
         return GroupOffset.newBuilder()
                 .setTopicId(ByteString.copyFrom(of.id.topicId().toBytes()))
                 .setPartition(of.id.partition())
                 .setOffset(next)
-                .setLeaderEpoch(-1)
+                .setLeaderEpoch(of.reading.lastEpoch())
+                .setLeaderEpochKnown(of.reading.lastEpoch() == 0)
                 .build();
     }
 
@@ -339,12 +342,12 @@ final class GroupPlace {
         plan.resolve(here.offsets())
                 .whenComplete((readings, failed) -> here.loop().run(() -> {
                     boolean known = failed == null && added.get(0).id.topicId().equals(topic.id());
-                    begun(added, known ? readings : List.of());
+                    begun(added, known ? readings : List.of(), topic);
                 }));
     }
 
     /** Partitions whose leaders did not tell, or of which this node has yet to hear, are tried again. */
-    private void begun(List<Held> added, List<PartitionReading> readings) {
+    private void begun(List<Held> added, List<PartitionReading> readings, TopicView topic) {
         Map<Integer, PartitionReading> found = new HashMap<>();
         readings.forEach(reading -> found.put(reading.partition().partition(), reading));
         List<Held> later = new ArrayList<>();
@@ -359,11 +362,17 @@ final class GroupPlace {
                 later.add(one);
                 continue;
             }
+            one.reading = reading;
             one.delivered = reading.next();
             one.acknowledged = reading.next();
             given.add(reading);
-            if (!acting.offsets().containsKey(one.id)) {
+            GroupOffset committed = acting.offsets().get(one.id);
+            if (committed == null) {
                 first.add(offset(one, reading.next()));
+            } else if (committed.getLeaderEpoch()
+                    <= topic.partitions().get(one.id.partition()).leaderEpoch()) {
+                // A higher epoch may be another cluster's, which no broker here would accept.
+                reading.setLastEpoch(committed.getLeaderEpoch());
             }
         }
         beginLater(later);
@@ -419,10 +428,36 @@ final class GroupPlace {
      */
     void onStopped(TopicPartition partition, LograftException why) {
         if (why instanceof PositionLostException lost) {
-            delivery.begin(new PartitionReading(
-                    partition, lost.validOffset(), PartitionReading.NEVER, PartitionReading.NEVER));
+            resume(held.get(partition.partition()), lost);
         } else if (why.code() != ErrorCode.UNKNOWN_TOPIC) {
             owner.onFailed(why.code(), partition + ": " + why.getMessage());
+        }
+    }
+
+    /** After a truncation, new records reuse offsets that were delivered or acknowledged before. */
+    private void resume(Held one, PositionLostException lost) {
+        long valid = lost.validOffset();
+        boolean unacknowledged = !one.isDone() && one.delivered > valid;
+        List<GroupOffset> lowered = new ArrayList<>();
+        one.reading = new PartitionReading(lost.partition(), valid, PartitionReading.NEVER, PartitionReading.NEVER);
+        one.delivered = Math.min(one.delivered, valid);
+        if (one.acknowledged > valid) {
+            one.acknowledged = valid;
+            lowered.add(offset(one, valid));
+        }
+        if (transactional && !lowered.isEmpty()) {
+            deliverAfterCommit(lowered, List.of(one.reading), List.of(one));
+            return;
+        }
+        commit(lowered);
+        if (unacknowledged && !transactional) {
+            // A late acknowledgement of a truncated record would commit the new one at its offset.
+            owner.onFailed(
+                    ErrorCode.DIVERGED,
+                    lost.partition() + " was truncated at offset " + valid
+                            + ", below records that were delivered; subscribe again");
+        } else {
+            delivery.begin(one.reading);
         }
     }
 }

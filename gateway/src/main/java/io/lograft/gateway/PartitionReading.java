@@ -10,6 +10,7 @@ final class PartitionReading {
     private final long stopOffset;
     private final long stopTimestampMs;
     private long next;
+    private int lastEpoch = -1;
     private long generation;
 
     /**
@@ -36,8 +37,20 @@ final class PartitionReading {
         return stopOffset;
     }
 
-    void moveTo(long offset) {
-        next = Math.max(next, offset);
+    /** The leader epoch of the record before {@link #next}, by which a broker detects a truncation; -1 if unknown. */
+    int lastEpoch() {
+        return lastEpoch;
+    }
+
+    void setLastEpoch(int epoch) {
+        lastEpoch = epoch;
+    }
+
+    void moveTo(long offset, int epoch) {
+        if (offset > next) {
+            next = offset;
+            lastEpoch = epoch;
+        }
     }
 
     boolean atStop() {

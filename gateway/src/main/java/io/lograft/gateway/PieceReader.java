@@ -78,7 +78,7 @@ final class PieceReader {
             }
             if (inBatch) {
                 inBatch = false;
-                reading.moveTo(batch.nextOffset());
+                reading.moveTo(batch.nextOffset(), leaderEpoch());
             }
             if (nextBatchAt >= bytes.limit()) {
                 return false;
@@ -92,7 +92,7 @@ final class PieceReader {
         batch.wrap(bytes, nextBatchAt);
         nextBatchAt = batch.endPosition();
         if (batch.nextOffset() <= reading.next() || batch.isControl()) {
-            reading.moveTo(batch.nextOffset());
+            reading.moveTo(batch.nextOffset(), leaderEpoch());
             return;
         }
         if (!batch.crcMatches()) {
@@ -123,6 +123,10 @@ final class PieceReader {
 
     long offset() {
         return cursor.offset();
+    }
+
+    int leaderEpoch() {
+        return batch.leaderEpoch();
     }
 
     long timestampMs() {

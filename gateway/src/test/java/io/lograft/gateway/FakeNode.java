@@ -265,9 +265,13 @@ final class FakeNode implements RequestListener {
             if (subscribe.getReadCommitted()) {
                 data.setLastStableOffset(partition.end());
             }
-            if (partition.leader != id || subscribe.getOffset() > partition.end()) {
+            long agreedEnd = partition.endOfEpoch(subscribe.getLastEpoch());
+            boolean diverged = subscribe.getLastEpoch() >= 0 && subscribe.getOffset() > agreedEnd;
+            if (partition.leader != id || diverged || subscribe.getOffset() > partition.end()) {
                 subscriptions.remove(subscribe.getSubscriptionId());
-                ErrorCode why = partition.leader == id ? ErrorCode.OFFSET_OUT_OF_RANGE : ErrorCode.NOT_LEADER;
+                ErrorCode gone = diverged ? ErrorCode.DIVERGED : ErrorCode.OFFSET_OUT_OF_RANGE;
+                ErrorCode why = partition.leader == id ? gone : ErrorCode.NOT_LEADER;
+                data.setDivergedEndOffset(agreedEnd);
                 link.send(FetchResponse.newBuilder()
                         .addData(data.setError(error(why)))
                         .build());

@@ -38,6 +38,22 @@ final class FakePartition {
         return end;
     }
 
+    /** An unclean election. */
+    void truncate(long offset) {
+        batches.removeIf(batch -> RecordBatch.of(batch).baseOffset() >= offset);
+        end = offset;
+        moveTo(leader % 3 + 1);
+    }
+
+    long endOfEpoch(int wanted) {
+        return batches.stream()
+                .map(RecordBatch::of)
+                .filter(batch -> batch.leaderEpoch() > wanted)
+                .mapToLong(RecordBatch::baseOffset)
+                .findFirst()
+                .orElse(end);
+    }
+
     Append append(ByteBuffer bytes) {
         RecordBatch batch = RecordBatch.of(bytes);
         if (batch.hasProducerId()) {

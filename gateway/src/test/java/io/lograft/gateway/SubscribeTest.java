@@ -251,6 +251,26 @@ class SubscribeTest {
     }
 
     @Test
+    void aTruncationIsDetectedAfterFetchedRecordsWereDropped() {
+        GatewayBench small = new GatewayBench(4, 300_000);
+        FakePartition log = small.partition(small.createTopic("big", 1), 0);
+        IntStream.range(0, 100).forEach(i -> append(log, i, 20_000));
+        var subscriber = subscribe(
+                small,
+                1,
+                SubscribeStart.newBuilder()
+                        .setTopic("big")
+                        .setStart(EARLIEST)
+                        .setCredit(SubscribeCredit.newBuilder().setRecords(5)));
+        log.truncate(2);
+        IntStream.range(0, 10).forEach(i -> append(log, i, 1));
+        subscriber.say(credit(100, 0));
+        small.scheduler.runFor(5_000);
+        assertEquals(5, count(subscriber));
+        assertEquals(ErrorCode.DIVERGED, endOf(subscriber, 0));
+    }
+
+    @Test
     void aSlowReaderHoldsOnlyItselfBack() {
         for (int i = 0; i < 300; i++) {
             append(bench.partition(topic, 0), i, 20_000);

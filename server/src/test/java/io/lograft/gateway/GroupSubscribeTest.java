@@ -157,6 +157,60 @@ class GroupSubscribeTest {
     }
 
     @Test
+    void aTruncationLowersTheCommittedOffset() {
+        write(0, 10);
+        var subscriber = subscribe();
+        assign(List.of(0), offset(0, 0));
+        acknowledge(subscriber, 0, 9);
+        truncateAndWrite(6, 2);
+        answerCommits();
+        acknowledge(subscriber, 0, 7);
+        assertEquals(List.of("released 1", "commit [10]", "commit [6]", "commit [8]"), heard());
+        assertNull(subscriber.closed);
+    }
+
+    @Test
+    void aTruncationOfUnacknowledgedRecordsEndsTheStream() {
+        write(0, 10);
+        var subscriber = subscribe();
+        assign(List.of(0), offset(0, 0));
+        acknowledge(subscriber, 0, 7);
+        truncateAndWrite(6, 10);
+        answerCommits();
+        assertEquals(offsets(0, 10), delivered(subscriber, 0));
+        assertEquals(ErrorCode.DIVERGED, subscriber.closed.code());
+        assertEquals(List.of("released 1", "commit [8]", "commit [6]", "leave"), heard());
+    }
+
+    @Test
+    void theNextOwnerDetectsATruncationAfterTheLogHasGrownAgain() {
+        write(0, 10);
+        var subscriber = subscribe();
+        assign(List.of(0), offset(0, 0));
+        acknowledge(subscriber, 0, 9);
+        assign(List.of());
+        truncateAndWrite(6, 10);
+        subscriber.heard.clear();
+        assign(List.of(0), joined.lastCommit.get(0));
+        bench.scheduler.runFor(2_000);
+        assertEquals(offsets(6, 16), delivered(subscriber, 0));
+    }
+
+    @Test
+    void transactionalDeliveryWaitsForTheLoweredOffset() {
+        write(0, 10);
+        var subscriber = subscribe(transactional());
+        assign(List.of(0), offset(0, 0));
+        acknowledge(subscriber, 0, 9);
+        subscriber.heard.clear();
+        truncateAndWrite(6, 2);
+        assertEquals("commit [6]", lastHeard());
+        assertEquals(List.of(), delivered(subscriber, 0));
+        answerCommits();
+        assertEquals(offsets(6, 8), delivered(subscriber, 0));
+    }
+
+    @Test
     void whatDoesNotGoWithAGroupIsRefused() {
         SubscribeStart.Builder start = start();
         assertRefused(start.clone().addPartitions(PartitionStart.newBuilder()));
@@ -275,6 +329,12 @@ class GroupSubscribeTest {
             coordinator.last().commits.clear();
             open.forEach(reply -> reply.onReply(List.of()));
         });
+    }
+
+    private void truncateAndWrite(long offset, int count) {
+        bench.partition(topic, 0).truncate(offset);
+        write(0, count);
+        bench.scheduler.runFor(2_000);
     }
 
     private void write(int partition, int count) {

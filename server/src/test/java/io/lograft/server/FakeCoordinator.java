@@ -124,6 +124,7 @@ public final class FakeCoordinator implements GroupCoordinator {
         public final MemberStart start;
         public final GroupMemberListener listener;
         public final List<GroupReply<List<RefusedOffset>>> commits = new ArrayList<>();
+        public List<GroupOffset> lastCommit = List.of();
         private boolean over;
 
         private Member(MemberStart start, GroupMemberListener listener) {
@@ -152,6 +153,7 @@ public final class FakeCoordinator implements GroupCoordinator {
         public void commit(List<GroupOffset> committed, GroupReply<List<RefusedOffset>> reply) {
             hear("commit " + committed.stream().map(GroupOffset::offset).toList());
             commits.add(reply);
+            lastCommit = committed;
         }
 
         @Override

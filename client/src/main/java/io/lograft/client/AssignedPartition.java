@@ -13,6 +13,7 @@ final class AssignedPartition {
     private long highWatermark = UNKNOWN;
     private int lastEpoch = UNKNOWN;
     private long committed = UNKNOWN;
+    private int committedEpoch = UNKNOWN;
     private long readInPoll = UNKNOWN;
     private long positionBefore;
     private int epochBefore;
@@ -114,19 +115,21 @@ final class AssignedPartition {
     }
 
     /** This is committed, or about to be. */
-    void committed(long offset) {
-        committed = offset;
+    void committed(OffsetAndMetadata offset) {
+        committed = offset.offset();
+        committedEpoch = offset.leaderEpoch();
     }
 
     boolean hasCommit() {
         return committed != UNKNOWN;
     }
 
-    boolean isCommitted(long offset) {
-        return committed == offset;
+    boolean isCommitted(OffsetAndMetadata offset) {
+        // After a truncation, the same offset can be reached again in a later epoch.
+        return committed == offset.offset() && (committedEpoch == UNKNOWN || committedEpoch >= offset.leaderEpoch());
     }
 
     void heard(long newHighWatermark) {
-        highWatermark = Math.max(highWatermark, newHighWatermark);
+        highWatermark = newHighWatermark;
     }
 }

@@ -141,6 +141,13 @@ final class AssignedPartitions {
         loop.run(() -> core.seek(partition, generation, offset));
     }
 
+    void seek(TopicPartition partition, long offset, int leaderEpoch) {
+        AssignedPartition into = find(partition);
+        into.seek(offset, ++generations);
+        into.read(leaderEpoch);
+        refetch(into);
+    }
+
     void seek(TopicPartition partition, OffsetSpec spec) {
         long generation = find(partition).seek(-1, ++generations);
         loop.run(() -> core.seek(partition, generation, spec));
@@ -154,11 +161,8 @@ final class AssignedPartitions {
             starting.add(partition);
             return;
         }
-        AssignedPartition into = find(partition);
-        into.seek(committed.offset(), ++generations);
-        into.read(committed.leaderEpoch());
-        into.committed(committed.offset());
-        refetch(into);
+        seek(partition, committed.offset(), committed.leaderEpoch());
+        find(partition).committed(committed);
     }
 
     void pause(Collection<TopicPartition> partitions) {
@@ -181,7 +185,7 @@ final class AssignedPartitions {
         Set<TopicPartition> done = new HashSet<>();
         for (ConsumerRecord record : records) {
             if (assigned.containsKey(record.partition()) && done.add(record.partition())) {
-                seek(record.partition(), record.offset());
+                seek(record.partition(), record.offset(), record.leaderEpoch());
             }
         }
     }
@@ -241,7 +245,7 @@ final class AssignedPartitions {
         Map<TopicPartition, OffsetAndMetadata> done = new LinkedHashMap<>();
         for (AssignedPartition partition : assigned.values()) {
             OffsetAndMetadata offset = partition.doneBefore(lastPollToo ? polls + 1 : polls);
-            if (offset != null && !(changedOnly && partition.isCommitted(offset.offset()))) {
+            if (offset != null && !(changedOnly && partition.isCommitted(offset))) {
                 done.put(partition.partition(), offset);
             }
         }
@@ -253,7 +257,7 @@ final class AssignedPartitions {
         offsets.forEach((partition, offset) -> {
             AssignedPartition of = assigned.get(partition);
             if (of != null) {
-                of.committed(offset.offset());
+                of.committed(offset);
             }
         });
     }

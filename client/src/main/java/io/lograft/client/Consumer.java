@@ -140,6 +140,11 @@ public final class Consumer implements AutoCloseable {
         run("seek", () -> partitions.seek(partition, offset));
     }
 
+    /** Seeks to an offset with its leader epoch, by which this consumer and its commits detect a truncation. */
+    public void seek(TopicPartition partition, OffsetAndMetadata position) {
+        run("seek", () -> partitions.seek(partition, position.offset(), position.leaderEpoch()));
+    }
+
     /** The next poll returns records from the first one that the log holds. */
     public void seekToBeginning(Collection<TopicPartition> which) {
         run("seekToBeginning", () -> which.forEach(partition -> partitions.seek(partition, OffsetSpec.EARLIEST)));

@@ -87,7 +87,7 @@ public final class TypedConsumer<K, V> implements AutoCloseable {
         Set<TopicPartition> done = new HashSet<>();
         for (ConsumerRecord record : records) {
             if (done.add(record.partition())) {
-                consumer.seek(record.partition(), record.offset());
+                consumer.seek(record.partition(), new OffsetAndMetadata(record.offset(), record.leaderEpoch(), ""));
             }
         }
     }

@@ -6,13 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.TopicPartition;
+import io.lograft.client.Consumer;
+import io.lograft.client.ConsumerConfig;
 import io.lograft.client.LograftClient;
 import io.lograft.client.NewTopic;
+import io.lograft.client.OffsetAndMetadata;
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerConfig;
 import io.lograft.client.ProducerRecord;
 import io.lograft.client.QueueWorker;
 import io.lograft.client.WorkerConfig;
+import io.lograft.proto.batch.DeadLetterHeaders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -135,6 +139,24 @@ final class QueueCommandsIT {
                 run("consume reused --queue reused --exit-at-end", 0).out());
 
         assertContains("no longer in", run("queue redrive reused", 1).err());
+    }
+
+    @Test
+    void redriveCorrectsAnOffsetBeyondTheLog() throws IOException, InterruptedException {
+        run("queue config cut --dead-letter-topic cut-dead", 0);
+        reject(new ProducerRecord("cut", bytes("v")));
+        String group = DeadLetterHeaders.REDRIVE_GROUP_PREFIX + "cut";
+        TopicPartition letters = new TopicPartition("cut-dead", 0);
+        try (Consumer consumer = client.consumer(ConsumerConfig.defaults()
+                .with(ConsumerConfig.GROUP_ID, group)
+                .with(ConsumerConfig.ENABLE_AUTO_COMMIT, false))) {
+            consumer.assign(List.of(letters));
+            consumer.commitSync(Map.of(letters, new OffsetAndMetadata(9)));
+        }
+
+        assertContains("returned 1 dead letter", run("queue redrive cut", 0).err());
+        assertEquals(
+                0, client.admin().listGroupOffsets(group).join().get(letters).leaderEpoch());
     }
 
     @Test

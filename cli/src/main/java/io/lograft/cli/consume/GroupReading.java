@@ -9,6 +9,7 @@ import io.lograft.cli.group.GroupEnd;
 import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
 import io.lograft.client.ConsumerRecord;
+import io.lograft.client.OffsetAndMetadata;
 import io.lograft.client.RebalanceListener;
 import io.lograft.service.command.Terminal;
 import java.time.Duration;
@@ -124,20 +125,20 @@ public final class GroupReading {
     }
 
     private void write(List<ConsumerRecord> records, GroupEnd end) {
-        Map<TopicPartition, Long> unwritten = new LinkedHashMap<>();
+        Map<TopicPartition, ConsumerRecord> unwritten = new LinkedHashMap<>();
         RuntimeException failure = null;
         for (ConsumerRecord record : records) {
             if (end != null && end.isBehind(record)) {
                 consumer.pause(List.of(record.partition()));
-                unwritten.putIfAbsent(record.partition(), record.offset());
+                unwritten.putIfAbsent(record.partition(), record);
             } else if (isFull() || failure != null) {
-                unwritten.putIfAbsent(record.partition(), record.offset());
+                unwritten.putIfAbsent(record.partition(), record);
             } else {
                 try {
                     out.write(record);
                 } catch (RuntimeException unwritable) {
                     failure = unwritable;
-                    unwritten.putIfAbsent(record.partition(), record.offset());
+                    unwritten.putIfAbsent(record.partition(), record);
                 }
             }
         }
@@ -145,9 +146,10 @@ public final class GroupReading {
         if (out.isClosed()) {
             // Nobody knows how much of this arrived.
             unwritten.clear();
-            records.forEach(record -> unwritten.putIfAbsent(record.partition(), record.offset()));
+            records.forEach(record -> unwritten.putIfAbsent(record.partition(), record));
         }
-        unwritten.forEach(consumer::seek);
+        unwritten.forEach((partition, first) ->
+                consumer.seek(partition, new OffsetAndMetadata(first.offset(), first.leaderEpoch(), "")));
         if (failure != null) {
             throw failure;
         }

@@ -61,10 +61,18 @@ public final class Reading {
                 }
             }
             out.report(distance.part());
-            if (open.keySet().removeIf(partition -> consumer.position(partition) >= open.get(partition))) {
+            if (open.keySet().removeIf(partition -> isAtEnd(partition, open.get(partition)))) {
                 consumer.assign(open.keySet());
             }
         }
+    }
+
+    /** No lag before the end means that the log was truncated, or that a follower is behind; the leader knows which. */
+    private boolean isAtEnd(TopicPartition partition, long end) {
+        long position = consumer.position(partition);
+        return position >= end
+                || (consumer.currentLag(partition).orElse(-1) == 0
+                        && position == consumer.endOffsets(List.of(partition)).get(partition));
     }
 
     /** Where each partition is begun. */

@@ -9,12 +9,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Where the logs ended at one moment, and whether a group has read up to there, whoever of its members did. Used by one
  * thread.
  */
 public final class GroupEnd {
+    private static final long LOOKUP_MS = 2_000;
+
     private final Admin admin;
     private final String group;
     private final Map<TopicPartition, Long> ends;
@@ -43,7 +46,7 @@ public final class GroupEnd {
         Map<TopicPartition, Long> open = new HashMap<>(ends);
         open.entrySet().removeIf(end -> {
             OffsetAndMetadata offset = committed.get(end.getKey());
-            return (offset == null ? starts.get(end.getKey()) : offset.offset()) >= end.getValue();
+            return offset == null ? starts.get(end.getKey()) >= end.getValue() : offset.offset() == end.getValue();
         });
         GroupEnd end = new GroupEnd(admin, group, ends, open);
         partitions.stream()
@@ -75,9 +78,18 @@ public final class GroupEnd {
         if (!open.isEmpty()) {
             Map<TopicPartition, OffsetAndMetadata> committed =
                     admin.listGroupOffsets(group).join();
-            open.entrySet()
-                    .removeIf(end -> committed.containsKey(end.getKey())
-                            && committed.get(end.getKey()).offset() >= end.getValue());
+            // A truncation can leave the committed offset, or the end, beyond the log.
+            Map<TopicPartition, Long> highWatermarks = admin.endOffsets(Set.copyOf(open.keySet()))
+                    .exceptionally(offline -> Map.of())
+                    .completeOnTimeout(Map.of(), LOOKUP_MS, TimeUnit.MILLISECONDS)
+                    .join();
+            open.entrySet().removeIf(end -> {
+                OffsetAndMetadata offset = committed.get(end.getKey());
+                long highWatermark = highWatermarks.getOrDefault(end.getKey(), Long.MAX_VALUE);
+                return offset != null
+                        && offset.offset() <= highWatermark
+                        && offset.offset() >= Math.min(end.getValue(), highWatermark);
+            });
         }
         return open.isEmpty();
     }

@@ -73,22 +73,28 @@ final class Redrive implements AutoCloseable {
     /** Stops at the present end of the topic, so records that die again stay there. */
     void run(String topic, long recordsMax, boolean passesSkipped) {
         List<TopicPartition> partitions = letters.partitionsOf(topic);
-        Map<TopicPartition, Long> ends = new HashMap<>(letters.endOffsets(partitions));
         letters.assign(partitions);
+        Map<TopicPartition, Long> beyondEnd = new HashMap<>();
+        partitions.forEach(partition -> beyondEnd.put(partition, letters.position(partition)));
+        Map<TopicPartition, Long> ends = new HashMap<>(letters.endOffsets(partitions));
+        // After a truncation, only a poll corrects the position.
+        beyondEnd.entrySet().removeIf(start -> start.getValue() <= ends.getOrDefault(start.getKey(), 0L));
         int emptyPolls = 0;
         BooleanSupplier goesOn = () -> returned < recordsMax && (passesSkipped || skipped == 0);
         while (goesOn.getAsBoolean()
                 && partitions.stream()
-                        .anyMatch(partition -> letters.position(partition) < ends.getOrDefault(partition, 0L))) {
+                        .anyMatch(partition -> beyondEnd.containsKey(partition)
+                                || letters.position(partition) < ends.getOrDefault(partition, 0L))) {
             List<ConsumerRecord> polled = letters.poll(POLL);
             emptyPolls = waited(polled.isEmpty() ? emptyPolls + 1 : 0, topic);
+            beyondEnd.entrySet().removeIf(start -> letters.position(start.getKey()) != start.getValue());
             Map<TopicPartition, OffsetAndMetadata> done = new HashMap<>();
             try {
                 for (ConsumerRecord letter : polled) {
                     if (goesOn.getAsBoolean() && letter.offset() < ends.getOrDefault(letter.partition(), 0L)) {
                         copy(letter).ifPresent(record -> giveBack(letter, record));
                         if (passesSkipped || skipped == 0) {
-                            done.put(letter.partition(), new OffsetAndMetadata(letter.offset() + 1));
+                            done.put(letter.partition(), OffsetAndMetadata.after(letter));
                         }
                     }
                 }

@@ -39,9 +39,15 @@ public final class SecretMask {
             Pattern.compile("(?s)(-----BEGIN [A-Z ]*PRIVATE KEY-----)(.*?(?:-----END [A-Z ]*-----|\\z))");
     private static final Pattern HEADER = Pattern.compile("(?i)(authorization\\W{1,16}(?:basic|bearer) )([^\\s,\"]+)");
     private static final Pattern URL = Pattern.compile("(://[^/:\\s]*+:)([^/\\s]+)(?=@)");
+
+    /** A password with a slash, up to the URL's last "@". A port, an IPv6 address or a placeholder does not begin one. */
+    private static final Pattern URL_WITH_SLASH = Pattern.compile(
+            "(://[^/:\\s\"\\[{]*+:)(?!\\d{2,5}[/,;?]|//|\\$\\{)([^\\s\"]{1,512}?)(?=@[^@\\s\"]*?(?:://|[\\s\"]|\\z))");
+
     private static final Pattern ORACLE_URL = Pattern.compile("(jdbc:oracle:\\w+:\\w+/)(\\S+)(?=@)");
     private static final List<Pattern> EMBEDDED = List.of(
             PRIVATE_KEY,
+            URL_WITH_SLASH,
             URL,
             ORACLE_URL,
             HEADER,
@@ -51,6 +57,7 @@ public final class SecretMask {
     /** Also takes "token: word", which would garble a connector's errors. */
     private static final List<Pattern> IN_LOGS = List.of(
             PRIVATE_KEY,
+            URL_WITH_SLASH,
             URL,
             ORACLE_URL,
             HEADER,
@@ -114,6 +121,11 @@ public final class SecretMask {
     /** Masks private keys, and credentials in URLs, connection strings and headers. */
     public static String maskEmbedded(String text) {
         return replace(text, EMBEDDED, MASK);
+    }
+
+    /** Masks the login of a single URL, however malformed. */
+    public static String maskLogin(String url) {
+        return url.replaceFirst("(?s)^(\\w+://)?.*@", "$1" + MASK + "@");
     }
 
     /** A properties file for other people to read, without any value that may be a secret. */

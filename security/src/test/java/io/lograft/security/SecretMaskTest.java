@@ -53,6 +53,14 @@ final class SecretMaskTest {
         assertEquals("invalid value ********", mask.apply("invalid value hunter2"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ab/cd", "/ab+cd=", "1/cd", "a@b/c", "a,b/c#d?e"})
+    void aPasswordInAUrlMayContainASlash(String password) {
+        String urls = "url=https://key:%1$s@a:8081/x,http://b,https://key:%1$s@c";
+        assertEquals(urls.formatted("********"), SecretMask.maskEmbedded(urls.formatted(password)));
+        assertEquals(urls.formatted("(removed)"), SecretMask.redactProperties(urls.formatted(password)));
+    }
+
     @Test
     void otherSettingsStayReadable() {
         Map<String, String> config = Map.of(
@@ -62,6 +70,8 @@ final class SecretMaskTest {
                 "record_key",
                 "query",
                 "SELECT * FROM posts WHERE is_private = false",
+                "urls",
+                "jdbc:a://${env:HOST}/shop?user=a@b jdbc:a://db:${env:PORT}/shop?user=a@b",
                 "use.private.ip",
                 "true",
                 "url",

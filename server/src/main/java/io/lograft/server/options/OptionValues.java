@@ -1,6 +1,8 @@
 package io.lograft.server.options;
 
 import io.lograft.base.text.Values;
+import io.lograft.security.SecretMask;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -124,7 +126,10 @@ public final class OptionValues {
             try {
                 values.put(option.get(), option.get().type().parse(source.text()));
             } catch (IllegalArgumentException refused) {
-                problems.add(source.where() + ": " + name + "=" + source.text() + " " + refused.getMessage()
+                boolean isUrl = name.endsWith(".url") || name.endsWith(".endpoint");
+                problems.add(source.where() + ": " + name + "="
+                        + (isUrl ? SecretMask.maskLogin(source.text()) : source.text()) + " "
+                        + (refused.getCause() instanceof URISyntaxException ? "is not a URL" : refused.getMessage())
                         + "; allowed: " + option.get().type().range());
             }
         });

@@ -35,6 +35,25 @@ class SecurityOptionsTest {
                 options.find(SecurityOptions.SUPER_USERS).orElseThrow());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "oauth.jwks.url",
+        "console.sql.url",
+        "console.connect.url",
+        "console.schema.registry.url",
+        "remote.storage.url",
+        "remote.storage.endpoint"
+    })
+    void aRefusedUrlIsShownWithoutItsLogin(String option) {
+        for (String password : List.of("hunter2", "a/hunter2", "a^hunter2")) {
+            String message = assertThrows(
+                            OptionsException.class, () -> read(option + "=https://u:" + password + "@host"))
+                    .getMessage();
+            assertTrue(message.contains(option + "=https://********@host "), message);
+            assertFalse(message.contains("hunter2"), message);
+        }
+    }
+
     @Test
     void superUsersMayBeSubjects() throws OptionsException {
         assertEquals(

@@ -86,7 +86,7 @@ public final class ConnectClient {
 
     private static CommandFailure invalidUrl(String text) {
         return new CommandFailure(
-                ExitCode.USAGE, "'" + SecretMask.maskEmbedded(text) + "' is not a worker's URL; use http://HOST:PORT");
+                ExitCode.USAGE, "'" + SecretMask.maskLogin(text) + "' is not a worker's URL; use http://HOST:PORT");
     }
 
     /** The path of a connector's resource. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lograft.base.text.Values;
 import io.lograft.security.ClientSecurity;
+import io.lograft.security.SecretMask;
 import io.lograft.service.access.ServiceConnections;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.ExitCode;
@@ -85,9 +86,11 @@ public final class SqlClient {
         }
         if (parsed.getHost() == null || parsed.getPort() > 65_535 || !text.matches("(?i)https?:.*")) {
             throw new CommandFailure(
-                    ExitCode.USAGE, Values.shown(address) + " is not a SQL server's URL; use http://HOST:PORT");
+                    ExitCode.USAGE,
+                    Values.shown(SecretMask.maskLogin(address)) + " is not a SQL server's URL; use http://HOST:PORT");
         }
-        url = parsed;
+        // A login in the URL is never sent, and messages quote the URL.
+        url = URI.create(text.replace("://" + parsed.getRawUserInfo() + "@", "://"));
     }
 
     /** Runs statements up to the first that fails. */

@@ -2,12 +2,14 @@ package io.lograft.sql.engine;
 
 import io.lograft.base.LograftException;
 import io.lograft.base.text.Values;
+import io.lograft.security.SecretMask;
 import io.lograft.service.access.Logins;
 import io.lograft.service.access.ServiceTls;
 import io.lograft.service.schema.ServiceRegistry;
 import io.lograft.sql.connector.Clients;
 import java.net.InetAddress;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,7 +133,8 @@ public record Settings(
             try {
                 return text == null ? absent : parser.apply(Values.clean(text));
             } catch (IllegalArgumentException invalid) {
-                problems.add(name + "=" + Values.shown(String.valueOf(text)) + " " + invalid.getMessage());
+                problems.add(name + "=" + Values.shown(SecretMask.maskLogin(String.valueOf(text))) + " "
+                        + (invalid.getCause() instanceof URISyntaxException ? "is not a URL" : invalid.getMessage()));
                 return absent;
             }
         }

@@ -32,6 +32,14 @@ final class SettingsTest {
     }
 
     @Test
+    void aRefusedUrlIsShownWithoutItsLogin() {
+        Map<String, String> given = Map.of("flink.url", "http://u:a^hunter2@a:8081");
+        String message = assertThrows(IllegalArgumentException.class, () -> Settings.of(given))
+                .getMessage();
+        assertTrue(message.contains("http://********@a:8081") && !message.contains("hunter2"), message);
+    }
+
+    @Test
     void allProblemsAreReportedAtOnce() {
         Map<String, String> given =
                 Map.of("port", "x", "prot", "1", "bind.address", "0.0.0.0", "flink.url", "http://a:8081");

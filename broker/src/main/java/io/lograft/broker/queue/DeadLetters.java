@@ -123,7 +123,11 @@ final class DeadLetters {
         List<Taken.Delivery> included = letters.included();
         LetterWrite.start(led, target, led.id.partition() % target.partitions().size(), letters.build(), error -> {
             ErrorCode code = Messages.code(error);
-            String why = "the dead-letter topic '" + target.name() + "' took no letter: " + error.getMessage();
+            // A validation error may quote the record, and describing a queue needs no right to read it.
+            String reason = code == ErrorCode.INVALID_BATCH
+                    ? "it fails the topic's validation of schemas or timestamps; relax those settings"
+                    : error.getMessage();
+            String why = "the dead-letter topic '" + target.name() + "' took no letter: " + reason;
             if (code == ErrorCode.NONE) {
                 window.bury(included, true);
                 end(0);

@@ -2,7 +2,10 @@ package io.lograft.compat.schema;
 
 import static io.lograft.compat.schema.Rest.record;
 import static io.lograft.compat.schema.Rest.schema;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,14 +14,17 @@ import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.lograft.base.LograftException;
+import io.lograft.client.ConfigTarget;
 import io.lograft.client.Consumer;
 import io.lograft.client.NewTopic;
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerConfig;
 import io.lograft.client.ProducerRecord;
+import io.lograft.client.QueueWorker;
 import io.lograft.client.RecordMetadata;
 import io.lograft.client.Serializer;
 import io.lograft.client.TypedProducer;
+import io.lograft.client.WorkerConfig;
 import io.lograft.junit.LograftCluster;
 import io.lograft.junit.LograftTest;
 import io.lograft.proto.v1.LookupSchemaRequest;
@@ -34,6 +40,7 @@ import io.lograft.serde.SchemaRegistry;
 import io.lograft.serde.SchemaSerdes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -89,6 +96,36 @@ class ValidationTest {
                     .values()
                     .iterator()
                     .next();
+        }
+    }
+
+    @Test
+    void aQueuesDescriptionDoesNotQuoteARefusedDeadLetter() throws Exception {
+        createTopic("jobs", Map.of());
+        createTopic(
+                "dead", Map.of("value.schema.validation", "content", "errors.deadletterqueue.group.enable", "true"));
+        int id = rest.register("dead-value", schema("{}").put("schemaType", "JSON"));
+        Map<String, String> settings = Map.of(
+                "errors.deadletterqueue.topic.name", "dead", "errors.deadletterqueue.copy.record.enable", "true");
+        cluster.admin()
+                .alterConfig(ConfigTarget.group("jobs"), settings, List.of())
+                .join();
+        try (Producer producer = cluster.client().producer();
+                QueueWorker worker = cluster.client().worker(WorkerConfig.of("jobs", "jobs"))) {
+            producer.send(new ProducerRecord("jobs", framed(id, "[hunter2]".getBytes(UTF_8))))
+                    .join();
+            worker.poll(Duration.ofMinutes(1)).orElseThrow().reject().join();
+            String problem = await().atMost(Duration.ofMinutes(1))
+                    .until(
+                            () -> cluster.admin()
+                                    .queues()
+                                    .describe("jobs")
+                                    .join()
+                                    .partitions()
+                                    .get(0)
+                                    .getProblem(),
+                            text -> text.contains("validation"));
+            assertFalse(problem.contains("hunter2"), problem);
         }
     }
 

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.flink.api.connector.source.Boundedness;
 import org.apache.flink.api.connector.source.SourceReaderContext;
@@ -20,6 +22,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.clients.consumer.internals.SubscriptionState;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.WakeupException;
@@ -37,6 +40,7 @@ final class PartitionReader extends KafkaPartitionSplitReader {
     /** Fetch requests name the topic by the ID in here, so it tells which topic the records came from. */
     private final Metadata metadata;
 
+    private final SubscriptionState subscriptions;
     private final Map<TopicPartition, Uuid> topicIds = new HashMap<>();
 
     /** The starting offsets that came without a topic ID, and so may be an earlier topic's. */
@@ -45,15 +49,31 @@ final class PartitionReader extends KafkaPartitionSplitReader {
     /** The offset after what has been handed to the task. */
     private final Map<TopicPartition, Long> delivered = new HashMap<>();
 
+    /** The leader epochs of those offsets. */
+    private final Map<TopicPartition, Integer> epochs = new HashMap<>();
+
+    /** Partitions whose checkpointed epoch the consumer does not have yet. */
+    private final Map<TopicPartition, PartitionState> restored = new HashMap<>();
+
     /** Not a record: its offset is the partition's next one. */
     static final class Jump extends ConsumerRecord<byte[], byte[]> {
         final Uuid topicId;
+        final int lastEpoch;
+        final int clusterHash;
         /** What the query has missed, if anything. */
         final @Nullable String gap;
 
-        private Jump(TopicPartition partition, long next, Uuid topicId, @Nullable String gap) {
+        private Jump(
+                TopicPartition partition,
+                long next,
+                int lastEpoch,
+                int clusterHash,
+                Uuid topicId,
+                @Nullable String gap) {
             super(partition.topic(), partition.partition(), next, null, null);
             this.topicId = topicId;
+            this.lastEpoch = lastEpoch;
+            this.clusterHash = clusterHash;
             this.gap = gap == null ? null : "topic " + topic() + ", partition " + partition() + ": " + gap;
         }
     }
@@ -65,6 +85,7 @@ final class PartitionReader extends KafkaPartitionSplitReader {
         bounded = source.getBoundedness() == Boundedness.BOUNDED;
         client = (Consumer<?, ?>) Internals.get(this, "consumer");
         metadata = (Metadata) Internals.get(client, "delegate", "metadata");
+        subscriptions = (SubscriptionState) Internals.get(client, "delegate", "subscriptions");
     }
 
     @Override
@@ -74,6 +95,11 @@ final class PartitionReader extends KafkaPartitionSplitReader {
         change.splits().stream()
                 .filter(split -> Uuid.ZERO_UUID.equals(topicIds.get(split.getTopicPartition())))
                 .forEach(split -> unidentified.put(split.getTopicPartition(), split.getStartingOffset()));
+        for (KafkaPartitionSplit split : change.splits()) {
+            if (split instanceof PartitionState saved && saved.leaderEpoch >= 0) {
+                restored.put(split.getTopicPartition(), new PartitionState(saved));
+            }
+        }
         super.handleSplitsChanges(change);
     }
 
@@ -87,6 +113,9 @@ final class PartitionReader extends KafkaPartitionSplitReader {
         } catch (WakeupException otherWork) {
             return jumps.build();
         }
+
+        restored.keySet().retainAll(client.assignment());
+        restored.values().removeIf(this::restoreEpoch);
         RecordsWithSplitIds<ConsumerRecord<byte[], byte[]>> records;
         try {
             records = super.fetch();
@@ -102,8 +131,36 @@ final class PartitionReader extends KafkaPartitionSplitReader {
             return jumps.build();
         }
         // Otherwise the deletion of a transaction's marker after the last record would look like a gap.
-        client.assignment().forEach(partition -> jumps.add(partition, client.position(partition), null));
+        client.assignment().stream()
+                .filter(partition -> !restored.containsKey(partition))
+                .forEach(partition -> jumps.add(partition, position(partition), null));
         return new Both<>(records, jumps.build());
+    }
+
+    /** Returns false while the partition has no leader: Flink would wait for its check, and read no other partition. */
+    private boolean restoreEpoch(PartitionState saved) {
+        TopicPartition partition = saved.getTopicPartition();
+        if (metadata.currentLeader(partition).leader.isEmpty()) {
+            client.pause(List.of(partition));
+            metadata.requestUpdate(false);
+            return false;
+        }
+        client.resume(List.of(partition));
+        if (saved.topicId.equals(topicId()) && saved.clusterHash == clusterHash()) {
+            epochs.put(partition, saved.leaderEpoch);
+            seekToDelivered(partition);
+        }
+        return true;
+    }
+
+    private int clusterHash() {
+        return Objects.hashCode(metadata.fetch().clusterResource().clusterId());
+    }
+
+    /** Does not wait for the check for a truncation, whose failure only a fetch may report. */
+    private long position(TopicPartition partition) {
+        SubscriptionState.FetchPosition known = subscriptions.position(partition);
+        return known == null ? client.position(partition) : known.offset;
     }
 
     /** Flink asks for positions after its poll, which can fail and discard the other partitions' records. */
@@ -114,9 +171,19 @@ final class PartitionReader extends KafkaPartitionSplitReader {
                 throw new IOException("the topic " + topic + " was truncated while the query read it", missing);
             }
             if (!missing.partitions().contains(partition)) {
-                client.seek(partition, next);
+                seekToDelivered(partition);
             }
         }
+    }
+
+    private void seekToDelivered(TopicPartition partition) {
+        int epoch = epochs.getOrDefault(partition, -1);
+        client.seek(
+                partition,
+                new OffsetAndMetadata(
+                        Objects.requireNonNull(delivered.get(partition)),
+                        epoch < 0 ? Optional.empty() : Optional.of(epoch),
+                        ""));
     }
 
     /** Zero while the topic does not exist. */
@@ -210,10 +277,19 @@ final class PartitionReader extends KafkaPartitionSplitReader {
 
     private final class Jumps extends RecordsBySplits.Builder<ConsumerRecord<byte[], byte[]>> {
         void add(TopicPartition partition, long next, @Nullable String gap) {
+            Optional<?> known = (Optional<?>) Internals.get(subscriptions.position(partition), "offsetEpoch");
+            int epoch = known.map(Integer.class::cast).orElse(-1);
             delivered.put(partition, next);
+            epochs.put(partition, epoch);
             add(
                     KafkaPartitionSplit.toSplitId(partition),
-                    new Jump(partition, next, topicIds.getOrDefault(partition, Uuid.ZERO_UUID), gap));
+                    new Jump(
+                            partition,
+                            next,
+                            epoch,
+                            clusterHash(),
+                            topicIds.getOrDefault(partition, Uuid.ZERO_UUID),
+                            gap));
         }
     }
 

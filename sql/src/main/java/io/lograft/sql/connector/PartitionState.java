@@ -13,12 +13,18 @@ final class PartitionState extends KafkaPartitionSplitState {
     Uuid topicId = Uuid.ZERO_UUID;
     /** The greatest ROWTIME so far. */
     long newestMs = Long.MIN_VALUE;
+    /** Of the record before the offset, by which a truncation is detected; -1 if unknown. */
+    int leaderEpoch = -1;
+    /** Of the ID of the cluster to which the epoch belongs. A restored cluster has the same topic IDs, but not all epochs. */
+    int clusterHash;
 
     PartitionState(KafkaPartitionSplit split) {
         super(split);
         if (split instanceof PartitionState saved) {
             topicId = saved.topicId;
             newestMs = saved.newestMs;
+            leaderEpoch = saved.leaderEpoch;
+            clusterHash = saved.clusterHash;
         }
     }
 
@@ -28,6 +34,8 @@ final class PartitionState extends KafkaPartitionSplitState {
         PartitionState copy = new PartitionState(super.toKafkaPartitionSplit());
         copy.topicId = topicId;
         copy.newestMs = newestMs;
+        copy.leaderEpoch = leaderEpoch;
+        copy.clusterHash = clusterHash;
         return copy;
     }
 
@@ -39,11 +47,13 @@ final class PartitionState extends KafkaPartitionSplitState {
         public byte[] serialize(KafkaPartitionSplit split) throws IOException {
             byte[] flink = super.serialize(split);
             PartitionState state = new PartitionState(split);
-            return ByteBuffer.allocate(flink.length + ADDED_BYTES)
+            return ByteBuffer.allocate(flink.length + ADDED_BYTES + 2 * Integer.BYTES)
                     .put(flink)
                     .putLong(state.topicId.getMostSignificantBits())
                     .putLong(state.topicId.getLeastSignificantBits())
                     .putLong(state.newestMs)
+                    .putInt(state.leaderEpoch)
+                    .putInt(state.clusterHash)
                     .array();
         }
 
@@ -54,6 +64,10 @@ final class PartitionState extends KafkaPartitionSplitState {
             if (added.remaining() >= ADDED_BYTES) {
                 state.topicId = new Uuid(added.getLong(), added.getLong());
                 state.newestMs = added.getLong();
+            }
+            if (added.hasRemaining()) {
+                state.leaderEpoch = added.getInt();
+                state.clusterHash = added.getInt();
             }
             return state;
         }

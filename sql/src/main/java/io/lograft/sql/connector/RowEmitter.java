@@ -57,6 +57,8 @@ final class RowEmitter
         PartitionState state = (PartitionState) split;
         if (record instanceof PartitionReader.Jump jump) {
             state.topicId = jump.topicId;
+            state.leaderEpoch = jump.lastEpoch;
+            state.clusterHash = jump.clusterHash;
             state.setCurrentOffset(jump.offset());
             if (jump.gap != null) {
                 positions.set(jump.partition(), jump.offset());
@@ -70,6 +72,7 @@ final class RowEmitter
         timestamp = record.timestamp();
         decoding.deserialize(record, this);
         state.setCurrentOffset(record.offset() + 1);
+        state.leaderEpoch = record.leaderEpoch().orElse(-1);
     }
 
     @Override

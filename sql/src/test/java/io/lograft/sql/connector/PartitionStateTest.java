@@ -22,6 +22,7 @@ final class PartitionStateTest {
         assertEquals(7, restored.getCurrentOffset());
         assertEquals(Uuid.ZERO_UUID, restored.topicId);
         assertEquals(Long.MIN_VALUE, restored.newestMs);
+        assertEquals(-1, restored.leaderEpoch);
     }
 
     @Test
@@ -30,11 +31,15 @@ final class PartitionStateTest {
         state.setCurrentOffset(9);
         state.topicId = new Uuid(3, 4);
         state.newestMs = 5;
+        state.leaderEpoch = 6;
+        state.clusterHash = 8;
         byte[] bytes = own.serialize(state.toKafkaPartitionSplit());
         PartitionState restored = new PartitionState(own.deserialize(own.getVersion(), bytes));
         assertEquals(9, restored.getCurrentOffset());
         assertEquals(new Uuid(3, 4), restored.topicId);
         assertEquals(5, restored.newestMs);
+        assertEquals(6, restored.leaderEpoch);
+        assertEquals(8, restored.clusterHash);
         assertEquals(new KafkaPartitionSplit(PARTITION, 9), flink.deserialize(own.getVersion(), bytes));
     }
 }

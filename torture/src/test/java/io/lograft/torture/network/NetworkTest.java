@@ -187,7 +187,8 @@ class NetworkTest {
 
     @Test
     void nothingIsLeft() throws Exception {
-        Process process = new ProcessBuilder(one.command(List.of("sleep", "600"))).start();
+        Process process = new ProcessBuilder(one.command(List.of("sh", "-c", "echo; exec sleep 600"))).start();
+        assertEquals('\n', process.getInputStream().read(), "it has entered the network");
         InetAddress harness = InetAddress.getByName(network.harness().address());
         assertNotNull(NetworkInterface.getByInetAddress(harness));
         network.close();

@@ -158,7 +158,7 @@ final class ScriptsTest {
             String option = matcher.group().replace("\"", "");
             if (!option.matches(
                     "-Dlograft.*|-Duser.home.*|-XX:SharedArchiveFile.*|-XX:.UnlockDiagnostic.*|-XX:ArchiveReloc.*"
-                            + "|-XX:[A-Za-z]*ThreadPriority.*|-XX:-PrintWarnings|-XX:-?AOT.*")) {
+                            + "|-XX:[A-Za-z]*ThreadPriority.*|-XX:.*OfCompilerThreads|-XX:-PrintWarnings|-XX:-?AOT.*")) {
                 options.add(option);
             }
         }

@@ -63,6 +63,7 @@ public final class Main {
     }
 
     private static int run(NodeOptions options) {
+        CompilerPriority.lower();
         Node node = null;
         try {
             node = new Node(Wiring.wire(options, new Fault()));

@@ -369,9 +369,7 @@ final class GroupPlace {
             GroupOffset committed = acting.offsets().get(one.id);
             if (committed == null) {
                 first.add(offset(one, reading.next()));
-            } else if (committed.getLeaderEpoch()
-                    <= topic.partitions().get(one.id.partition()).leaderEpoch()) {
-                // A higher epoch may be another cluster's, which no broker here would accept.
+            } else if (hasUsableEpoch(committed, topic)) {
                 reading.setLastEpoch(committed.getLeaderEpoch());
             }
         }
@@ -383,6 +381,13 @@ final class GroupPlace {
             commit(first);
             deliver(given);
         }
+    }
+
+    /** An omitted epoch would look like a truncation. A future one may be another cluster's, which no broker here would accept. */
+    private static boolean hasUsableEpoch(GroupOffset committed, TopicView topic) {
+        int epoch = committed.getLeaderEpoch();
+        return (epoch != 0 || committed.getLeaderEpochKnown())
+                && epoch <= topic.partitions().get(committed.getPartition()).leaderEpoch();
     }
 
     /** A commit of the start position that was still in flight could overwrite the offset of the first transaction. */

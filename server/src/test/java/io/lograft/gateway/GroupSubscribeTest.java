@@ -13,8 +13,13 @@ import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.GroupReply;
 import io.lograft.dataplane.api.group.MemberAssignment;
 import io.lograft.dataplane.api.group.RefusedOffset;
+import io.lograft.dataplane.coordinator.StateRecord;
+import io.lograft.dataplane.group.image.GroupRecords;
+import io.lograft.dataplane.group.image.GroupStateMachine;
+import io.lograft.dataplane.group.image.GroupsImage;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.batch.BatchBuilder;
+import io.lograft.proto.group.v1.OffsetRecord;
 import io.lograft.proto.v1.Acknowledgement;
 import io.lograft.proto.v1.PartitionStart;
 import io.lograft.proto.v1.PartitionStarted;
@@ -191,9 +196,31 @@ class GroupSubscribeTest {
         assign(List.of());
         truncateAndWrite(6, 10);
         subscriber.heard.clear();
-        assign(List.of(0), joined.lastCommit.get(0));
+        assign(List.of(0), replayed(GroupRecords.offset("readers", joined.lastCommit.get(0))));
         bench.scheduler.runFor(2_000);
         assertEquals(offsets(6, 16), delivered(subscriber, 0));
+    }
+
+    @Test
+    void anOmittedEpochThatAnEarlierReleaseStoredRepeatsNothing() {
+        write(0, 6);
+        truncateAndWrite(6, 10);
+        GroupOffset committed = offset(0, 10);
+        StateRecord stored = new StateRecord(
+                GroupRecords.offset("readers", committed).key(),
+                OffsetRecord.newBuilder().setOffset(10).build().toByteArray());
+        var subscriber = subscribe();
+        assign(List.of(0), replayed(stored));
+        bench.scheduler.runFor(2_000);
+        assertEquals(offsets(10, 16), delivered(subscriber, 0));
+    }
+
+    private GroupOffset replayed(StateRecord stored) {
+        return new GroupStateMachine()
+                .apply(GroupsImage.EMPTY, stored, 1)
+                .group("readers")
+                .offsets()
+                .get(new TopicIdPartition(topic, 0));
     }
 
     @Test

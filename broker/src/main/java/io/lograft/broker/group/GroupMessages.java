@@ -141,7 +141,7 @@ public final class GroupMessages {
                         .setPartition(offset.id().partition())
                         .setOffset(offset.offset())
                         .setLeaderEpoch(offset.leaderEpoch())
-                        .setLeaderEpochKnown(offset.leaderEpoch() == 0)
+                        .setLeaderEpochKnown(offset.hasKnownEpochZero())
                         .setMetadata(offset.metadata())
                         .setCommittedAtMs(offset.committedAtMs())
                         .build())

@@ -9,6 +9,7 @@ import io.lograft.proto.group.v1.ShareClaim;
 public record CommittedOffset(
         long offset,
         int leaderEpoch,
+        boolean leaderEpochKnown,
         String metadata,
         long committedAtMs,
         int knownPartitions,
@@ -26,6 +27,6 @@ public record CommittedOffset(
     }
 
     GroupOffset of(TopicIdPartition id) {
-        return new GroupOffset(id, offset, leaderEpoch, metadata, committedAtMs);
+        return new GroupOffset(id, offset, leaderEpoch, metadata, committedAtMs, leaderEpoch == 0 && !leaderEpochKnown);
     }
 }

@@ -106,6 +106,7 @@ public final class GroupRecords {
         OffsetRecord value = OffsetRecord.newBuilder()
                 .setOffset(offset.offset())
                 .setLeaderEpoch(offset.leaderEpoch())
+                .setLeaderEpochKnown(offset.hasKnownEpochZero())
                 .setMetadata(offset.metadata())
                 .setKnownPartitions(knownPartitions)
                 .build();

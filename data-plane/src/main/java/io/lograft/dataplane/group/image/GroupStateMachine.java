@@ -157,6 +157,7 @@ public final class GroupStateMachine implements StateMachine<GroupsImage> {
                         new CommittedOffset(
                                 record.getOffset(),
                                 record.getLeaderEpoch(),
+                                record.getLeaderEpochKnown(),
                                 record.getMetadata(),
                                 timestampMs,
                                 record.getKnownPartitions(),

@@ -7,6 +7,7 @@ import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.Maintenance;
+import io.lograft.metadata.op.TierConfigs;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -114,11 +115,21 @@ final class Draft {
 
     /** Whether the broker has the copy already, or room for it. */
     boolean hasRoom(DraftPartition partition, int broker) {
-        return partition.now().hasReplicaOn(broker) || disks.hasRoom(broker, partition.bytes());
+        return partition.now().hasReplicaOn(broker)
+                || (disks.hasRoom(broker, partition.bytes()) && !lacksStore(partition, broker));
+    }
+
+    /** Such a broker has no room for the records in tiered storage. */
+    private boolean lacksStore(DraftPartition partition, int broker) {
+        return TierConfigs.isEnabled(image.topic(partition.topic().name()).configs())
+                && !TierConfigs.hasStore(image, broker);
     }
 
     /** A sentence. */
     String lackingRoom(DraftPartition partition, int broker) {
+        if (lacksStore(partition, broker)) {
+            return "broker " + broker + " gets no replica of " + partition + " until it has usable tiered storage";
+        }
         if (!disks.knows(broker)) {
             return "broker " + broker + " gets no replica until it reports the free space of its disks";
         }

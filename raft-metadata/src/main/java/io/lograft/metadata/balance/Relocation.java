@@ -47,7 +47,7 @@ public final class Relocation {
                 int place = draft.place(partition, target, replica);
                 if (place < 0) {
                     blocked.add(partition + " keeps its replica on broker " + replica + ": none of the brokers "
-                            + draft.receivers() + " has enough free space for it");
+                            + draft.receivers() + " has enough free space for it, and tiered storage if it needs that");
                 } else {
                     target.set(target.indexOf(replica), place);
                 }

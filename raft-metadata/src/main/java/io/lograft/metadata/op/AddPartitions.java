@@ -51,7 +51,13 @@ public final class AddPartitions {
                 assigned
                         ? ReplicaAssignments.record(image, topic.id(), existing, request.getAssignmentsList())
                         : NewPartitions.place(
-                                image, topic.id(), existing, (int) wanted - existing, factor, fullBrokers));
+                                image,
+                                topic.id(),
+                                topic.configs(),
+                                existing,
+                                (int) wanted - existing,
+                                factor,
+                                fullBrokers));
         ClusterImage after = image.apply(records, ClusterImage.UNCOMMITTED, image.term());
         Outcome stores = TierConfigs.checkNewReplicas(
                 image,

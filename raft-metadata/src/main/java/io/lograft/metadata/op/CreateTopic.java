@@ -62,7 +62,13 @@ public final class CreateTopic {
                 body.getAssignmentsCount() > 0
                         ? ReplicaAssignments.record(image, request.newId(), 0, body.getAssignmentsList())
                         : NewPartitions.place(
-                                image, request.newId(), 0, (int) partitions, (int) factor, request.fullBrokers()));
+                                image,
+                                request.newId(),
+                                withInherited(image, TopicConfigs.TABLE.canonical(body.getConfigsMap())),
+                                0,
+                                (int) partitions,
+                                (int) factor,
+                                request.fullBrokers()));
         ClusterImage after = image.apply(records, ClusterImage.UNCOMMITTED, image.term());
         CreateTopicResponse reply = CreateTopicResponse.newBuilder()
                 .setTopic(TopicDescription.topic(after.topic(request.newId())))

@@ -11,6 +11,7 @@ import io.lograft.proto.metadata.v1.PartitionsRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** What creating a topic and adding to one have in common. Pure. */
@@ -85,11 +86,23 @@ final class NewPartitions {
 
     /**
      * The record that adds partitions, placed on the brokers in service; the numbers were checked. A broker with full disks gets
-     * replicas only if the replication factor needs it, and then does not lead.
+     * replicas only if the replication factor needs it, and then does not lead. A tiered topic avoids brokers without the store if it can.
      */
     static MetadataRecord place(
-            ClusterImage image, TopicId topic, int first, int count, int replicationFactor, Set<Integer> fullBrokers) {
+            ClusterImage image,
+            TopicId topic,
+            Map<String, String> configs,
+            int first,
+            int count,
+            int replicationFactor,
+            Set<Integer> fullBrokers) {
         List<BrokerImage> candidates = new ArrayList<>(Placement.candidates(image));
+        List<BrokerImage> withStore = candidates.stream()
+                .filter(broker -> TierConfigs.hasStore(image, broker.id()))
+                .toList();
+        if (TierConfigs.isEnabled(configs) && withStore.size() >= replicationFactor) {
+            candidates.retainAll(withStore);
+        }
         candidates.sort(Comparator.comparing(broker -> fullBrokers.contains(broker.id())));
         int withSpace = (int) candidates.stream()
                 .filter(broker -> !fullBrokers.contains(broker.id()))

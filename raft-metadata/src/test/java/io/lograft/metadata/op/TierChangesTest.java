@@ -7,15 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.lograft.base.LograftException;
+import io.lograft.metadata.balance.Balancing;
+import io.lograft.metadata.balance.Evacuation;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.sim.TestCluster;
 import io.lograft.proto.internal.v1.TierChange;
 import io.lograft.proto.internal.v1.TopicRestore;
+import io.lograft.proto.metadata.v1.ConfigRecord;
 import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.metadata.v1.SchemaRecord;
 import io.lograft.proto.metadata.v1.ScramVerifier;
 import io.lograft.proto.metadata.v1.SecurityRecord;
+import io.lograft.proto.metadata.v1.Setting;
 import io.lograft.proto.metadata.v1.StoredSchema;
 import io.lograft.proto.metadata.v1.StoredVersion;
 import io.lograft.proto.metadata.v1.UserRecord;
@@ -93,6 +97,7 @@ class TierChangesTest {
     void aBrokerWithoutTheStoreGetsNoTieredReplica() {
         TestCluster cluster = withStore("shared");
         cluster.createTopic("t", 1, 1, TIERED);
+        cluster.createTopic("wide", 1, 3, TIERED);
         int other = cluster.partition("t", 0).leader() % 3 + 1;
         apply(cluster, TierChange.newBuilder().setStoreId("private").setBindStore(other));
         var move = AlterPartitionReassignmentsRequest.newBuilder();
@@ -104,11 +109,39 @@ class TierChangesTest {
                 .getError()
                 .getMessage()
                 .startsWith(refusal));
-        assertTrue(AddPartitions.decide(cluster.image(), grow.build(), Set.of())
+        assertEquals(
+                "", cluster.run(AddPartitions::decide, grow.build()).getError().getMessage());
+        assertTrue(
+                cluster.image().topic("t").partitions().stream().noneMatch(partition -> partition.hasReplicaOn(other)));
+        assertTrue(AddPartitions.decide(cluster.image(), grow.setName("wide").build(), Set.of())
                 .reply()
                 .getError()
                 .getMessage()
                 .startsWith(refusal));
+    }
+
+    @Test
+    void aTopicThatInheritsTieringAndItsPlansAvoidABrokerWithoutTheStore() {
+        TestCluster cluster = withStore("shared");
+        cluster.apply(List.of(MetadataRecord.newBuilder()
+                .setConfig(ConfigRecord.newBuilder()
+                        .setCluster(true)
+                        .addSet(Setting.newBuilder()
+                                .setKey(TierConfigs.DEFAULT_ENABLE)
+                                .setValue("true")))
+                .build()));
+        apply(cluster, TierChange.newBuilder().setStoreId("private").setBindStore(3));
+
+        cluster.createTopic("t", 6, 1);
+
+        ClusterImage image = cluster.image();
+        assertEquals(0, image.counts().replicasOn(3));
+        assertEquals(List.of(), Balancing.of(image, Map.of(), 10).changes());
+        assertEquals(
+                List.of(2, 2, 2),
+                Evacuation.of(image, Map.of(), Set.of(1), Set.of(), 10).changes().stream()
+                        .flatMap(change -> change.target().stream())
+                        .toList());
     }
 
     @Test

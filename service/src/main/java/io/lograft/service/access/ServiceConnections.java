@@ -29,6 +29,20 @@ public final class ServiceConnections {
                 certified && security.credentials() instanceof KerberosCredentials ? null : security.credentials();
     }
 
+    private ServiceConnections(@Nullable SSLSocketFactory sockets, Credentials credentials) {
+        this.sockets = sockets;
+        this.credentials = credentials;
+    }
+
+    /** A user and password in the URL replace the login of the settings. */
+    public ServiceConnections withLoginOf(URI url) {
+        if (url.getUserInfo() == null || !url.getUserInfo().contains(":")) {
+            return this;
+        }
+        String[] login = url.getUserInfo().split(":", 2);
+        return new ServiceConnections(sockets, Credentials.password(login[0], login[1]));
+    }
+
     public static boolean isLoopback(String host) {
         return host.matches("(?i)localhost|127(\\.[0-9]{1,3}){3}|\\[?::1]?");
     }
@@ -62,7 +76,7 @@ public final class ServiceConnections {
             return "give --command-config FILE with a password, a token or a client certificate that the cluster trusts";
         }
         return isPrivate(url)
-                ? "check the user and password, or the token, in --command-config"
+                ? "check the user and password, or the token, in --command-config or in the URL"
                 : "credentials are not sent to other hosts over HTTP; use https://";
     }
 

@@ -69,15 +69,15 @@ public final class SqlClient {
         }
     }
 
-    /** Takes {@code [http[s]://]HOST:PORT}. */
+    /** Takes {@code [http[s]://][USER:PASSWORD@]HOST:PORT}. */
     public SqlClient(String address) throws CommandFailure {
         this(address, ClientSecurity.PLAINTEXT);
     }
 
     /** For a server of a secure cluster. */
     public SqlClient(String address, ClientSecurity security) throws CommandFailure {
-        connections = new ServiceConnections(security);
-        String text = connections.complete(address);
+        ServiceConnections configured = new ServiceConnections(security);
+        String text = configured.complete(address);
         URI parsed;
         try {
             parsed = new URI(text);
@@ -89,7 +89,8 @@ public final class SqlClient {
                     ExitCode.USAGE,
                     Values.shown(SecretMask.maskLogin(address)) + " is not a SQL server's URL; use http://HOST:PORT");
         }
-        // A login in the URL is never sent, and messages quote the URL.
+        connections = configured.withLoginOf(parsed);
+        // Messages quote the URL.
         url = URI.create(text.replace("://" + parsed.getRawUserInfo() + "@", "://"));
     }
 

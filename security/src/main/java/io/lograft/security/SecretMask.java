@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Hides secrets: those of one configuration, in its values and in messages that may quote them, and those in whole files. */
@@ -40,9 +41,12 @@ public final class SecretMask {
     private static final Pattern HEADER = Pattern.compile("(?i)(authorization\\W{1,16}(?:basic|bearer) )([^\\s,\"]+)");
     private static final Pattern URL = Pattern.compile("(://[^/:\\s]*+:)([^/\\s]+)(?=@)");
 
+    /** Digits may also begin a password. They are a port if the next "@" is in a parameter or in another URL. */
+    private static final String PORT = "\\d{2,5}(?=[/,;?])[^@\\s\"]{0,512}?(?:[?&;:,][\\w.$-]++=|://)";
+
     /** A password with a slash, up to the URL's last "@". A port, an IPv6 address or a placeholder does not begin one. */
-    private static final Pattern URL_WITH_SLASH = Pattern.compile(
-            "(://[^/:\\s\"\\[{]*+:)(?!\\d{2,5}[/,;?]|//|\\$\\{)([^\\s\"]{1,512}?)(?=@[^@\\s\"]*?(?:://|[\\s\"]|\\z))");
+    private static final Pattern URL_WITH_SLASH = Pattern.compile("(://[^/:\\s\"\\[{]*+:)(?!" + PORT
+            + "|(?<=[,;][\\w+.-]{1,32}:)//|\\$\\{)([^\\s\"]{1,512}?)(?=@[^@\\s\"]*?(?:://|[\\s\"]|\\z))");
 
     private static final Pattern ORACLE_URL = Pattern.compile("(jdbc:oracle:\\w+:\\w+/)(\\S+)(?=@)");
     private static final List<Pattern> EMBEDDED = List.of(
@@ -139,11 +143,20 @@ public final class SecretMask {
         return replace(text, IN_LOGS, REMOVED);
     }
 
+    /** Each pattern sees the original text, because one's mask could hide the name by which another finds a longer secret. */
     private static String replace(String text, List<Pattern> patterns, String mask) {
-        String result = text;
-        for (Pattern pattern : patterns) {
-            result = pattern.matcher(result).replaceAll("$1" + mask);
+        List<MatchResult> matches = patterns.stream()
+                .flatMap(pattern -> pattern.matcher(text).results())
+                .sorted(Comparator.comparingInt(match -> match.start(2)))
+                .toList();
+        StringBuilder result = new StringBuilder();
+        int end = 0;
+        for (MatchResult match : matches) {
+            if (match.start(2) > end) {
+                result.append(text, end, match.start(2)).append(mask);
+            }
+            end = Math.max(end, match.end(2));
         }
-        return result;
+        return result.append(text, end, text.length()).toString();
     }
 }

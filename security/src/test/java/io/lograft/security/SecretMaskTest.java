@@ -20,6 +20,8 @@ final class SecretMaskTest {
                 "token={a},password=\"two hunter2\"",
                 "token=a,pwd={two hunter2}",
                 "token=a,pwd={two;hunter2}",
+                "jdbc:sqlserver://db:1433;password=a@hunter2",
+                "jdbc:teradata://db:1025/PASSWORD=a@hunter2",
                 "password=\"abc\\\" token=\"hunter2\"",
                 "password=\"abc\\\";db.token=\"!hunter2\"",
                 "password=\"a\\\"hunter2\"."
@@ -54,7 +56,20 @@ final class SecretMaskTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ab/cd", "/ab+cd=", "1/cd", "a@b/c", "a,b/c#d?e"})
+    @ValueSource(
+            strings = {
+                "ab/cd",
+                "/ab+cd=",
+                "1/cd",
+                "//ab",
+                "12/cd",
+                "12345/c+d==",
+                "12;a/b",
+                "12,a/b",
+                "12?a/b",
+                "a@b/c",
+                "a,b/c#d?e"
+            })
     void aPasswordInAUrlMayContainASlash(String password) {
         String urls = "url=https://key:%1$s@a:8081/x,http://b,https://key:%1$s@c";
         assertEquals(urls.formatted("********"), SecretMask.maskEmbedded(urls.formatted(password)));
@@ -72,6 +87,8 @@ final class SecretMaskTest {
                 "SELECT * FROM posts WHERE is_private = false",
                 "urls",
                 "jdbc:a://${env:HOST}/shop?user=a@b jdbc:a://db:${env:PORT}/shop?user=a@b",
+                "hosts",
+                "a://one:27017,two:27017/?tls=true&app=a@b jdbc:db2://db:50000/shop:user=a@b;",
                 "use.private.ip",
                 "true",
                 "url",

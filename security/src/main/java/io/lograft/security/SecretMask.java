@@ -1,6 +1,7 @@
 package io.lograft.security;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,7 @@ public final class SecretMask {
     private static final Pattern URL = Pattern.compile("(://[^/:\\s]*+:)([^/\\s]+)(?=@)");
 
     /** Digits may also begin a password. They are a port if the next "@" is in a parameter or in another URL. */
-    private static final String PORT = "\\d{2,5}(?=[/,;?])[^@\\s\"]{0,512}?(?:[?&;:,][\\w.$-]++=|://)";
+    private static final String PORT = "\\d{2,5}(?=[/,;?])[^@\\s\"]{0,512}?(?:[?&;:,][\\w.$\\[\\]-]++=|://)";
 
     /** A password with a slash, up to the URL's last "@". A port, an IPv6 address or a placeholder does not begin one. */
     private static final Pattern URL_WITH_SLASH = Pattern.compile("(://[^/:\\s\"\\[{]*+:)(?!" + PORT
@@ -143,12 +144,18 @@ public final class SecretMask {
         return replace(text, IN_LOGS, REMOVED);
     }
 
-    /** Each pattern sees the original text, because one's mask could hide the name by which another finds a longer secret. */
+    /** Each pattern sees the text with and without the earlier secrets, which may contain another's name, or seem to end its value. */
     private static String replace(String text, List<Pattern> patterns, String mask) {
-        List<MatchResult> matches = patterns.stream()
-                .flatMap(pattern -> pattern.matcher(text).results())
-                .sorted(Comparator.comparingInt(match -> match.start(2)))
-                .toList();
+        List<MatchResult> matches = new ArrayList<>();
+        char[] hidden = text.toCharArray();
+        for (Pattern pattern : patterns) {
+            if (!matches.isEmpty()) {
+                matches.forEach(match -> Arrays.fill(hidden, match.start(2), match.end(2), '*'));
+                pattern.matcher(new String(hidden)).results().forEach(matches::add);
+            }
+            pattern.matcher(text).results().forEach(matches::add);
+        }
+        matches.sort(Comparator.comparingInt(match -> match.start(2)));
         StringBuilder result = new StringBuilder();
         int end = 0;
         for (MatchResult match : matches) {

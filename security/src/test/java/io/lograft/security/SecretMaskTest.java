@@ -76,6 +76,19 @@ final class SecretMaskTest {
         assertEquals(urls.formatted("(removed)"), SecretMask.redactProperties(urls.formatted(password)));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "credentials=\"-----BEGIN PRIVATE KEY-----\na\n-----END PRIVATE KEY----- hunter2\"",
+                "secret=amqp://u:a&b@h/?sig=hunter2",
+                "https://u:pwd='a@h password='x hunter2'",
+                "password={http://u:a}b@h hunter2}"
+            })
+    void aSecretWithinAnotherDoesNotEndIt(String text) {
+        assertFalse(SecretMask.redactLog(text).contains("hunter2"), SecretMask.redactLog(text));
+        assertFalse(SecretMask.maskEmbedded(text).contains("hunter2"), SecretMask.maskEmbedded(text));
+    }
+
     @Test
     void otherSettingsStayReadable() {
         Map<String, String> config = Map.of(
@@ -88,7 +101,7 @@ final class SecretMaskTest {
                 "urls",
                 "jdbc:a://${env:HOST}/shop?user=a@b jdbc:a://db:${env:PORT}/shop?user=a@b",
                 "hosts",
-                "a://one:27017,two:27017/?tls=true&app=a@b jdbc:db2://db:50000/shop:user=a@b;",
+                "a://one:27017,two:27017/?tls=true&app=a@b jdbc:db2://db:50000/shop:user=a@b; a://h:80/?f[to]=a@b",
                 "use.private.ip",
                 "true",
                 "url",

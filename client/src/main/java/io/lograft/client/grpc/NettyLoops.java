@@ -9,7 +9,6 @@ import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
-import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -19,7 +18,6 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.netty.util.concurrent.RejectedExecutionHandlers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -32,9 +30,6 @@ import java.util.stream.Stream;
  */
 public final class NettyLoops implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_MS = 5_000;
-
-    /** How long a loop runs tasks before it polls its sockets. Netty's default of one second is a whole session timeout. */
-    private static final long TASK_QUANTUM_MS = 10;
 
     private static final AttributeKey<NettyLoops> OWNER = AttributeKey.valueOf(NettyLoops.class, "owner");
 
@@ -64,13 +59,7 @@ public final class NettyLoops implements AutoCloseable {
 
             @Override
             protected IoEventLoop newChild(Executor executor, IoHandlerFactory factory, Object... unused) {
-                return new SingleThreadIoEventLoop(
-                        this,
-                        executor,
-                        factory,
-                        Integer.MAX_VALUE,
-                        RejectedExecutionHandlers.reject(),
-                        TASK_QUANTUM_MS);
+                return new FairEventLoop(this, executor, factory);
             }
         };
         List<NettyLoop> made = new ArrayList<>(count);

@@ -25,6 +25,9 @@ public final class GrpcStatus {
     // What grpc-netty says when the peer's kernel ended the connection (FIN); a test pins it.
     private static final String ENDED_BY_PEER = "Network closed for unknown reason";
 
+    // What gRPC says when Channels ends a channel; a test pins it.
+    private static final String ENDED_HERE = "Channel shutdownNow invoked";
+
     private GrpcStatus() {}
 
     /** The status to end a call with; goes with {@link #trailers}. */
@@ -179,6 +182,9 @@ public final class GrpcStatus {
         }
         if (closedInHandshake(status)) {
             return "the connection closed during the TLS handshake; the port may be plaintext, or the node may be stopping";
+        }
+        if (ENDED_HERE.equals(status.getDescription())) {
+            return "no response to the connection attempt, or this side is closing";
         }
         Throwable root = status.getCause();
         while (root != null && root.getCause() != null) {

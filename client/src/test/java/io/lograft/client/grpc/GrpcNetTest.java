@@ -118,6 +118,9 @@ class GrpcNetTest {
             net.open(new Address("127.0.0.1", silent.getLocalPort()), Rpc.WATCH_METADATA, watcher, loop);
             await().atMost(30, TimeUnit.SECONDS).until(watcher.closed::isDone);
             assertEquals(ErrorCode.UNREACHABLE, watcher.closed.join().code());
+            assertEquals(
+                    "no response to the connection attempt, or this side is closing",
+                    watcher.closed.join().message());
             assertEquals(0, net.connections());
 
             Watcher second = new Watcher(loop);

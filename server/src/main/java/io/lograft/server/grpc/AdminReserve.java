@@ -53,7 +53,7 @@ final class AdminReserve {
         }
         accepted.attr(REASON).set(reason);
         accepted.closeFuture().addListener(closed -> free.release());
-        accepted.pipeline().addFirst(new Greeting());
+        accepted.pipeline().addLast(new Greeting());
         return true;
     }
 

@@ -30,6 +30,7 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ReflectiveChannelFactory;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.ImmediateEventExecutor;
@@ -57,6 +58,7 @@ public final class GrpcServer implements NetServer {
     private static final int RESETS_PER_CALL = 2;
 
     private static final int RESETS_WINDOW_S = 30;
+    private static final int ACCEPTS_PER_POLL = 16;
 
     private final PortName name;
     private final InetSocketAddress address;
@@ -205,6 +207,15 @@ public final class GrpcServer implements NetServer {
             ServerChannel channel = plain.newChannel();
             control.ifPresent(thread -> channel.pipeline().addFirst(new ControlRouter(thread)));
             channel.pipeline().addFirst(gate, memory);
+            if (control.isEmpty()) {
+                channel.pipeline().addFirst(new AbandonedConnections());
+                // With epoll, Netty otherwise accepts one connection per poll, which is a few per second on a busy
+                // loop.
+                channel.config()
+                        .setRecvByteBufAllocator(new ServerChannelRecvByteBufAllocator()
+                                .respectMaybeMoreData(false)
+                                .maxMessagesPerRead(ACCEPTS_PER_POLL));
+            }
             return channel;
         };
     }

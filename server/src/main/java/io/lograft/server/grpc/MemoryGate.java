@@ -102,7 +102,7 @@ final class MemoryGate extends ChannelInboundHandlerAdapter implements ServerInt
             memory.connections().release(held.getAndSet(0));
         });
         if (bytes > CONNECTION_BYTES) {
-            accepted.pipeline().addFirst(new PlaintextRefund(held));
+            accepted.pipeline().addLast(new PlaintextRefund(held));
         }
         context.fireChannelRead(accepted);
     }

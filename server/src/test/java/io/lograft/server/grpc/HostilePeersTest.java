@@ -103,7 +103,7 @@ class HostilePeersTest {
         Random random = new Random(7);
         for (int i = 0; i < 30; i++) {
             try (RawHttp2 peer = new RawHttp2(server.port())) {
-                peer.begin().call(1, PRODUCE);
+                peer.begin().awaitFrame().call(1, PRODUCE);
                 for (int frame = 0; frame < 5; frame++) {
                     byte[] payload = new byte[random.nextInt(200)];
                     random.nextBytes(payload);

@@ -44,6 +44,13 @@ final class RawHttp2 implements AutoCloseable {
         return this;
     }
 
+    /** Skips the next frame, which shows that the connection is served. */
+    RawHttp2 awaitFrame() throws IOException {
+        int length = (in.readUnsignedByte() << 16) | in.readUnsignedShort();
+        in.skipNBytes(6L + length);
+        return this;
+    }
+
     /** Opens a call; further headers are given as name, value. */
     RawHttp2 call(int stream, String method, String... more) throws IOException {
         ByteArrayOutputStream headers = new ByteArrayOutputStream();

@@ -40,6 +40,7 @@ public final class QueuesMain implements Callable<Integer> {
 
     private static final long KILLED_SECONDS = 4;
     private static final long ROUND_SECONDS = 10;
+    private static final long RECOVERY_SECONDS_MAX = 300;
 
     private enum Cell {
         FAILOVER,
@@ -64,6 +65,11 @@ public final class QueuesMain implements Callable<Integer> {
             names = "--warm-up",
             description = "Seconds before the first round, and between a restart and the next kill.")
     private int warmUpSeconds = 30;
+
+    @Option(
+            names = "--freeze",
+            description = "In the cell workers: then freeze all nodes for this many seconds, and time the recovery.")
+    private int freezeSeconds;
 
     @Option(names = "--dir", description = "A directory to create and delete.")
     private Path directory = Path.of("bench/target/queues");
@@ -94,6 +100,9 @@ public final class QueuesMain implements Callable<Integer> {
             } else {
                 TimeUnit.SECONDS.sleep(warmUpSeconds);
                 watch(cluster, workers);
+                if (freezeSeconds > 0) {
+                    freeze(cluster, workers);
+                }
             }
             workers.stop();
         }
@@ -147,20 +156,55 @@ public final class QueuesMain implements Callable<Integer> {
                 sorted.get(rounds - 1));
     }
 
+    private void freeze(LograftCluster cluster, Workers workers) throws Exception {
+        try {
+            signal(cluster, "-STOP");
+            TimeUnit.SECONDS.sleep(freezeSeconds);
+            workers.endPeriod();
+        } finally {
+            signal(cluster, "-CONT");
+        }
+        for (long seconds = ROUND_SECONDS; seconds <= RECOVERY_SECONDS_MAX; seconds += ROUND_SECONDS) {
+            Workers.Period period = round(seconds + " s after the freeze", workers);
+            if (period.busyWorkers() == crowd && period.repeats() == 0) {
+                return;
+            }
+        }
+        throw new IllegalStateException(
+                "the workers had not recovered " + RECOVERY_SECONDS_MAX + " s after the freeze");
+    }
+
+    private static void signal(LograftCluster cluster, String signal) throws Exception {
+        for (var node : cluster.processes()) {
+            if (new ProcessBuilder("kill", signal, Long.toString(node.pid()))
+                            .inheritIO()
+                            .start()
+                            .waitFor()
+                    != 0) {
+                throw new IllegalStateException("kill " + signal + " failed for process " + node.pid());
+            }
+        }
+    }
+
+    private Workers.Period round(String name, Workers workers) throws InterruptedException {
+        TimeUnit.SECONDS.sleep(ROUND_SECONDS);
+        Workers.Period period = workers.endPeriod();
+        System.out.printf(
+                Locale.ROOT,
+                "%s: %.0f of at most %d records/s, %d workers had records, %d repeats%n",
+                name,
+                period.perSecond(),
+                crowd * 1_000L / CROWD_HANDLE_MS,
+                period.busyWorkers(),
+                period.repeats());
+        return period;
+    }
+
     private void watch(LograftCluster cluster, Workers workers) throws Exception {
         System.out.printf(
                 Locale.ROOT, "warm-up: %d repeats%n", workers.endPeriod().repeats());
         for (int round = 1; round <= rounds; round++) {
-            TimeUnit.SECONDS.sleep(ROUND_SECONDS);
-            Workers.Period period = workers.endPeriod();
-            System.out.printf(
-                    Locale.ROOT,
-                    "round %d: %.0f of at most %d records/s, %d workers had records, %d repeats%n",
-                    round,
-                    period.perSecond(),
-                    crowd * 1_000L / CROWD_HANDLE_MS,
-                    period.busyWorkers(),
-                    period.repeats());
+            round("round " + round, workers);
         }
         System.out.printf(
                 Locale.ROOT,

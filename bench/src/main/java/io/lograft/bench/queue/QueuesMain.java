@@ -83,6 +83,10 @@ public final class QueuesMain implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         boolean kills = cell == Cell.FAILOVER;
+        if (kills && freezeSeconds > 0) {
+            System.err.println("--freeze does not apply to the cell failover; use it with the cell workers");
+            return CommandLine.ExitCode.USAGE;
+        }
         try (WorkingDirectory work = WorkingDirectory.make(directory);
                 LograftCluster cluster = LograftCluster.withHeap(
                         kills ? KafkaJava.HEAP_LIMIT : "-Xmx256m",
@@ -175,14 +179,10 @@ public final class QueuesMain implements Callable<Integer> {
     }
 
     private static void signal(LograftCluster cluster, String signal) throws Exception {
-        for (var node : cluster.processes()) {
-            if (new ProcessBuilder("kill", signal, Long.toString(node.pid()))
-                            .inheritIO()
-                            .start()
-                            .waitFor()
-                    != 0) {
-                throw new IllegalStateException("kill " + signal + " failed for process " + node.pid());
-            }
+        List<String> command = new ArrayList<>(List.of("kill", signal));
+        cluster.processes().forEach(node -> command.add(Long.toString(node.pid())));
+        if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
+            throw new IllegalStateException(String.join(" ", command) + " failed");
         }
     }
 

@@ -41,9 +41,12 @@ final class KafkaState implements AutoCloseable {
     private final Map<String, Object> login = new HashMap<>();
     private final KafkaProducer<String, String> transactional;
     private final List<String> committed = new ArrayList<>(List.of("committed"));
+    private final Path stateFile;
+    private String startAtWrite;
 
     KafkaState(Path local, int port) throws IOException {
         this.local = local;
+        this.stateFile = local.resolve("node-1/data/data/store.state");
         Properties admin = new Properties();
         admin.load(new StringReader(Files.readString(local.resolve("security/admin.properties"))));
         admin.forEach((name, value) -> login.put((String) name, value));
@@ -82,19 +85,33 @@ final class KafkaState implements AutoCloseable {
         transactional.send(new ProducerRecord<>(PAYMENTS.topic(), value)).get();
     }
 
-    void writeIntoTheJournal() {
+    /** Writes just after a rotation of the journal, because the next one syncs the segments, and a power cut could then not harm them. */
+    void writeIntoTheJournal() throws IOException {
         try (var producer = producer(Map.of("linger.ms", 10_000))) {
-            for (String round : List.of("opens the segment", "journaled-%d")) {
-                for (int i = 0; i < JOURNALED.size(); i++) {
-                    var unused = producer.send(new ProducerRecord<>("small", i, null, round.replace("%d", "" + i)));
-                }
-                producer.flush();
-            }
+            String before = journalStart();
+            await().atMost(LIMIT).pollInterval(Duration.ofSeconds(1)).until(() -> {
+                writeToEachPartition(producer, "opens the segment");
+                return !journalStart().equals(before);
+            });
+            startAtWrite = journalStart();
+            writeToEachPartition(producer, "journaled-%d");
         }
+    }
+
+    private static void writeToEachPartition(KafkaProducer<String, String> producer, String value) {
+        for (int i = 0; i < JOURNALED.size(); i++) {
+            var unused = producer.send(new ProducerRecord<>("small", i, null, value.replace("%d", "" + i)));
+        }
+        producer.flush();
+    }
+
+    private String journalStart() throws IOException {
+        return Files.readString(stateFile, StandardCharsets.ISO_8859_1);
     }
 
     /** Does to the killed node's segments what a power cut may do to writes that only the journal has synced. */
     void loseSegmentWrites() throws IOException {
+        assertEquals(startAtWrite, journalStart(), "the journal rotated before the node was killed");
         StringBuilder journal = new StringBuilder();
         for (Path file : files("journal.*")) {
             journal.append(Files.readString(file, StandardCharsets.ISO_8859_1));

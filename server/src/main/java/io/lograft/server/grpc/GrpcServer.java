@@ -209,8 +209,7 @@ public final class GrpcServer implements NetServer {
             channel.pipeline().addFirst(gate, memory);
             if (control.isEmpty()) {
                 channel.pipeline().addFirst(new AbandonedConnections());
-                // With epoll, Netty otherwise accepts one connection per poll, which is a few per second on a busy
-                // loop.
+                // With epoll, Netty otherwise accepts one connection per poll: a few per second on a busy loop.
                 channel.config()
                         .setRecvByteBufAllocator(new ServerChannelRecvByteBufAllocator()
                                 .respectMaybeMoreData(false)

@@ -7,14 +7,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Lets the fetch streams of one loop start their reads in turn. Only one turn is in the loop's task queue at a time, so produce
+ * Lets the fetch streams of one loop read and send in turn. Only one turn is in the loop's task queue at a time, so produce
  * requests and replication wait behind a few consumers, not behind all of them. Owned by the loop.
  */
 @NullMarked
 final class FetchScheduler {
     private final EventLoop loop;
     private final AtomicInteger streams;
-    private final Set<FetchStream> waiting = new LinkedHashSet<>();
+    private final Set<FetchStream> readers = new LinkedHashSet<>();
+    private final Set<FetchStream> senders = new LinkedHashSet<>();
     private boolean scheduled;
 
     /** {@code streams} counts the open streams of all loops. */
@@ -29,32 +30,45 @@ final class FetchScheduler {
 
     void onClosed(FetchStream stream) {
         streams.decrementAndGet();
-        waiting.remove(stream);
+        readers.remove(stream);
+        senders.remove(stream);
     }
 
     int openStreams() {
         return streams.get();
     }
 
-    void enqueue(FetchStream stream) {
-        waiting.add(stream);
+    void enqueueRead(FetchStream stream) {
+        readers.add(stream);
+        schedule();
+    }
+
+    void enqueueSend(FetchStream stream) {
+        senders.add(stream);
         schedule();
     }
 
     private void schedule() {
-        if (!scheduled && !waiting.isEmpty()) {
+        if (!scheduled && !(readers.isEmpty() && senders.isEmpty())) {
             scheduled = true;
             loop.execute(this::runNext);
         }
     }
 
     private void runNext() {
-        if (!waiting.isEmpty()) {
-            FetchStream next = waiting.iterator().next();
-            waiting.remove(next);
-            next.startReads();
+        if (!readers.isEmpty()) {
+            removeFirst(readers).startReads();
+        }
+        if (!senders.isEmpty()) {
+            removeFirst(senders).send();
         }
         scheduled = false;
         schedule();
+    }
+
+    private static FetchStream removeFirst(Set<FetchStream> queue) {
+        FetchStream first = queue.iterator().next();
+        queue.remove(first);
+        return first;
     }
 }

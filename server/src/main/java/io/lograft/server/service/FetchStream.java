@@ -65,7 +65,6 @@ final class FetchStream implements LinkHandler<FetchRequest> {
     private int responseBytes;
     private long credit;
 
-    private boolean pumpScheduled;
     /** The position that waits for memory, else null. The others wait behind it. */
     private FetchPosition waiting;
 
@@ -229,14 +228,14 @@ final class FetchStream implements LinkHandler<FetchRequest> {
     }
 
     void schedulePump() {
-        if (!pumpScheduled) {
-            pumpScheduled = true;
-            loop.execute(this::scheduledPump);
+        if (!closed) {
+            scheduler.enqueueSend(this);
         }
     }
 
-    private void scheduledPump() {
-        pumpScheduled = false;
+    /** The stream's turn to send what was read. */
+    void send() {
+        flush();
         pump();
     }
 
@@ -255,16 +254,16 @@ final class FetchStream implements LinkHandler<FetchRequest> {
         return !closed && waiting == null && !turns.isEmpty() && window.hasRoom();
     }
 
-    /** Sends what was read, and asks for a turn to read more. */
+    /** Asks for a turn to read more. */
     private void pump() {
-        flush();
+        resizeWindow();
         gateReading();
         if (canRead()) {
-            scheduler.enqueue(this);
+            scheduler.enqueueRead(this);
         }
     }
 
-    /** The stream's turn: starts one window's worth of reads at most. */
+    /** The stream's turn to read: starts one window's worth of reads at most. */
     void startReads() {
         while (canRead()) {
             FetchPosition next = nextTurn();
@@ -301,7 +300,6 @@ final class FetchStream implements LinkHandler<FetchRequest> {
             link.send(response.build());
             releaseResponse();
         }
-        resizeWindow();
     }
 
     private void releaseResponse() {

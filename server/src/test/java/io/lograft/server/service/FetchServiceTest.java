@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class FetchServiceTest {
@@ -74,6 +75,25 @@ class FetchServiceTest {
         int other = offsets(client, 2).size();
         assertTrue(Math.abs(one - other) <= 512, () -> one + " KiB of the one and " + other + " of the other");
         assertTrue(one + other >= 4_096);
+    }
+
+    @Test
+    void otherTasksWaitForOneResponseWhenManyReadsFinishTogether() {
+        bench.serve(memory);
+        var clients = Stream.generate(() -> bench.open(Rpc.FETCH)).limit(50).toList();
+        clients.forEach(client -> client.say(subscribe(MIB, 1, 0, 0)));
+        List<Long> unsent = new ArrayList<>();
+        Runnable countUnsent = () -> unsent.add(memory.responses().usedBytes() / KIB);
+
+        bench.onNode(() -> {
+            bench.dataPlane.commit(partition(0), 1, KIB);
+            countUnsent.run();
+            bench.nodeLoop.execute(countUnsent);
+        });
+        countUnsent.run();
+
+        assertEquals(List.of(50L, 49L, 0L), unsent);
+        clients.forEach(client -> assertEquals(List.of(0L), offsets(client, 1)));
     }
 
     @Test

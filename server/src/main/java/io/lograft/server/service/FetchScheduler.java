@@ -12,6 +12,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class FetchScheduler {
+    /** More than a turn's one read, so that streams mostly wait before reading, when they hold no memory. */
+    private static final int SENDS_PER_TURN = 2;
+
     private final EventLoop loop;
     private final AtomicInteger streams;
     private final Set<FetchStream> readers = new LinkedHashSet<>();
@@ -59,7 +62,7 @@ final class FetchScheduler {
         if (!readers.isEmpty()) {
             removeFirst(readers).startReads();
         }
-        if (!senders.isEmpty()) {
+        for (int i = 0; i < SENDS_PER_TURN && !senders.isEmpty(); i++) {
             removeFirst(senders).send();
         }
         scheduled = false;

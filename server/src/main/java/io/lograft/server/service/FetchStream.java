@@ -228,8 +228,14 @@ final class FetchStream implements LinkHandler<FetchRequest> {
     }
 
     void schedulePump() {
-        if (!closed) {
+        if (closed) {
+            return;
+        }
+        resizeWindow();
+        if (responseBytes > 0) {
             scheduler.enqueueSend(this);
+        } else if (canRead()) {
+            scheduler.enqueueRead(this);
         }
     }
 

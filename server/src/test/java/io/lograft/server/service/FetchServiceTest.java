@@ -78,7 +78,7 @@ class FetchServiceTest {
     }
 
     @Test
-    void otherTasksWaitForOneResponseWhenManyReadsFinishTogether() {
+    void otherTasksWaitForTwoResponsesWhenManyReadsFinishTogether() {
         bench.serve(memory);
         var clients = Stream.generate(() -> bench.open(Rpc.FETCH)).limit(50).toList();
         clients.forEach(client -> client.say(subscribe(MIB, 1, 0, 0)));
@@ -92,7 +92,7 @@ class FetchServiceTest {
         });
         countUnsent.run();
 
-        assertEquals(List.of(50L, 49L, 0L), unsent);
+        assertEquals(List.of(50L, 48L, 0L), unsent);
         clients.forEach(client -> assertEquals(List.of(0L), offsets(client, 1)));
     }
 

@@ -354,7 +354,8 @@ final class LeaderFollowers {
                 isBehind(replica) ? leaveDeadlineMs(replica) : Long.MAX_VALUE,
                 replica.deletionDeadlineMs(
                         context.options().silentFollowerMs(), context.options().replicaLagTimeMaxMs()));
-        return Math.max(dueMs, graceUntilMs);
+        // The grace keeps members. It must not readmit a replica that left for being late.
+        return isr.isInMaximal(replica.brokerId()) ? Math.max(dueMs, graceUntilMs) : dueMs;
     }
 
     /**

@@ -86,6 +86,29 @@ class LeaderFollowersTest {
         assertEquals(List.of(List.of(LEADER, LEAVING)), proposals.proposed);
     }
 
+    /** Below min.insync.replicas the high watermark stands still, so a late follower has all that is committed. */
+    @Test
+    void theLeadersPauseDoesNotReadmitAFollowerThatIsStillLate() {
+        List<PushSource> late = new ArrayList<>();
+        onLoop(() -> {
+            followers.start();
+            offer(SILENT, FOREVER);
+            late.add(offer(LEAVING, FOREVER));
+            log.growTo(10);
+            followers.onAppended(0);
+        });
+        scheduler.runFor(OPTIONS.replicaLagTimeMaxMs() + 100);
+        onLoop(() -> proposals.accept(6));
+        loop.pause();
+        scheduler.runFor(1_000);
+        loop.resume();
+        scheduler.runFor(10);
+        assertEquals(List.of(List.of(LEADER)), proposals.proposed);
+
+        onLoop(() -> late.get(0).onAck(0, 10));
+        assertEquals(List.of(LEADER, LEAVING), proposals.last());
+    }
+
     /** A follower offers only once it has created its log, which takes long when a topic has thousands of partitions. */
     @Test
     void aMemberThatIsStillCreatingItsLogStaysWhileItsBrokerIsHeard() {

@@ -6,11 +6,21 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * Followers of one outbox that are far behind, or shall not catch up too fast: served a few at a time, at a bounded rate,
+ * Followers of one outbox that are far behind, or shall not catch up too fast: served in turn, at a bounded rate,
  * within half of the window, so that those at the tail are not held up. Owned by the partitions' loop.
  */
 final class ColdReads {
-    private static final int AT_ONCE = 2;
+    /** Each read takes a turn of the loop, so thousands of partitions that lack a few records need many reads at once. */
+    static final int READS_MAX = 128;
+
+    /** A rate limit is charged after each read, so more would exceed it in bursts. */
+    static final int THROTTLED_READS_MAX = 2;
+
+    /** What a read counts as unless it is known to be smaller. */
+    private static final int LARGE_BYTES = 1 << 20;
+
+    private static final int RUNNING_BYTES_MAX = 2 * LARGE_BYTES;
+
     /** Meanwhile the limits may change, or a waiting replica may join the ISR and hold up producers. */
     private static final long PAUSE_MAX_MS = 100;
 
@@ -18,14 +28,17 @@ final class ColdReads {
     private final EventLoop loop;
     private final List<Pace> paces;
     private final ArrayDeque<PushChannel> waiting = new ArrayDeque<>();
+    private final int readsMax;
     private int running;
+    private int runningBytes;
     private Timer pause;
     private long nextReviewMs = Long.MIN_VALUE;
 
-    ColdReads(Outbox outbox, EventLoop loop, List<Pace> paces) {
+    ColdReads(Outbox outbox, EventLoop loop, List<Pace> paces, int readsMax) {
         this.outbox = outbox;
         this.loop = loop;
         this.paces = paces;
+        this.readsMax = readsMax;
     }
 
     void add(PushChannel channel) {
@@ -33,16 +46,36 @@ final class ColdReads {
         pump();
     }
 
-    /** A read has ended with so many bytes. */
-    void done(long bytes) {
-        running--;
-        paces.forEach(pace -> pace.charge(bytes, loop.clock().monotonicMs()));
-        pump();
+    /** One running read. */
+    final class Turn {
+        private int countedBytes;
+
+        private Turn() {
+            running++;
+            holdsAtMost(LARGE_BYTES);
+        }
+
+        void holdsAtMost(int bytes) {
+            runningBytes -= countedBytes;
+            countedBytes = Math.min(bytes, LARGE_BYTES);
+            runningBytes += countedBytes;
+        }
+
+        /** The read has ended with so many bytes. */
+        void done(long bytes) {
+            running--;
+            holdsAtMost(0);
+            paces.forEach(pace -> pace.charge(bytes, loop.clock().monotonicMs()));
+            pump();
+        }
     }
 
     /** Begins what may begin. */
     void pump() {
-        while (running < AT_ONCE && !waiting.isEmpty() && outbox.hasRoomForColdReads()) {
+        while (running < readsMax
+                && runningBytes < RUNNING_BYTES_MAX
+                && !waiting.isEmpty()
+                && outbox.hasRoomForColdReads()) {
             long wait = 0;
             for (Pace pace : paces) {
                 wait = Math.max(wait, pace.waitMs(loop.clock().monotonicMs()));
@@ -53,8 +86,7 @@ final class ColdReads {
             }
             PushChannel next = waiting.pollFirst();
             if (!next.isOver()) {
-                running++;
-                next.read(this);
+                next.read(new Turn());
             }
         }
     }

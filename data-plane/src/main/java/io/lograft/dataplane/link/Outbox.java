@@ -61,7 +61,8 @@ final class Outbox {
         this.loop = intake.context().loop();
         this.options = intake.context().options();
         this.windowBytes = Math.max(2L * options.pushMessageBytes(), options.pushWindowBytes() / loops);
-        this.coldReads = new ColdReads(this, loop, List.of(new Pace(options.catchUpBytesPerSecond())));
+        this.coldReads =
+                new ColdReads(this, loop, List.of(new Pace(options.catchUpBytesPerSecond())), ColdReads.READS_MAX);
         this.throttle = throttle;
     }
 
@@ -101,7 +102,8 @@ final class Outbox {
         if (throttle.isLimited() && !source.isInSync()) {
             List<Pace> paces = throttle.paces(id, follower);
             if (!paces.isEmpty()) {
-                return throttled.computeIfAbsent(paces, first -> new ColdReads(this, loop, paces));
+                return throttled.computeIfAbsent(
+                        paces, first -> new ColdReads(this, loop, paces, ColdReads.THROTTLED_READS_MAX));
             }
         }
         return source.log().inTailCache(offset) ? null : coldReads;

@@ -298,7 +298,7 @@ final class PushChannel implements OfferAnswers, PushTarget {
      *
      * @param turn whose turn it was, and who hears when the read is done; null for nobody
      */
-    void read(ColdReads turn) {
+    void read(ColdReads.Turn turn) {
         ReplicaLog log = source.log();
         long from = Math.max(nextOffset, log.localStartOffset());
         log.read(from, log.endOffset(), outbox.readBytesMax(), new ReplicaLog.ReadCallback() {
@@ -310,6 +310,13 @@ final class PushChannel implements OfferAnswers, PushTarget {
             @Override
             public boolean reserve(int bytes) {
                 return permit.admits(bytes);
+            }
+
+            @Override
+            public void onDiskRead(int bytesMax) {
+                if (turn != null) {
+                    turn.holdsAtMost(bytesMax);
+                }
             }
 
             @Override
@@ -356,7 +363,7 @@ final class PushChannel implements OfferAnswers, PushTarget {
         return batches.isEmpty() || RecordBatch.of(batches.get(0)).baseOffset() > nextOffset;
     }
 
-    private void onRead(ColdReads turn, int bytes) {
+    private void onRead(ColdReads.Turn turn, int bytes) {
         reading = false;
         permit.settle(unacknowledgedBytes + bytes);
         if (turn != null) {

@@ -217,6 +217,9 @@ public interface ReplicaLog {
             return true;
         }
 
+        /** The read goes to the disk, and holds at most this many bytes. Called on the loop, and again if the read is repeated. */
+        default void onDiskRead(int bytesMax) {}
+
         /** Whether a read from the disk may be delayed while it slows down syncs. Producers may be waiting for a follower's read. */
         default boolean yieldsToProducers() {
             return false;

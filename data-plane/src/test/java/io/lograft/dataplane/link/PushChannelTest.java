@@ -28,6 +28,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nothing is sent, stored or asked of the controller. */
 final class PushChannelTest {
@@ -71,6 +73,36 @@ final class PushChannelTest {
         assertEquals(List.of(5L), leader.acknowledged);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1024, 128", "65536, 32", "1048576, 2", "2147483647, 2"})
+    void readsFromTheDiskAreLimitedByTheirSize(int bytes, int atOnce) {
+        fallBehind(bytes);
+        assertEquals(atOnce, leader.reads);
+
+        List.copyOf(leader.diskReads).forEach(read -> read.onBatches(List.of(), 0));
+        leader.scheduler.runFor(10);
+        assertEquals(2 * atOnce, leader.reads);
+    }
+
+    @Test
+    void smallReadsDoNotBurstPastAThrottle() {
+        throttle.limit(new CatchUpLimits(CatchUpLimits.Limit.ofAll(1_000), Map.of()));
+        fallBehind(1_024);
+        assertEquals(2, leader.reads);
+    }
+
+    /** Each of 1,000 partitions lacks this many bytes, which have left the tail cache. */
+    private void fallBehind(int bytes) {
+        leader.bytesOnDisk = bytes;
+        for (int partition = 1; partition <= 1_000; partition++) {
+            TopicIdPartition id = new TopicIdPartition(ID.topicId(), partition);
+            Offer offer = new Offer(id, 2, 1, EPOCH, 1, new UUID(1, 2), 0, 0, List.of());
+            outbox.take(List.of(), List.of(), List.of(), List.of(new Outbox.NumberedOffer(partition, offer)));
+            leader.target.dataAppended();
+        }
+        leader.scheduler.runFor(10);
+    }
+
     private void acknowledge(long offset) {
         Ack ack = Ack.newBuilder()
                 .setGeneration(1)
@@ -96,6 +128,16 @@ final class PushChannelTest {
         private PushTarget target;
         private boolean inSync;
         private int reads;
+        private int bytesOnDisk;
+        private final List<ReplicaLog.ReadCallback> diskReads = new ArrayList<>();
+
+        private int read(ReplicaLog.ReadCallback callback) {
+            if (bytesOnDisk > 0) {
+                callback.onDiskRead(bytesOnDisk);
+                diskReads.add(callback);
+            }
+            return ++reads;
+        }
 
         @Override
         public ReplicaContext context() {
@@ -119,8 +161,8 @@ final class PushChannelTest {
                         return switch (method.getName()) {
                             case "startOffset", "localStartOffset", "uploadedEndOffset" -> 0L;
                             case "endOffset" -> 10L;
-                            case "inTailCache" -> true;
-                            case "read" -> reads++;
+                            case "inTailCache" -> bytesOnDisk == 0;
+                            case "read" -> read((ReplicaLog.ReadCallback) arguments[3]);
                             default -> throw new AssertionError(method);
                         };
                     });

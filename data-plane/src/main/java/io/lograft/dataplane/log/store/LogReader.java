@@ -121,6 +121,8 @@ final class LogReader {
             callback.onNoMemory();
             return;
         }
+        callback.onDiskRead(
+                place.limit() - (place.start() == null ? 0 : place.start().position()));
         int generation = state.generation;
         int layout = state.layout;
         if (open != null) {

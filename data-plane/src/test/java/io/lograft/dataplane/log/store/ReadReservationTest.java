@@ -39,6 +39,28 @@ final class ReadReservationTest {
         assertEquals(Collections.max(read.asked), read.batches.get(0).capacity());
     }
 
+    @Test
+    void aReadAnnouncesTheWholeBatchThatItMayHold() {
+        LimitedRead read = readLargeBatch(1 << 20);
+
+        assertEquals(read.batches.get(0).capacity(), read.announced);
+    }
+
+    @Test
+    void aReadAtTheEndOfALargeSegmentIsAnnouncedAsSmall() {
+        fixture.tailBytes = 0;
+        fixture.start();
+        LogFixture.OpenLog log = fixture.open(LogFixture.ID, CONFIG).writable();
+        log.appended(0, Batches.of("z".repeat(500_000)));
+        log.appended(0, Batches.of("small"));
+        log.synced();
+        LimitedRead read = new LimitedRead(1 << 20);
+        log.on(() -> log.log.read(1, 2, 1_000, read));
+        fixture.scheduler.runUntil("the read ends", () -> read.done, 60_000);
+
+        assertEquals(read.batches.get(0).remaining(), read.announced);
+    }
+
     private LimitedRead readLargeBatch(int bytesMax) {
         fixture.tailBytes = 0;
         fixture.start();
@@ -55,6 +77,7 @@ final class ReadReservationTest {
     private static final class LimitedRead extends LogFixture.Read {
         final List<Integer> asked = new ArrayList<>();
         private final int bytesMax;
+        int announced;
 
         LimitedRead(int bytesMax) {
             this.bytesMax = bytesMax;
@@ -64,6 +87,11 @@ final class ReadReservationTest {
         public boolean reserve(int bytes) {
             asked.add(bytes);
             return bytes <= bytesMax;
+        }
+
+        @Override
+        public void onDiskRead(int bytes) {
+            announced = bytes;
         }
 
         @Override

@@ -19,7 +19,7 @@ final class ColdReads {
     /** What a read counts as unless it is known to be smaller. */
     private static final int LARGE_BYTES = 1 << 20;
 
-    private static final int RUNNING_BYTES_MAX = 2 * LARGE_BYTES;
+    private static final int LARGE_READS_MAX = 2;
 
     /** Meanwhile the limits may change, or a waiting replica may join the ISR and hold up producers. */
     private static final long PAUSE_MAX_MS = 100;
@@ -31,6 +31,7 @@ final class ColdReads {
     private final int readsMax;
     private int running;
     private int runningBytes;
+    private boolean pumping;
     private Timer pause;
     private long nextReviewMs = Long.MIN_VALUE;
 
@@ -72,10 +73,28 @@ final class ColdReads {
 
     /** Begins what may begin. */
     void pump() {
-        while (running < readsMax
-                && runningBytes < RUNNING_BYTES_MAX
-                && !waiting.isEmpty()
-                && outbox.hasRoomForColdReads()) {
+        // A read can end at once, and thousands of those must not nest.
+        if (pumping) {
+            return;
+        }
+        pumping = true;
+        try {
+            startReads();
+        } finally {
+            pumping = false;
+        }
+    }
+
+    private boolean hasRoom() {
+        return running < LARGE_READS_MAX
+                ? outbox.hasRoomForColdReads(0)
+                : running < readsMax
+                        && runningBytes < LARGE_READS_MAX * LARGE_BYTES
+                        && outbox.hasRoomForColdReads(runningBytes);
+    }
+
+    private void startReads() {
+        while (!waiting.isEmpty() && hasRoom()) {
             long wait = 0;
             for (Pace pace : paces) {
                 wait = Math.max(wait, pace.waitMs(loop.clock().monotonicMs()));

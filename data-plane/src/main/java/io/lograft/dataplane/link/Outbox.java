@@ -93,8 +93,8 @@ final class Outbox {
     }
 
     /** Whether followers that read from disk may have more on its way: they leave half the window to the others. */
-    boolean hasRoomForColdReads() {
-        return !closed && link.isReady() && unacknowledgedBytes < windowBytes / 2;
+    boolean hasRoomForColdReads(int readingBytes) {
+        return !closed && link.isReady() && unacknowledgedBytes + readingBytes < windowBytes / 2;
     }
 
     /** Who reads for a follower that cannot be served from memory at once; null if it can. */

@@ -40,7 +40,7 @@ final class PushChannelTest {
     private final CatchUpThrottle throttle = new CatchUpThrottle();
     private final LeaderLink link = new LeaderLink(
             new UnconnectedLink<>(), leader.context.loop(), List.of(leader), id -> 0, 60_000, throttle, gone -> {});
-    private final Outbox outbox = new Outbox(link, leader, new LinkLiveness(0), 1, throttle);
+    private Outbox outbox = new Outbox(link, leader, new LinkLiveness(0), 1, throttle);
 
     @BeforeEach
     void attach() {
@@ -91,10 +91,27 @@ final class PushChannelTest {
         assertEquals(2, leader.reads);
     }
 
-    /** Each of 1,000 partitions lacks this many bytes, which have left the tail cache. */
+    /** With four loops, each has a window of 2 MiB. */
+    @ParameterizedTest
+    @CsvSource({"65536, 16", "1048576, 2"})
+    void readsLeaveHalfOfASmallWindowToOthers(int bytes, int atOnce) {
+        outbox = new Outbox(link, leader, new LinkLiveness(0), 4, throttle);
+        fallBehind(bytes);
+        assertEquals(atOnce, leader.reads);
+    }
+
+    @Test
+    void thousandsOfWaitingReadsCanFailAtOnce() {
+        fallBehind(1_024);
+        leader.diskFailed = true;
+        leader.diskReads.get(0).onError(ErrorCode.STORAGE_ERROR, "the disk failed");
+        assertEquals(10_000, leader.reads);
+    }
+
+    /** Each of 10,000 partitions lacks this many bytes, which have left the tail cache. */
     private void fallBehind(int bytes) {
         leader.bytesOnDisk = bytes;
-        for (int partition = 1; partition <= 1_000; partition++) {
+        for (int partition = 1; partition <= 10_000; partition++) {
             TopicIdPartition id = new TopicIdPartition(ID.topicId(), partition);
             Offer offer = new Offer(id, 2, 1, EPOCH, 1, new UUID(1, 2), 0, 0, List.of());
             outbox.take(List.of(), List.of(), List.of(), List.of(new Outbox.NumberedOffer(partition, offer)));
@@ -129,10 +146,13 @@ final class PushChannelTest {
         private boolean inSync;
         private int reads;
         private int bytesOnDisk;
+        private boolean diskFailed;
         private final List<ReplicaLog.ReadCallback> diskReads = new ArrayList<>();
 
         private int read(ReplicaLog.ReadCallback callback) {
-            if (bytesOnDisk > 0) {
+            if (diskFailed) {
+                callback.onError(ErrorCode.STORAGE_ERROR, "the disk failed");
+            } else if (bytesOnDisk > 0) {
                 callback.onDiskRead(bytesOnDisk);
                 diskReads.add(callback);
             }

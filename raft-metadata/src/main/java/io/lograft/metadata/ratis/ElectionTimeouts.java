@@ -37,6 +37,11 @@ final class ElectionTimeouts implements DivisionProperties {
     private volatile long ranAtMs;
     private volatile boolean leaderGone;
 
+    /** A leader's silence that begins by this time is part of the last outage. */
+    private volatile long reconnectedByMs = Long.MIN_VALUE;
+
+    private boolean inOutage;
+
     ElectionTimeouts(RaftOptions options, Clock clock, BooleanSupplier leading) {
         this.clock = clock;
         this.leading = leading;
@@ -79,6 +84,25 @@ final class ElectionTimeouts implements DivisionProperties {
         long now = clock.monotonicMs();
         if (timeout.survived(silentMs, now)) {
             LOG.info("{} for {} ms; the election timeout is {} ms for a while.", what, silentMs, timeout.ms(now));
+        }
+    }
+
+    /**
+     * The last contact with a leader, reported on every run of the watchdog. An outage that directly follows another gets no time
+     * to reconnect, so that a quorum that keeps losing slow leaders still backs off.
+     */
+    void leaderHeardAt(long heardMs) {
+        long now = clock.monotonicMs();
+        inOutage = now - heardMs >= longestMs() && (inOutage || heardMs > reconnectedByMs);
+        if (inOutage) {
+            reconnectedByMs = now + longestMs();
+        }
+    }
+
+    /** A silent leader answered a probe. Just after an outage that is no false alarm: its connections are still recovering. */
+    void leaderAlive(String leader, long silentSinceMs) {
+        if (silentSinceMs > reconnectedByMs) {
+            survived("Raft member " + leader + " was silent", clock.monotonicMs() - silentSinceMs);
         }
     }
 

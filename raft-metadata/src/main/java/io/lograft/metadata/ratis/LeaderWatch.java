@@ -47,6 +47,7 @@ final class LeaderWatch {
         this.clock = clock;
         this.suspectMs = options.electionTimeoutMinMs();
         this.onGone = onGone;
+        this.heardMs = clock.monotonicMs();
     }
 
     void look() {
@@ -56,6 +57,7 @@ final class LeaderWatch {
         leaderSeen |= leader != null;
         if (!leaderSeen) {
             awaitFirstLeader();
+            heardMs = clock.monotonicMs();
         }
         boolean laterTerm = division.getInfo().getCurrentTerm() > goneInTerm;
         if (leader != null && (laterTerm || RatisMetadataLog.nodeIdOf(leader) != goneNode)) {
@@ -65,10 +67,12 @@ final class LeaderWatch {
         if (role.hasLeaderInfo()) {
             followed = null;
             watchMajority(role);
+            heardMs = clock.monotonicMs() - majoritySilentMs;
         } else {
             majoritySilentMs = 0;
             watchLeader(role, leader);
         }
+        timeouts.leaderHeardAt(heardMs);
     }
 
     /** For how long this leader has had no response from a majority; 0 on a follower. From any thread. */
@@ -129,7 +133,7 @@ final class LeaderWatch {
 
     private void probe(RaftPeerId suspect, long sinceMs) {
         switch (LogSurvey.probe(division, suspect)) {
-            case ALIVE -> timeouts.survived("Raft member " + suspect + " was silent", clock.monotonicMs() - sinceMs);
+            case ALIVE -> timeouts.leaderAlive(suspect.toString(), sinceMs);
             case GONE -> onGone.accept(RatisMetadataLog.nodeIdOf(suspect));
             case SILENT -> probed = false;
         }

@@ -3,6 +3,7 @@ package io.lograft.metadata.ratis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lograft.base.Address;
+import io.lograft.base.Clock;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
 import java.util.List;
@@ -13,8 +14,9 @@ class ElectionTimeoutsTest {
 
     private final SimScheduler scheduler = new SimScheduler(1);
     private boolean leading;
-    private final ElectionTimeouts timeouts = new ElectionTimeouts(
-            RaftOptions.on(new Address("voter", 1)), new SimNode(scheduler, "voter").clock(), () -> leading);
+    private final Clock clock = new SimNode(scheduler, "voter").clock();
+    private final ElectionTimeouts timeouts =
+            new ElectionTimeouts(RaftOptions.on(new Address("voter", 1)), clock, () -> leading);
 
     private List<Integer> range() {
         return List.of(timeouts.minRpcTimeoutMs(), timeouts.maxRpcTimeoutMs());
@@ -25,6 +27,35 @@ class ElectionTimeoutsTest {
             scheduler.runFor(RaftWatchdog.PERIOD_MS);
             timeouts.running();
         }
+    }
+
+    /** Hears the leader, then nothing for this long; returns when the silence began. */
+    private long silence(long ms) {
+        long sinceMs = clock.monotonicMs();
+        while (clock.monotonicMs() - sinceMs < ms) {
+            runFor(RaftWatchdog.PERIOD_MS);
+            timeouts.leaderHeardAt(sinceMs);
+        }
+        return sinceMs;
+    }
+
+    @Test
+    void aLeaderThatReconnectsAfterAnOutageIsNoFalseAlarm() {
+        silence(10_000);
+        timeouts.leaderAlive("leader", silence(600));
+        assertEquals(CONFIGURED, range());
+
+        runFor(2_000);
+        timeouts.leaderAlive("leader", silence(600));
+        assertEquals(List.of(1_200, 1_800), range());
+    }
+
+    @Test
+    void aQuorumThatKeepsLosingItsLeadersBacksOff() {
+        silence(3_000);
+        silence(3_000);
+        timeouts.leaderAlive("leader", silence(600));
+        assertEquals(List.of(1_200, 1_800), range());
     }
 
     @Test

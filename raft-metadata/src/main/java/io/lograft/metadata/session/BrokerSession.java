@@ -81,7 +81,10 @@ public final class BrokerSession {
                 .setBrokerId(profile.id())
                 .setIncarnation(ByteString.copyFrom(incarnation))
                 .build();
-        server.serve(Rpc.PROBE, (request, peer, loop, reply) -> reply.reply(alive));
+        server.serve(Rpc.PROBE, (request, peer, loop, reply) -> {
+            reply.reply(alive);
+            liveness.announced(request.getControllerId(), request.getControllerEpoch());
+        });
     }
 
     /** The voters as this node heard of them in an earlier life count more than those configured; before the start. */

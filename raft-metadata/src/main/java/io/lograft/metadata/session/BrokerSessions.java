@@ -385,7 +385,10 @@ final class BrokerSessions {
         net.call(
                 broker.nodeAddress(),
                 Rpc.PROBE,
-                ProbeRequest.getDefaultInstance(),
+                ProbeRequest.newBuilder()
+                        .setControllerId(nodeId)
+                        .setControllerEpoch(epoch)
+                        .build(),
                 settings.probeTimeoutMs(),
                 loop,
                 new CallHandler<ProbeResponse>() {

@@ -103,6 +103,16 @@ final class ControllerLocator {
         });
     }
 
+    /** This node is the one to try; false if its address is unknown. */
+    boolean moveTo(int nodeId) {
+        Search now = search.get();
+        int index = now.indexOf(nodeId);
+        if (index >= 0) {
+            found(now.get(index));
+        }
+        return index >= 0;
+    }
+
     /** The active controller says who votes, or said so in an earlier life of this node; returns whether that is news. */
     boolean learn(List<Voter> told) {
         if (told.isEmpty()) {

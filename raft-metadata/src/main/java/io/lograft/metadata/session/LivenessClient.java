@@ -58,6 +58,10 @@ final class LivenessClient {
     private State state = State.IDLE;
     private Voter peer;
     private int lastController = -1;
+
+    /** Of the last controller that announced itself or registered this broker. */
+    private long followedEpoch;
+
     private Link<LivenessRequest> link;
     private Object attempt = new Object();
     private Timer timer;
@@ -147,6 +151,25 @@ final class LivenessClient {
             }
             blocked = nowBlocked;
             disksFull = nowDisksFull;
+        });
+    }
+
+    /**
+     * A controller has probed this broker. If it is a new one, the current attempt ends: waiting for a silent predecessor could
+     * take all of the time that the new one allows.
+     */
+    void announced(int controllerId, long epoch) {
+        loop.run(() -> {
+            boolean running = timer != null && state != State.STOPPED;
+            if (running && epoch > followedEpoch && locator.moveTo(controllerId)) {
+                followedEpoch = epoch;
+                if (state == State.IDLE) {
+                    timer.cancel();
+                } else {
+                    disconnect();
+                }
+                connect();
+            }
         });
     }
 
@@ -299,6 +322,7 @@ final class LivenessClient {
         state = State.LIVE;
         locator.found(peer);
         lastController = peer.id();
+        followedEpoch = message.getControllerEpoch();
         lastRefusal = "";
         brokerEpoch = message.getBrokerEpoch();
         sessionTimeoutMs = message.getSessionTimeoutMs();

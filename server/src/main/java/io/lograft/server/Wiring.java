@@ -218,7 +218,7 @@ final class Wiring {
                 defaults.probeTimeoutMs(),
                 defaults.findMs(),
                 defaults.feedBytesMax(),
-                options.get(ReplicationOptions.ELECTION_TIMEOUT));
+                2 * options.get(ReplicationOptions.ELECTION_TIMEOUT));
     }
 
     private static DataDirectories claim(NodeOptions options, Disk disk, Rng rng, List<AutoCloseable> held)

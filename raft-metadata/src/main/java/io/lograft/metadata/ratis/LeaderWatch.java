@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells false alarms from dead leaders. A follower probes a leader that is silent for the configured election timeout: a response
  * makes the timeouts back off, and a refused connection starts an election at once, however far they have backed off. A leader
- * backs off when its majority responds late. On the watchdog's thread.
+ * backs off when its majority responds late, and steps down when it stays silent. On the watchdog's thread.
  */
 @NullMarked
 final class LeaderWatch {
@@ -113,6 +113,10 @@ final class LeaderWatch {
             timeouts.survived("The quorum's majority was silent", majoritySilentMs);
         }
         majoritySilentMs = silentMs;
+        // Each append postpones Ratis' own check, and followers that still receive heartbeats elect no successor.
+        if (silentMs > timeouts.maxRpcTimeoutMs()) {
+            LogSurvey.checkOwnLeadership(division);
+        }
     }
 
     private void watchLeader(RoleInfoProto role, @Nullable RaftPeerId leader) {

@@ -131,6 +131,15 @@ final class LogSurvey {
                 .getLastEntry());
     }
 
+    /** Makes this member step down if it leads without a responding majority: Ratis checks that on every pre-vote. */
+    static void checkOwnLeadership(RaftServer.Division division) {
+        try {
+            division.getRaftServer().requestVote(preVote(division, division.getId()));
+        } catch (IOException notRunning) {
+            LOG.debug("This member's leadership was not checked: {}", notRunning.toString());
+        }
+    }
+
     private static RequestVoteRequestProto preVote(RaftServer.Division division, RaftPeerId peer) {
         return RequestVoteRequestProto.newBuilder()
                 .setServerRequest(ClientProtoUtils.toRaftRpcRequestProtoBuilder(division.getMemberId(), peer))

@@ -8,7 +8,7 @@ package io.lograft.metadata.session;
  * @param probeTimeoutMs how long a probe waits for its answer
  * @param findMs pause between attempts to find the active controller
  * @param feedBytesMax entries kept for brokers that resume their metadata stream, in bytes
- * @param electionTimeoutMs a controller that others voted out had not been heard for at least this long
+ * @param electionTimeoutMs a controller that others voted out had not been heard for about this long: the upper end of Raft's election timeout
  */
 public record SessionSettings(
         long sessionTimeoutMs,

@@ -1,5 +1,6 @@
 package io.lograft.metadata.ratis;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.metadata.log.TestEntries;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RaftWatchdogTest {
     private static final RaftOptions OPTIONS = new RaftOptions("127.0.0.1", 1, 250, 500, 1_000, 1_000, 600_000, 5_000);
     private static final String APPEND_ENTRIES = "RaftServerImpl.appendEntries";
+    private static final String REQUEST_VOTE = "RaftServerImpl.requestVote";
     private static final String START_ELECTION = "RaftServerImpl.startLeaderElection";
 
     @TempDir
@@ -60,6 +62,34 @@ class RaftWatchdogTest {
                     .filter(id -> id != leader)
                     .forEach(id -> quorum.ratis(id).abandon());
             quorum.await("the leader to be cut off", () -> quorum.ratis(leader).isCutOff());
+        }
+    }
+
+    /** Ratis checks for a majority only after an election timeout without an append. */
+    @Test
+    void aLeaderWithoutAMajorityStepsDownAlthoughEntriesKeepArriving() {
+        try (RatisTestQuorum quorum = new RatisTestQuorum(directory, 3, OPTIONS)) {
+            int id = TestEntries.applied(quorum, quorum.ids(), "k", "v");
+            RatisMetadataLog leader = quorum.ratis(id);
+            byte[] entry = TestEntries.setting(leader.leadership().term(), 0, "k", "w");
+            CodeInjectionForTesting.put(APPEND_ENTRIES, (local, remote, arguments) -> {
+                throw new IllegalStateException("lost (injected)");
+            });
+            CodeInjectionForTesting.put(REQUEST_VOTE, (local, remote, arguments) -> {
+                if (!local.equals(remote)) {
+                    throw new IllegalStateException("lost (injected)");
+                }
+                return false;
+            });
+            try {
+                await().atMost(Duration.ofSeconds(30)).until(() -> {
+                    leader.append(entry, outcome -> {});
+                    return leader.leadership().leaderId() != id;
+                });
+            } finally {
+                CodeInjectionForTesting.remove(APPEND_ENTRIES);
+                CodeInjectionForTesting.remove(REQUEST_VOTE);
+            }
         }
     }
 

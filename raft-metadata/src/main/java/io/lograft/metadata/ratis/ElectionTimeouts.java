@@ -134,7 +134,9 @@ final class ElectionTimeouts implements DivisionProperties {
     @Override
     public TimeDuration maxRpcTimeout() {
         int ms = currentMs();
-        return TimeDuration.valueOf(Math.max(minRead.get(), ms + Math.max(spreadMs, ms / 2)), TimeUnit.MILLISECONDS);
+        int minMs = minRead.get();
+        minRead.set(0);
+        return TimeDuration.valueOf(Math.max(minMs, ms + Math.max(spreadMs, ms / 2)), TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -114,9 +114,19 @@ final class LeaderWatch {
         }
         majoritySilentMs = silentMs;
         // Each append postpones Ratis' own check, and followers that still receive heartbeats elect no successor.
-        if (silentMs > timeouts.maxRpcTimeoutMs()) {
+        if (silentMs > timeouts.maxRpcTimeoutMs() && couldElectSuccessor(silences, suspectMs)) {
             LogSurvey.checkOwnLeadership(division);
         }
+    }
+
+    /**
+     * Whether enough followers for an election fell silent together. Otherwise the quorum needs this member, and stepping down
+     * early would only prolong a follower's pause.
+     */
+    static boolean couldElectSuccessor(long[] sortedSilencesMs, long togetherMs) {
+        int followers = sortedSilencesMs.length;
+        int majority = (followers + 1) / 2 + 1;
+        return majority <= followers && sortedSilencesMs[majority - 1] - sortedSilencesMs[majority - 2] <= togetherMs;
     }
 
     private void watchLeader(RoleInfoProto role, @Nullable RaftPeerId leader) {

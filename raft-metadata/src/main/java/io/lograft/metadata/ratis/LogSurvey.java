@@ -123,7 +123,7 @@ final class LogSurvey {
         }
     }
 
-    /** A pre-vote for an empty log is refused and changes nothing, and the reply holds the peer's last entry. */
+    /** A pre-vote for an empty log is refused and changes no term or vote, and the reply holds the peer's last entry. */
     private static TermIndex lastEntry(RaftServer.Division division, RaftPeerId peer) throws IOException {
         return TermIndex.valueOf(division.getRaftServer()
                 .getServerRpc()
@@ -131,7 +131,7 @@ final class LogSurvey {
                 .getLastEntry());
     }
 
-    /** Makes this member step down if it leads without a responding majority: Ratis checks that on every pre-vote. */
+    /** Makes this member step down if it leads without a responding majority: Ratis checks that on a voter's pre-vote. */
     static void checkOwnLeadership(RaftServer.Division division) {
         try {
             division.getRaftServer().requestVote(preVote(division, division.getId()));

@@ -156,12 +156,12 @@ final class LivenessClient {
 
     /**
      * A controller has probed this broker. If it is a new one, the current attempt ends: waiting for a silent predecessor could
-     * take all of the time that the new one allows.
+     * take all of the time that the new one allows. An attempt at the same node ends too, because a refusal may be in transit.
      */
     void announced(int controllerId, long epoch) {
         loop.run(() -> {
             boolean running = timer != null && state != State.STOPPED;
-            if (running && epoch > followedEpoch && locator.moveTo(controllerId)) {
+            if (running && epoch > followedEpoch && epoch >= locator.highestEpoch() && locator.moveTo(controllerId)) {
                 followedEpoch = epoch;
                 if (state == State.IDLE) {
                     timer.cancel();

@@ -96,5 +96,6 @@ class ElectionTimeoutsTest {
         int min = timeouts.minRpcTimeoutMs();
         timeouts.leaderGone(true);
         assertEquals(min, timeouts.maxRpcTimeoutMs());
+        assertEquals(500, timeouts.maxRpcTimeoutMs(), "a later read on the same thread");
     }
 }

@@ -70,6 +70,11 @@ class RaftWatchdogTest {
     void aLeaderWithoutAMajorityStepsDownAlthoughEntriesKeepArriving() {
         try (RatisTestQuorum quorum = new RatisTestQuorum(directory, 3, OPTIONS)) {
             int id = TestEntries.applied(quorum, quorum.ids(), "k", "v");
+            quorum.await(
+                    "all to have the entry",
+                    () -> quorum.ids().stream()
+                            .allMatch(each ->
+                                    quorum.heard(each).image().clusterConfigs().containsKey("k")));
             RatisMetadataLog leader = quorum.ratis(id);
             byte[] entry = TestEntries.setting(leader.leadership().term(), 0, "k", "w");
             CodeInjectionForTesting.put(APPEND_ENTRIES, (local, remote, arguments) -> {

@@ -187,7 +187,10 @@ final class LogReader {
             host.onCorrupt(detail);
             return;
         }
-        remember(place.baseOffset(), outcome);
+        // An empty read can end inside a batch, and a hint must be the start of one.
+        if (outcome.batches().hasRemaining()) {
+            remember(place.baseOffset(), outcome);
+        }
         List<ByteBuffer> batches = outcome.batches().hasRemaining() ? List.of(outcome.batches()) : List.of();
         callback.onBatches(fromOffset(offset, batches), outcome.nextOffset());
     }

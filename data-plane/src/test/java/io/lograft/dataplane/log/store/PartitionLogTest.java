@@ -81,6 +81,24 @@ class PartitionLogTest {
     }
 
     @Test
+    void anEmptyReadInsideABatchDoesNotMakeTheLogLookCorrupt() {
+        LogFixture fixture = new LogFixture(4);
+        fixture.tailBytes = 0;
+        fixture.start();
+        OpenLog log = fixture.writable();
+        log.appended(0, Batches.of("a", "b", "c"));
+        log.synced();
+        for (long bound : List.of(2L, 3L)) {
+            LogFixture.Read read = new LogFixture.Read();
+            log.on(() -> log.log.read(1, bound, 1_000, read));
+            fixture.scheduler.runUntil("the read ends", () -> read.done, 60_000);
+            assertEquals(ErrorCode.NONE, read.error);
+            assertEquals(bound == 3 ? 1 : 0, read.batches.size());
+        }
+        assertEquals(LogStore.Health.GOOD, log.log.health().state());
+    }
+
+    @Test
     void rollsAndReadsAcrossSegmentsFromDiskAndMemory() {
         LogFixture fixture = LogFixture.started(4);
         fixture.tailBytes = 0;

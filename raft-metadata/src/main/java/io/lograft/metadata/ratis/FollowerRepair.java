@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
@@ -65,7 +66,7 @@ final class FollowerRepair {
         });
     }
 
-    /** gRPC as Ratis has it, with its followers' state in reach. Made by Ratis, by name. */
+    /** Ratis' gRPC transport, with this package's corrections to replication. Made by Ratis, by name. */
     public static final class Rpc implements RpcType {
         @Override
         public String name() {
@@ -89,7 +90,12 @@ final class FollowerRepair {
         @Override
         public LogAppender newLogAppender(RaftServer.Division division, LeaderState state, FollowerInfo follower) {
             repair.followers.put(follower.getId(), follower);
-            return super.newLogAppender(division, state, follower);
+            return new RewindingAppender(division, state, follower);
+        }
+
+        @Override
+        public GrpcServices newRaftServerRpc(RaftServer server) {
+            return super.newRaftServerRpc(SerialAppends.around(server));
         }
     }
 }

@@ -30,18 +30,27 @@ final class FastElection {
     /** An election takes some 20 to 100 ms; the next survivor leaves this one so much time. */
     private static final long TURN_MS = 200;
 
+    private static final long APPEND_WAIT_MS = 5;
+
     private final RaftServer server;
     private final RaftServer.Division division;
+    private final SerialAppends appends;
     private final ScheduledExecutorService timer;
     private final long surveyMs;
 
     private boolean tried;
     private long triedAtNanos;
 
-    FastElection(RaftServer server, RaftServer.Division division, ScheduledExecutorService timer, RaftOptions options) {
+    FastElection(
+            RaftServer server,
+            RaftServer.Division division,
+            SerialAppends appends,
+            ScheduledExecutorService timer,
+            RaftOptions options) {
         this.surveyMs = options.electionTimeoutMinMs() / 2;
         this.server = server;
         this.division = division;
+        this.appends = appends;
         this.timer = timer;
     }
 
@@ -86,6 +95,11 @@ final class FastElection {
         TermIndex newest = division.getRaftLog().getLastEntryTermIndex();
         boolean replaced = leader != null && !leader.equals(gone);
         if (!replaced && newest != null && division.getInfo().isFollower()) {
+            if (!appends.isIdle()) {
+                // Written after the election, the former leader's entries would replace the new one's.
+                timer.schedule(() -> stand(gone), APPEND_WAIT_MS, TimeUnit.MILLISECONDS);
+                return;
+            }
             LOG.info("The quorum's leader, {}, is down; member {} starts an election.", gone, server.getId());
             campaign(gone, newest);
         }

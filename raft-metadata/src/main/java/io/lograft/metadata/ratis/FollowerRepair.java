@@ -25,25 +25,27 @@ import org.apache.ratis.server.leader.LogAppender;
  */
 final class FollowerRepair {
     private static final String PARAMETER = "lograft.follower.repair";
+    private static final String APPENDS = "lograft.serial.appends";
     private static final long STUCK_MS = 300;
     private static final long SILENT_MS = 1_000;
 
-    private final Map<RaftPeerId, FollowerInfo> followers = new ConcurrentHashMap<>();
+    private final Map<RaftPeerId, RewindingAppender> followers = new ConcurrentHashMap<>();
     private final Map<RaftPeerId, Progress> progress = new HashMap<>();
 
     /** Where a follower was, and since when. */
     private record Progress(long matchIndex, long sinceNanos) {}
 
-    Parameters parameters() {
+    Parameters parameters(SerialAppends appends) {
         Parameters parameters = new Parameters();
         parameters.put(PARAMETER, this, FollowerRepair.class);
+        parameters.put(APPENDS, appends, SerialAppends.class);
         return parameters;
     }
 
     /** The newest entry that the follower is known to have. */
     long matchIndex(RaftPeerId peer) {
-        FollowerInfo follower = followers.get(peer);
-        return follower == null ? 0 : Math.max(0, follower.getMatchIndex());
+        RewindingAppender appender = followers.get(peer);
+        return appender == null ? 0 : Math.max(0, appender.getFollower().getMatchIndex());
     }
 
     /** Looks at all followers, while this member leads. Called by the watchdog, several times a second. */
@@ -53,15 +55,18 @@ final class FollowerRepair {
             return;
         }
         long newest = division.getRaftLog().getNextIndex() - 1;
-        followers.forEach((peer, follower) -> {
-            boolean atRest = follower.getNextIndex() > newest && follower.getMatchIndex() < newest;
+        followers.forEach((peer, appender) -> {
+            FollowerInfo follower = appender.getFollower();
+            boolean atRest = follower.getNextIndex() > newest
+                    && follower.getMatchIndex() < newest
+                    && !appender.hasPendingDataRequests();
             boolean answers = follower.getLastRpcResponseTime().elapsedTimeMs() < SILENT_MS;
             Progress last = progress.get(peer);
             if (!atRest || !answers || last == null || last.matchIndex() != follower.getMatchIndex()) {
                 progress.put(peer, new Progress(follower.getMatchIndex(), nowNanos));
             } else if (nowNanos - last.sinceNanos() > TimeUnit.MILLISECONDS.toNanos(STUCK_MS)) {
                 progress.put(peer, new Progress(follower.getMatchIndex(), nowNanos));
-                follower.computeNextIndex(next -> Math.min(next, newest));
+                appender.resendFrom(newest);
             }
         });
     }
@@ -81,21 +86,24 @@ final class FollowerRepair {
 
     private static final class Factory extends GrpcFactory {
         private final FollowerRepair repair;
+        private final SerialAppends appends;
 
         Factory(Parameters parameters) {
             super(parameters);
             this.repair = parameters.getNonNull(PARAMETER, FollowerRepair.class);
+            this.appends = parameters.getNonNull(APPENDS, SerialAppends.class);
         }
 
         @Override
         public LogAppender newLogAppender(RaftServer.Division division, LeaderState state, FollowerInfo follower) {
-            repair.followers.put(follower.getId(), follower);
-            return new RewindingAppender(division, state, follower);
+            RewindingAppender appender = new RewindingAppender(division, state, follower);
+            repair.followers.put(follower.getId(), appender);
+            return appender;
         }
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
-            return super.newRaftServerRpc(SerialAppends.around(server));
+            return super.newRaftServerRpc(appends.around(server));
         }
     }
 }

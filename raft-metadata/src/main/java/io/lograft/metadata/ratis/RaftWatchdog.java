@@ -63,6 +63,7 @@ final class RaftWatchdog {
             RaftServer.Division division,
             RaftStateMachine machine,
             FollowerRepair repair,
+            SerialAppends appends,
             RaftOptions options,
             boolean tls,
             FatalHandler fatal) {
@@ -77,7 +78,7 @@ final class RaftWatchdog {
             thread.setDaemon(true);
             return thread;
         });
-        this.election = new FastElection(server, division, timer, options);
+        this.election = new FastElection(server, division, appends, timer, options);
         ElectionTimeouts timeouts = new ElectionTimeouts(options, clock, division.getInfo()::isLeader);
         timeouts.install(division);
         this.leader = new LeaderWatch(division, timeouts, clock, options, this::gone);

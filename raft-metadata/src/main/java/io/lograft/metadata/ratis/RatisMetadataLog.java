@@ -126,7 +126,8 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
                 watching.running(RaftPeerId.valueOf(vote.getServerRequest().getRequestorId()));
             }
         });
-        Parameters parameters = repair.parameters();
+        SerialAppends appends = new SerialAppends();
+        Parameters parameters = repair.parameters(appends);
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, port);
         if (tls != null) {
             RaftTls.configureDialling(tls, parameters);
@@ -149,7 +150,7 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
             close();
             throw explained(failed);
         }
-        watchdog = new RaftWatchdog(division, machine, repair, options, tls != null, fatal);
+        watchdog = new RaftWatchdog(division, machine, repair, appends, options, tls != null, fatal);
         watchdog.start();
         listener.onLeadershipChanged();
         LOG.info("Raft member {} of group {} listens on port {}.", self, groupId.getUuid(), options.bindPort());

@@ -3,18 +3,22 @@ package io.lograft.metadata.ratis;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a follower one append at a time, so that it acknowledges only what it has stored. Ratis 3.3.0 takes a request for a duplicate
@@ -22,54 +26,101 @@ import org.jspecify.annotations.Nullable;
  * Ratis syncs requests one by one anyway, and heartbeats do not wait. Thread-safe.
  */
 @NullMarked
-final class SerialAppends implements InvocationHandler {
-    private final RaftServer server;
+final class SerialAppends {
+    /** A leader has four requests outstanding, but forgets those that time out. */
+    private static final int WAITING_BYTES_MAX = 5 * RatisSettings.APPEND_BYTES_MAX;
+
+    /** What a small request counts as, which limits their number. */
+    private static final int REQUEST_BYTES_MIN = 128 << 10;
+
+    private static final long SNAPSHOT_WAIT_MS = 10_000;
+
+    private final Semaphore room = new Semaphore(WAITING_BYTES_MAX);
     private final AtomicReference<CompletableFuture<?>> lastTurn =
             new AtomicReference<>(CompletableFuture.completedFuture(true));
 
-    private SerialAppends(RaftServer server) {
-        this.server = server;
-    }
-
     /** The server as the Raft port calls it. */
-    static RaftServer around(RaftServer server) {
-        return (RaftServer) Proxy.newProxyInstance(
-                RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, new SerialAppends(server));
+    RaftServer around(RaftServer server) {
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            try {
+                return switch (method.getName()) {
+                    case "appendEntriesAsync" -> receive(server, (AppendEntriesRequestProto) arguments[0]);
+                    case "installSnapshot" -> install(server, (InstallSnapshotRequestProto) arguments[0]);
+                    default -> method.invoke(server, arguments);
+                };
+            } catch (InvocationTargetException thrown) {
+                throw thrown.getTargetException();
+            }
+        };
+        return (RaftServer)
+                Proxy.newProxyInstance(RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, handler);
     }
 
-    @Override
-    public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
-        if (method.getName().equals("appendEntriesAsync")) {
-            AppendEntriesRequestProto request = (AppendEntriesRequestProto) arguments[0];
-            return request.getEntriesCount() == 0 ? heartbeat(request) : enqueue(request);
+    boolean isIdle() {
+        return lastTurn.get().isDone();
+    }
+
+    private CompletableFuture<AppendEntriesReplyProto> receive(RaftServer server, AppendEntriesRequestProto request)
+            throws IOException {
+        if (request.getEntriesCount() == 0) {
+            return heartbeat(server, request);
         }
-        try {
-            return method.invoke(server, arguments);
-        } catch (InvocationTargetException thrown) {
-            throw thrown.getTargetException();
+        int bytes = Math.max(REQUEST_BYTES_MIN, request.getSerializedSize());
+        if (!room.tryAcquire(bytes)) {
+            throw new IOException("too many appends are waiting for the Raft log; check the disk of metadata.dir");
         }
-    }
-
-    /** Ratis would reject a reference to an entry that waits here, and the leader would send all of them again. */
-    private CompletableFuture<AppendEntriesReplyProto> heartbeat(AppendEntriesRequestProto request) throws IOException {
-        return server.appendEntriesAsync(
-                lastTurn.get().isDone()
-                        ? request
-                        : request.toBuilder()
-                                .clearPreviousLog()
-                                .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
-                                .build());
-    }
-
-    private CompletableFuture<AppendEntriesReplyProto> enqueue(AppendEntriesRequestProto request) {
         CompletableFuture<CompletableFuture<?>> previous = new CompletableFuture<>();
-        // A chain of stages, unlike callbacks that complete each other, needs no stack when many requests fail at once.
-        var reply = previous.thenCompose(turn -> turn).thenCompose(done -> append(request));
+        var reply = previous.thenCompose(turn -> turn)
+                .thenCompose(done -> append(server, request))
+                .whenComplete((result, failure) -> room.release(bytes));
         previous.complete(lastTurn.getAndSet(reply.handle((result, failure) -> true)));
         return reply;
     }
 
-    private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) {
+    /**
+     * During an append, a heartbeat only shows that the leader is alive. Ratis would reject its reference to an entry that waits here,
+     * or commit entries that the append is about to replace.
+     */
+    private CompletableFuture<AppendEntriesReplyProto> heartbeat(RaftServer server, AppendEntriesRequestProto request)
+            throws IOException {
+        CompletableFuture<?> previous = lastTurn.get();
+        CompletableFuture<Boolean> turn = new CompletableFuture<>();
+        boolean alone = previous.isDone() && lastTurn.compareAndSet(previous, turn);
+        try {
+            return server.appendEntriesAsync(
+                    alone
+                            ? request
+                            : request.toBuilder()
+                                    .clearPreviousLog()
+                                    .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
+                                    .build());
+        } finally {
+            // The logs have been compared when the call returns.
+            turn.complete(true);
+        }
+    }
+
+    /** A snapshot's last chunk discards the queued writes without completing them, which would block all later appends. */
+    private InstallSnapshotReplyProto install(RaftServer server, InstallSnapshotRequestProto request)
+            throws IOException {
+        if (!request.getSnapshotChunk().getDone()) {
+            return server.installSnapshot(request);
+        }
+        CompletableFuture<CompletableFuture<?>> installed = new CompletableFuture<>();
+        CompletableFuture<?> previous = lastTurn.getAndSet(installed.thenCompose(turn -> turn));
+        try {
+            IOUtils.getFromFuture(
+                    previous,
+                    () -> "the appends before a snapshot",
+                    TimeDuration.valueOf(SNAPSHOT_WAIT_MS, TimeUnit.MILLISECONDS));
+            return server.installSnapshot(request);
+        } finally {
+            installed.complete(previous);
+        }
+    }
+
+    private static CompletableFuture<AppendEntriesReplyProto> append(
+            RaftServer server, AppendEntriesRequestProto request) {
         try {
             RaftServer.Division division = server.getDivision(
                     ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()));

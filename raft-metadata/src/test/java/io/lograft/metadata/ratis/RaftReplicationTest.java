@@ -30,6 +30,7 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.ProtoUtils;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -125,18 +126,18 @@ final class RaftReplicationTest {
         });
         leader = TestEntries.applied(quorum, quorum.ids(), "dropped", "v");
         var log = ((RaftServer.Division) field(quorum.ratis(leader), "division")).getRaftLog();
-        quorum.await("the entry that records the commit", () -> log.getLastCommittedIndex() == log.getNextIndex() - 1);
-        FollowerInfo known = followerInfo();
-        known.updateMatchIndex(log.getNextIndex() - 1);
-        known.setNextIndex(log.getNextIndex());
+        Awaitility.await("the entry that records the commit")
+                .until(() -> log.get(log.getNextIndex() - 1).hasMetadataEntry());
+        long next = log.getNextIndex();
+        followerInfo().updateMatchIndex(next - 1);
+        followerInfo().setNextIndex(next);
         assertFalse(quorum.heard(followerId).image().clusterConfigs().containsKey("dropped"));
         CodeInjectionForTesting.remove(APPEND_ENTRIES);
         awaitOnFollower("dropped");
     }
 
     @Test
-    void aFollowerCountsForCommitsAfterItsAppenderFailed() {
-        long term = follower.getInfo().getCurrentTerm();
+    void aFollowersHigherTermCountsAfterItsAppenderFailed() throws Exception {
         AtomicBoolean failed = new AtomicBoolean();
         CodeInjectionForTesting.put(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST, (local, remote, arguments) -> {
             if (arguments[0] instanceof AppendEntriesRequestProto request
@@ -152,9 +153,9 @@ final class RaftReplicationTest {
         TestEntries.applied(quorum, quorum.ids(), "second", "v");
         awaitOnFollower("second");
         quorum.stop(other);
+        follower.getRaftServer().appendEntries(heartbeat(100).build());
         TestEntries.applied(quorum, List.of(leader, followerId), "third", "v");
         awaitOnFollower("third");
-        assertEquals(term, follower.getInfo().getCurrentTerm());
     }
 
     private void awaitOnFollower(String key) {
@@ -163,8 +164,18 @@ final class RaftReplicationTest {
     }
 
     private FollowerInfo followerInfo() throws ReflectiveOperationException {
-        return (FollowerInfo)
-                ((Map<?, ?>) field(field(quorum.ratis(leader), "repair"), "followers")).get(follower.getId());
+        Map<?, ?> appenders = (Map<?, ?>) field(field(quorum.ratis(leader), "repair"), "followers");
+        return ((RewindingAppender) appenders.get(follower.getId())).getFollower();
+    }
+
+    private AppendEntriesRequestProto.Builder heartbeat(long term) {
+        var request = AppendEntriesRequestProto.newBuilder().setLeaderTerm(term);
+        request.getServerRequestBuilder()
+                .setRequestorId(ProtoUtils.toByteString(leader + "-0"))
+                .setReplyId(follower.getId().toByteString())
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
+                        follower.getMemberId().getGroupId()));
+        return request;
     }
 
     private static Object field(Object owner, String name) throws ReflectiveOperationException {
@@ -205,13 +216,7 @@ final class RaftReplicationTest {
         }
 
         void send(long term, int entries, TermIndex previous) {
-            var request =
-                    AppendEntriesRequestProto.newBuilder().setLeaderTerm(term).setPreviousLog(previous.toProto());
-            request.getServerRequestBuilder()
-                    .setRequestorId(ProtoUtils.toByteString(leader + "-0"))
-                    .setReplyId(follower.getId().toByteString())
-                    .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
-                            follower.getMemberId().getGroupId()));
+            var request = heartbeat(term).setPreviousLog(previous.toProto());
             for (int i = 1; i <= entries; i++) {
                 request.addEntriesBuilder()
                         .setTerm(term)

@@ -76,6 +76,18 @@ final class FastElection {
         }
         tried = true;
         triedAtNanos = nowNanos;
+        survey(leader, division.getInfo().getCurrentTerm());
+    }
+
+    private void survey(RaftPeerId leader, long term) {
+        if (division.getInfo().getCurrentTerm() != term) {
+            return;
+        }
+        // Written after the election, the former leader's entries would replace the new one's.
+        if (!appends.isIdle()) {
+            timer.schedule(() -> survey(leader, term), APPEND_WAIT_MS, TimeUnit.MILLISECONDS);
+            return;
+        }
         TermIndex own = division.getRaftLog().getLastEntryTermIndex();
         List<RaftPeerId> others = otherFollowers(leader);
         Map<RaftPeerId, TermIndex> ends = LogSurvey.ask(division, others, surveyMs);
@@ -87,19 +99,18 @@ final class FastElection {
                 .filter(peer -> RatisMetadataLog.nodeIdOf(peer) < ownId
                         && ends.getOrDefault(peer, own).equals(own))
                 .count();
-        timer.schedule(() -> stand(leader), TURN_MS * before, TimeUnit.MILLISECONDS);
+        timer.schedule(() -> stand(leader, term), TURN_MS * before, TimeUnit.MILLISECONDS);
     }
 
-    private void stand(RaftPeerId gone) {
+    private void stand(RaftPeerId gone, long term) {
+        if (!appends.isIdle()) {
+            survey(gone, term);
+            return;
+        }
         RaftPeerId leader = division.getInfo().getLeaderId();
         TermIndex newest = division.getRaftLog().getLastEntryTermIndex();
         boolean replaced = leader != null && !leader.equals(gone);
         if (!replaced && newest != null && division.getInfo().isFollower()) {
-            if (!appends.isIdle()) {
-                // Written after the election, the former leader's entries would replace the new one's.
-                timer.schedule(() -> stand(gone), APPEND_WAIT_MS, TimeUnit.MILLISECONDS);
-                return;
-            }
             LOG.info("The quorum's leader, {}, is down; member {} starts an election.", gone, server.getId());
             campaign(gone, newest);
         }

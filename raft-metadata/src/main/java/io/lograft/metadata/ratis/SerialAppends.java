@@ -33,11 +33,14 @@ final class SerialAppends {
     /** What a small request counts as, which limits their number. */
     private static final int REQUEST_BYTES_MIN = 128 << 10;
 
-    private static final long SNAPSHOT_WAIT_MS = 10_000;
+    /** Less than the silence after which {@link PeerConnections} reconnects. */
+    private static final long SNAPSHOT_WAIT_MS = 1_500;
 
     private final Semaphore room = new Semaphore(WAITING_BYTES_MAX);
     private final AtomicReference<CompletableFuture<?>> lastTurn =
             new AtomicReference<>(CompletableFuture.completedFuture(true));
+
+    private volatile boolean draining;
 
     /** The server as the Raft port calls it. */
     RaftServer around(RaftServer server) {
@@ -66,7 +69,11 @@ final class SerialAppends {
             return heartbeat(server, request);
         }
         int bytes = Math.max(REQUEST_BYTES_MIN, request.getSerializedSize());
-        if (!room.tryAcquire(bytes)) {
+        // A refusal closes the stream and loses its replies, so a queue that stayed full would never acknowledge
+        // anything.
+        boolean refused = (draining && !isIdle()) || !room.tryAcquire(bytes);
+        draining = refused;
+        if (refused) {
             throw new IOException("too many appends are waiting for the Raft log; check the disk of metadata.dir");
         }
         CompletableFuture<CompletableFuture<?>> previous = new CompletableFuture<>();

@@ -1,6 +1,5 @@
 package io.lograft.metadata.ratis;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,18 +10,16 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.FutureTask;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ProtoUtils;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 final class SerialAppendsTest {
     private final List<Object> received = new CopyOnWriteArrayList<>();
-    private final CompletableFuture<?> write = new CompletableFuture<>();
+    private volatile CompletableFuture<?> write = new CompletableFuture<>();
     private final SerialAppends appends = new SerialAppends();
     private final RaftServer server = appends.around((RaftServer) Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[] {RaftServer.class}, (proxy, method, arguments) -> {
@@ -33,13 +30,18 @@ final class SerialAppendsTest {
             }));
 
     @Test
-    void waitingAppendsAreLimitedAndAFailureReleasesThem() throws IOException {
+    void aFullQueueRefusesAppendsUntilItIsEmpty() throws IOException {
         assertThrows(IOException.class, () -> {
             for (int i = 0; i < 1_000; i++) {
                 assertFalse(append().isDone());
             }
         });
         assertEquals(1, received.size());
+        CompletableFuture<?> first = write;
+        write = new CompletableFuture<>();
+        first.completeExceptionally(new IOException("closed"));
+        assertEquals(2, received.size());
+        assertThrows(IOException.class, this::append);
         assertFalse(appends.isIdle());
         write.completeExceptionally(new IOException("closed"));
         assertTrue(appends.isIdle());
@@ -59,20 +61,18 @@ final class SerialAppendsTest {
     }
 
     @Test
-    void aSnapshotIsInstalledBetweenAppends() throws Exception {
+    void aSnapshotIsNotInstalledDuringAnAppend() throws Exception {
         assertFalse(append().isDone());
         var builder = InstallSnapshotRequestProto.newBuilder();
         builder.getSnapshotChunkBuilder().setDone(true);
         var lastChunk = builder.build();
-        var installation = new FutureTask<>(() -> server.installSnapshot(lastChunk));
-        Thread thread = new Thread(installation);
-        thread.start();
-        Awaitility.await().until(() -> thread.getState() == Thread.State.TIMED_WAITING || installation.isDone());
+        assertThrows(IOException.class, () -> server.installSnapshot(lastChunk));
         assertFalse(append().isDone());
         assertEquals(1, received.size());
         write.completeExceptionally(new IOException("closed"));
-        installation.get(30, SECONDS);
-        assertEquals(List.of(received.get(0), lastChunk, received.get(0)), received);
+        server.installSnapshot(lastChunk);
+        assertEquals(List.of(received.get(0), received.get(0), lastChunk), received);
+        assertTrue(appends.isIdle());
     }
 
     private CompletableFuture<?> append() throws IOException {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -60,7 +61,7 @@ final class SerialAppends {
     }
 
     boolean isIdle() {
-        return lastTurn.get().isDone();
+        return Objects.requireNonNull(lastTurn.get()).isDone();
     }
 
     private CompletableFuture<AppendEntriesReplyProto> receive(RaftServer server, AppendEntriesRequestProto request)
@@ -90,7 +91,7 @@ final class SerialAppends {
      */
     private CompletableFuture<AppendEntriesReplyProto> heartbeat(RaftServer server, AppendEntriesRequestProto request)
             throws IOException {
-        CompletableFuture<?> previous = lastTurn.get();
+        CompletableFuture<?> previous = Objects.requireNonNull(lastTurn.get());
         CompletableFuture<Boolean> turn = new CompletableFuture<>();
         boolean alone = previous.isDone() && lastTurn.compareAndSet(previous, turn);
         try {

@@ -12,7 +12,7 @@ work=$(mktemp -d)
 cluster=$work/cluster
 
 lograft() {
-  LOGRAFT_JVM_OPTS="-Xshare:off -XX:DumpLoadedClassList=$work/%p.lst" LOGRAFT_BOOTSTRAP_SERVER="localhost:$base_port" "$root/lograft" "$@"
+  LOGRAFT_JVM_OPTS="-Xshare:off -XX:DumpLoadedClassList=$work/%p.lst" LOGRAFT_BOOTSTRAP_SERVER="localhost:$base_port,localhost:$((base_port + 10))" "$root/lograft" "$@"
 }
 
 trap 'lograft down --data "$cluster" --wipe >/dev/null 2>&1 || true; rm -rf "$work"' EXIT

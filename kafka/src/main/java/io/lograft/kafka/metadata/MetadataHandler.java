@@ -104,8 +104,12 @@ final class MetadataHandler implements KafkaHandler<MetadataRequestData> {
         MetadataResponseData response = new MetadataResponseData()
                 .setClusterId(image.clusterId())
                 .setControllerId(controllerId(image, request));
+        int self = request.connection().nodeId();
+        boolean redirect = request.connection().takeLeadershipDoubt()
+                && image.brokers().stream().anyMatch(broker -> broker.id() != self && !broker.fenced());
         for (BrokerImage broker : image.brokers()) {
-            if (!broker.fenced()) {
+            // Without the controller, this node cannot know which of the others are up.
+            if (redirect || !broker.fenced()) {
                 Address address = request.caller().listener().addressOf(broker);
                 response.brokers()
                         .add(new MetadataResponseBroker()
@@ -127,8 +131,8 @@ final class MetadataHandler implements KafkaHandler<MetadataRequestData> {
         if (message.includeClusterAuthorizedOperations()) {
             response.setClusterAuthorizedOperations(Access.clusterOperations(request));
         }
-        if (request.connection().takeLeadershipDoubt() && response.brokers().size() > 1) {
-            omitBroker(response, request.connection().nodeId());
+        if (redirect) {
+            omitBroker(response, self);
         }
         return response;
     }

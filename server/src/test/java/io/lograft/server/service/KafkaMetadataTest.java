@@ -118,6 +118,20 @@ class KafkaMetadataTest {
         assertRouting(List.of(1, 2), 1);
     }
 
+    /** The leader may have lost the controller because broker 2 died, and the quorum may return with broker 3. */
+    @Test
+    void aLeaderThatOmitsItselfAlsoNamesFencedBrokers() {
+        publish(TestImages.broker(1, "a"), TestImages.unfenced(1), TestImages.partitions(new TopicId(1, 1), 1, 1));
+        publish(TestImages.broker(3, "c"));
+        connection.doubtLeadership();
+        assertRouting(List.of(1), 1);
+
+        publish(TestImages.broker(2, "b"), TestImages.unfenced(2));
+        connection.doubtLeadership();
+        assertRouting(List.of(2, 3), -1);
+        assertRouting(List.of(1, 2), 1);
+    }
+
     private void publish(MetadataRecord... records) {
         bench.intake.execute(() -> bench.view.publish(images.step(records)));
         bench.settle();

@@ -1,5 +1,6 @@
 package io.lograft.metadata.ratis;
 
+import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class RewindingAppender extends GrpcLogAppender {
     /** A few rejections can be older than the acknowledgement, or concern duplicates. */
     private static final int STALE_REJECTIONS_MAX = 4;
+
+    private static final long JOIN_CHECK_MS = 500;
 
     private final AtomicLong resendFrom = new AtomicLong(Long.MAX_VALUE);
     private long disputedIndex = -1;
@@ -38,6 +41,32 @@ final class RewindingAppender extends GrpcLogAppender {
             throw new LinkageError("this version of Ratis is not supported", refused);
         }
         follower.setNextIndex(nextIndex);
+    }
+
+    @Override
+    public void run() throws IOException {
+        try {
+            super.run();
+        } catch (IOException | RuntimeException failure) {
+            awaitEndOfJoin();
+            throw failure;
+        }
+    }
+
+    /**
+     * Ratis removes a joining member's failed appender without replacing it, and then makes the member a voter that is sent nothing.
+     * While this one stays, silent, the staging timeout fails the change instead.
+     */
+    private void awaitEndOfJoin() {
+        try {
+            while (isRunning() && getServer().getRaftConf().getPeer(getFollowerId()) == null) {
+                // Makes Ratis check the timeout, which it otherwise does only when idle.
+                getLeaderState().onFollowerSuccessAppendEntries(getFollower());
+                Thread.sleep(JOIN_CHECK_MS);
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Takes effect with the next request, under Ratis' lock. From any thread. */

@@ -23,13 +23,13 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.util.TimeDuration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -129,8 +129,8 @@ final class RaftReplicationTest {
         Awaitility.await("the entry that records the commit")
                 .until(() -> log.get(log.getNextIndex() - 1).hasMetadataEntry());
         long next = log.getNextIndex();
-        followerInfo().updateMatchIndex(next - 1);
-        followerInfo().setNextIndex(next);
+        appender().getFollower().updateMatchIndex(next - 1);
+        appender().getFollower().setNextIndex(next);
         assertFalse(quorum.heard(followerId).image().clusterConfigs().containsKey("dropped"));
         CodeInjectionForTesting.remove(APPEND_ENTRIES);
         awaitOnFollower("dropped");
@@ -138,17 +138,7 @@ final class RaftReplicationTest {
 
     @Test
     void aFollowersHigherTermCountsAfterItsAppenderFailed() throws Exception {
-        AtomicBoolean failed = new AtomicBoolean();
-        CodeInjectionForTesting.put(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST, (local, remote, arguments) -> {
-            if (arguments[0] instanceof AppendEntriesRequestProto request
-                    && request.getServerRequest()
-                            .getReplyId()
-                            .equals(follower.getId().toByteString())
-                    && !failed.getAndSet(true)) {
-                throw new IllegalStateException("injected failure");
-            }
-            return false;
-        });
+        AtomicBoolean failed = failOneAppendTo(followerId, 0);
         quorum.await("the failure", failed::get);
         TestEntries.applied(quorum, quorum.ids(), "second", "v");
         awaitOnFollower("second");
@@ -158,14 +148,44 @@ final class RaftReplicationTest {
         awaitOnFollower("third");
     }
 
+    @Test
+    void aJoinIsConfirmedOnlyWithAWorkingAppender() throws Exception {
+        Object leadership = appender().getLeaderState();
+        Field timeout = leadership.getClass().getDeclaredField("stagingTimeout");
+        timeout.setAccessible(true);
+        timeout.set(leadership, TimeDuration.valueOf(4, SECONDS));
+        var newcomer = quorum.startNewcomer();
+        AtomicBoolean failed = failOneAppendTo(newcomer.id(), 1);
+        TestEntries.changed(quorum, quorum.ids(), (log, outcome) -> log.addVoter(newcomer, outcome));
+        TestEntries.applied(quorum, quorum.ids(), "second", "v");
+        quorum.await(
+                "the entry on the newcomer",
+                () -> quorum.heard(newcomer.id()).image().clusterConfigs().containsKey("second"));
+        assertTrue(failed.get());
+    }
+
+    private static AtomicBoolean failOneAppendTo(int node, int entriesMin) {
+        AtomicBoolean failed = new AtomicBoolean();
+        CodeInjectionForTesting.put(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST, (local, remote, arguments) -> {
+            if (arguments[0] instanceof AppendEntriesRequestProto request
+                    && request.getServerRequest().getReplyId().toStringUtf8().startsWith(node + "-")
+                    && request.getEntriesCount() >= entriesMin
+                    && !failed.getAndSet(true)) {
+                throw new IllegalStateException("injected failure");
+            }
+            return false;
+        });
+        return failed;
+    }
+
     private void awaitOnFollower(String key) {
         quorum.await(
                 key, () -> quorum.heard(followerId).image().clusterConfigs().containsKey(key));
     }
 
-    private FollowerInfo followerInfo() throws ReflectiveOperationException {
+    private RewindingAppender appender() throws ReflectiveOperationException {
         Map<?, ?> appenders = (Map<?, ?>) field(field(quorum.ratis(leader), "repair"), "followers");
-        return ((RewindingAppender) appenders.get(follower.getId())).getFollower();
+        return (RewindingAppender) appenders.get(follower.getId());
     }
 
     private AppendEntriesRequestProto.Builder heartbeat(long term) {

@@ -1,12 +1,12 @@
 package io.lograft.server.tier;
 
 import io.lograft.base.ObjectStore;
+import io.lograft.base.text.Values;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkClientException;
-import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.core.sync.ResponseTransformer;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -27,6 +26,7 @@ import software.amazon.awssdk.services.s3.model.CommonPrefix;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
@@ -59,8 +59,18 @@ final class S3Store implements ObjectStore {
                 throw SdkClientException.create(
                         "the response has " + length + " bytes, and " + bytesMax + " are allowed");
             }
-            return new Versioned(read(body, length.intValue()), response.eTag());
+            return new Versioned(read(body, length.intValue()), versionOf(response));
         });
+    }
+
+    /** Some stores give a copied object no ETag. It can be restored from, but not replaced. */
+    private static String versionOf(GetObjectResponse response) {
+        if (String.valueOf(response.contentType()).startsWith("text/html")) {
+            throw SdkClientException.create("the response is a web page");
+        }
+        return response.eTag() == null && response.lastModified() != null
+                ? "\"none\""
+                : required("ETag", response.eTag());
     }
 
     @Override
@@ -106,23 +116,15 @@ final class S3Store implements ObjectStore {
 
     @Override
     public void put(String key, List<ByteBuffer> parts) throws IOException {
-        send(client -> client.putObject(
-                request -> request.bucket(bucket).key(prefix + key).contentMD5(md5(parts)), body(parts)));
+        send(client -> upload(client, PutObjectRequest.builder(), key, parts));
     }
 
     @Override
     public Optional<String> replace(String key, ByteBuffer content, @Nullable String version) throws IOException {
-        List<ByteBuffer> parts = List.of(content);
+        var condition = PutObjectRequest.builder().ifMatch(version).ifNoneMatch(version == null ? "*" : null);
         return send(client -> {
             try {
-                return Optional.of(client.putObject(
-                                request -> request.bucket(bucket)
-                                        .key(prefix + key)
-                                        .contentMD5(md5(parts))
-                                        .ifMatch(version)
-                                        .ifNoneMatch(version == null ? "*" : null),
-                                body(parts))
-                        .eTag());
+                return Optional.of(upload(client, condition, key, List.of(content)));
             } catch (S3Exception refused) {
                 if (refused.statusCode() == PRECONDITION_FAILED
                         || refused.statusCode() == CONFLICT
@@ -132,6 +134,20 @@ final class S3Store implements ObjectStore {
                 throw refused;
             }
         });
+    }
+
+    /** Returns the object's new version. */
+    private String upload(S3Client client, PutObjectRequest.Builder request, String key, List<ByteBuffer> parts) {
+        request.bucket(bucket).key(prefix + key).contentMD5(md5(parts));
+        return required("ETag", client.putObject(request.build(), body(parts)).eTag());
+    }
+
+    /** The SDK takes any status 200 for a success, also that of a proxy's maintenance page. */
+    private static <T> T required(String field, @Nullable T value) {
+        if (value == null) {
+            throw SdkClientException.create("the response has no " + field + ", so it is not from an S3 store");
+        }
+        return value;
     }
 
     /** The store refuses an upload that was damaged on its way, before the disks evict the records. Every S3-compatible store knows this checksum. */
@@ -161,24 +177,38 @@ final class S3Store implements ObjectStore {
         return send(client -> {
             // Starting after a folder's name would list that folder again.
             String start = after.isEmpty() ? null : full + (after.endsWith("/") ? after + "~" : after);
+            String token = "";
             for (ListObjectsV2Response page : client.listObjectsV2Paginator(request -> request.bucket(bucket)
                     .prefix(full)
                     .delimiter("/")
                     .startAfter(start)
                     .maxKeys(countMax))) {
+                boolean truncated = required("IsTruncated", page.isTruncated());
                 List<String> names = Stream.concat(
                                 page.contents().stream().map(S3Object::key),
                                 page.commonPrefixes().stream().map(CommonPrefix::prefix))
-                        .map(key -> key.substring(full.length()))
+                        .map(key -> nameIn(full, required("Key", key)))
                         .filter(name -> name.compareTo(after) > 0)
                         .sorted()
                         .toList();
                 if (!names.isEmpty()) {
                     return names;
                 }
+                String next = Objects.requireNonNullElse(page.nextContinuationToken(), "");
+                if (next.isEmpty() ? truncated : next.equals(token)) {
+                    throw SdkClientException.create("the listing is incomplete, and has no new continuation token");
+                }
+                token = next;
             }
             return List.of();
         });
+    }
+
+    private static String nameIn(String folder, String key) {
+        if (!key.startsWith(folder)) {
+            throw SdkClientException.create("the listing has the key " + Values.shown(key) + " of another folder");
+        }
+        return key.substring(folder.length());
     }
 
     @Override
@@ -194,10 +224,14 @@ final class S3Store implements ObjectStore {
         }
         return send(client -> {
             try {
-                client.copyObject(request -> request.sourceBucket(other.bucket)
-                        .sourceKey(other.prefix + key)
-                        .destinationBucket(bucket)
-                        .destinationKey(prefix + key));
+                var copied = client.copyObject(request -> request.sourceBucket(other.bucket)
+                                .sourceKey(other.prefix + key)
+                                .destinationBucket(bucket)
+                                .destinationKey(prefix + key))
+                        .copyObjectResult();
+                if (required("CopyObjectResult", copied).lastModified() == null) {
+                    required("ETag", copied.eTag());
+                }
                 return true;
             } catch (NoSuchKeyException absent) {
                 return false;
@@ -210,7 +244,8 @@ final class S3Store implements ObjectStore {
             return request.send(clients.get());
         } catch (S3Exception refused) {
             throw new IOException(explain(refused), refused);
-        } catch (SdkException | UncheckedIOException | IllegalArgumentException failed) {
+        } catch (RuntimeException failed) {
+            // The SDK and its credential providers throw more than SdkException, and none must stop the node.
             throw new IOException(
                     failed.getMessage()
                             + "; check remote.storage.endpoint, remote.storage.region and the AWS credentials",

@@ -4,6 +4,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.broker.background.Steps;
 import io.lograft.dataplane.tier.Bucket;
+import io.lograft.dataplane.tier.UnusableObject;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.op.TierConfigs;
 import io.lograft.proto.tier.v1.MetadataBackup;
@@ -44,8 +45,7 @@ record StoreCheck(TierCluster cluster) {
 
     /** Its backups would replace newer ones, and it would take newer topics for deleted ones. */
     private CompletableFuture<Void> requireNotBehind(Bucket bucket) {
-        return bucket.readIfUsable(Backups.METADATA, MetadataBackup.parser()).thenCompose(found -> {
-            long stored = found.map(MetadataBackup::getGeneration).orElse(0L);
+        return storedGeneration(bucket).thenCompose(stored -> {
             return stored <= TierConfigs.generation(cluster.image())
                     ? Steps.done()
                     : cluster.currentImage().thenAccept(image -> {
@@ -56,6 +56,27 @@ record StoreCheck(TierCluster cluster) {
                         }
                     });
         });
+    }
+
+    private static CompletableFuture<Long> storedGeneration(Bucket bucket) {
+        return bucket.read(Backups.METADATA, MetadataBackup.parser())
+                .thenApply(found ->
+                        found.map(stored -> stored.value().getGeneration()).orElse(0L))
+                .exceptionally(failure -> {
+                    LograftException why = Steps.cause(failure);
+                    throw UnusableObject.caused(why)
+                            ? refused(why.getMessage()
+                                    + "; unless the cluster was started from older disks, delete that object")
+                            : why;
+                });
+    }
+
+    /** Whether another cluster has taken the prefix since the check. */
+    CompletableFuture<Boolean> isTaken() {
+        return cluster.bucket()
+                .readIfUsable(MARKER, StoreMarker.parser())
+                .thenApply(found -> found.isPresent()
+                        && !found.get().getClusterId().equals(cluster.image().clusterId()));
     }
 
     private CompletableFuture<StoreMarker> mark(Bucket bucket, ClusterImage image) {

@@ -117,9 +117,29 @@ public final class Tiers {
             jobs.checking().runIfDue(() -> true, () -> check(own).thenCompose(checked -> publish(own)));
         }
         if (storage.obstacle().isEmpty()) {
-            jobs.savingMetadata().runIfDue(jobs.backups()::isStale, jobs.backups()::run);
-            jobs.savingOffsets().runIfDue(() -> false, jobs.offsets()::run);
+            jobs.savingMetadata()
+                    .runIfDue(
+                            jobs.backups()::isStale,
+                            () -> requireOwned(own)
+                                    .thenCompose(owned -> jobs.backups().run()));
+            jobs.savingOffsets()
+                    .runIfDue(
+                            () -> false,
+                            () -> requireOwned(own)
+                                    .thenCompose(owned -> jobs.offsets().run()));
         }
+    }
+
+    /** In another cluster's prefix, a backup would overwrite that cluster's, and delete its topics. */
+    private CompletableFuture<Void> requireOwned(TierCluster own) {
+        return new StoreCheck(own).isTaken().thenAccept(taken -> {
+            if (taken) {
+                storeId = "";
+                refuse(own, "another cluster has taken it; give each cluster its own prefix");
+                throw new LograftException(
+                        ErrorCode.INVALID_CONFIG, own.node().storage().obstacle());
+            }
+        });
     }
 
     private CompletableFuture<Void> check(TierCluster own) {

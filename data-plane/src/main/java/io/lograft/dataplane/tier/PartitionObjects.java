@@ -59,9 +59,19 @@ public record PartitionObjects(Bucket bucket, TopicIdPartition id) {
         if (before.getLeaderEpoch() > leaderEpoch) {
             throw Async.notReady("the leader of epoch " + before.getLeaderEpoch() + " has claimed its manifest");
         }
-        return replace(
-                before.toBuilder().setLeaderEpoch(leaderEpoch),
-                found.map(Bucket.Stored::version).orElse(null));
+        Manifest.Builder claimed = before.toBuilder().setLeaderEpoch(leaderEpoch);
+        return found.isPresent() ? replace(claimed, found.get().version()) : create(claimed);
+    }
+
+    /** A claim precedes every upload, so objects show that a manifest is lost. A new one would make them orphans, which are deleted. */
+    private CompletableFuture<Bucket.Stored<Manifest>> create(Manifest.Builder first) {
+        return bucket.list(key(""), "", 1).thenCompose(names -> {
+            if (!names.isEmpty()) {
+                throw Async.notReady("the store has its objects, but not " + folder() + MANIFEST
+                        + "; bring that back, or to discard the uploaded records, delete " + key(""));
+            }
+            return replace(first, null);
+        });
     }
 
     String newName(long startOffset, long endOffset, int leaderEpoch) {

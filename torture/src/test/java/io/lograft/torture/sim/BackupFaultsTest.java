@@ -76,12 +76,59 @@ class BackupFaultsTest {
 
     @Test
     void aMissingManifestIsNoEmptyPartition() throws IOException {
-        store.delete(store.below(PartitionObjects.TOPICS).keySet().stream()
-                .filter(key -> key.endsWith("/0/manifest"))
-                .findFirst()
-                .orElseThrow());
+        store.delete(manifestKey());
         String refusal = restore();
         assertTrue(refusal.contains("the manifest of partition 0 is missing"), refusal);
+    }
+
+    private String manifestKey() {
+        return store.below(PartitionObjects.TOPICS).keySet().stream()
+                .filter(key -> key.endsWith("/0/manifest"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void objectsWithoutAManifestAreKeptUntilTheOperatorDeletesThem() throws IOException {
+        String manifest = manifestKey();
+        String folder = manifest.replace(PartitionObjects.MANIFEST, "");
+        store.delete(manifest);
+        List<String> objects = List.copyOf(store.below(folder).keySet());
+
+        old.cluster().nodes().forEach(SimulatedNode::restart);
+        scheduler.runFor(30_000);
+        assertEquals(objects, List.copyOf(store.below(folder).keySet()));
+
+        for (String key : objects) {
+            store.delete(key);
+        }
+        old.await("Progress", () -> !store.below(folder + PartitionObjects.DATA).isEmpty());
+    }
+
+    @Test
+    void aRunningClusterLeavesAPrefixThatAnotherHasTaken() throws IOException {
+        old.cluster().nodes().forEach(SimulatedNode::restart);
+        SimulatedStore other = new SimulatedStore(scheduler, "other");
+        start('b', other).createTopic(Map.of(TierConfigs.ENABLE, "true"));
+        scheduler.runFor(10_000);
+
+        store.setDown(true);
+        scheduler.runFor(1_000);
+        store.setDown(false);
+        store.below("").clear();
+        for (var object : other.below("").entrySet()) {
+            store.put(object.getKey(), List.of(object.getValue().content()));
+        }
+        var taken = Map.copyOf(store.below(""));
+        scheduler.runFor(30_000);
+
+        taken.forEach((key, object) -> assertEquals(object, store.below("").get(key), key));
+    }
+
+    @Test
+    void aDamagedBackupMayBeNewer() throws IOException {
+        damage("metadata");
+        assertStoreIsUnusedUntilItsBackupIsDeleted();
     }
 
     @Test
@@ -129,7 +176,10 @@ class BackupFaultsTest {
         for (var object : later.store.below("").entrySet()) {
             store.put(object.getKey(), List.of(object.getValue().content()));
         }
+        assertStoreIsUnusedUntilItsBackupIsDeleted();
+    }
 
+    private void assertStoreIsUnusedUntilItsBackupIsDeleted() throws IOException {
         long changes = store.changes();
         old.cluster().nodes().forEach(SimulatedNode::restart);
         scheduler.runFor(30_000);

@@ -149,19 +149,31 @@ final class RaftReplicationTest {
     }
 
     @Test
-    void aJoinIsConfirmedOnlyWithAWorkingAppender() throws Exception {
-        Object leadership = appender().getLeaderState();
-        Field timeout = leadership.getClass().getDeclaredField("stagingTimeout");
-        timeout.setAccessible(true);
-        timeout.set(leadership, TimeDuration.valueOf(4, SECONDS));
+    void aJoinIsConfirmedOnlyWithAWorkingAppender() {
         var newcomer = quorum.startNewcomer();
         AtomicBoolean failed = failOneAppendTo(newcomer.id(), 1);
-        TestEntries.changed(quorum, quorum.ids(), (log, outcome) -> log.addVoter(newcomer, outcome));
+        TestEntries.changed(quorum, quorum.ids(), (log, outcome) -> {
+            shortenStagingTimeout(log);
+            log.addVoter(newcomer, outcome);
+        });
         TestEntries.applied(quorum, quorum.ids(), "second", "v");
         quorum.await(
                 "the entry on the newcomer",
                 () -> quorum.heard(newcomer.id()).image().clusterConfigs().containsKey("second"));
         assertTrue(failed.get());
+    }
+
+    private static void shortenStagingTimeout(Object leadersLog) {
+        try {
+            for (Object appender : ((Map<?, ?>) field(field(leadersLog, "repair"), "followers")).values()) {
+                Object leadership = ((RewindingAppender) appender).getLeaderState();
+                Field timeout = leadership.getClass().getDeclaredField("stagingTimeout");
+                timeout.setAccessible(true);
+                timeout.set(leadership, TimeDuration.valueOf(4, SECONDS));
+            }
+        } catch (ReflectiveOperationException refused) {
+            throw new LinkageError("Ratis has changed", refused);
+        }
     }
 
     private static AtomicBoolean failOneAppendTo(int node, int entriesMin) {

@@ -65,8 +65,9 @@ record StoreCheck(TierCluster cluster) {
                 .exceptionally(failure -> {
                     LograftException why = Steps.cause(failure);
                     throw UnusableObject.caused(why)
-                            ? refused(why.getMessage()
-                                    + "; unless the cluster was started from older disks, delete that object")
+                            ? refused(
+                                    why.getMessage()
+                                            + "; if it is damaged, and the cluster was not started from older disks, delete that object")
                             : why;
                 });
     }

@@ -65,13 +65,20 @@ public record PartitionObjects(Bucket bucket, TopicIdPartition id) {
 
     /** A claim precedes every upload, so objects show that a manifest is lost. A new one would make them orphans, which are deleted. */
     private CompletableFuture<Bucket.Stored<Manifest>> create(Manifest.Builder first) {
-        return bucket.list(key(""), "", 1).thenCompose(names -> {
-            if (!names.isEmpty()) {
+        return hasData().thenCompose(uploaded -> {
+            if (uploaded) {
                 throw Async.notReady("the store has its objects, but not " + folder() + MANIFEST
                         + "; bring that back, or to discard the uploaded records, delete " + key(""));
             }
             return replace(first, null);
         });
+    }
+
+    /** Ignores the files that other programs leave, such as {@code .nfs0001}. */
+    CompletableFuture<Boolean> hasData() {
+        return bucket.list(key(""), ObjectName.before(0), 10)
+                .thenApply(names ->
+                        names.stream().anyMatch(name -> ObjectName.parse(name).isPresent()));
     }
 
     String newName(long startOffset, long endOffset, int leaderEpoch) {

@@ -198,9 +198,8 @@ final class TierLeader {
 
     private CompletableFuture<Boolean> claim() {
         return objects.manifest().thenCompose(found -> {
-            nothingToDelete = found.isEmpty() && mode() == Tiering.Mode.DELETE;
-            if (nothingToDelete) {
-                return CompletableFuture.completedFuture(false);
+            if (found.isEmpty() && mode() == Tiering.Mode.DELETE) {
+                return objects.hasData().thenCompose(this::discardWithoutManifest);
             }
             return objects.claim(found, leaderEpoch).thenApply(claimed -> {
                 if (!claimed.value().getExtentsList().equals(manifest.getExtentsList())) {
@@ -217,6 +216,15 @@ final class TierLeader {
                 return true;
             });
         });
+    }
+
+    /** An empty manifest makes orphans of the objects. */
+    private CompletableFuture<Boolean> discardWithoutManifest(boolean hasData) {
+        boolean deletes = mode() == Tiering.Mode.DELETE;
+        nothingToDelete = deletes && !hasData;
+        return deletes && hasData
+                ? objects.replace(Manifest.newBuilder(), null).thenApply(stored -> true)
+                : CompletableFuture.completedFuture(false);
     }
 
     private void take(Bucket.Stored<Manifest> stored) {

@@ -34,6 +34,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 final class S3Store implements ObjectStore {
     private static final int PRECONDITION_FAILED = 412;
     private static final int CONFLICT = 409;
+    private static final String NO_ETAG = "";
 
     private interface Request<T> {
         T send(S3Client client) throws IOException;
@@ -68,9 +69,7 @@ final class S3Store implements ObjectStore {
         if (String.valueOf(response.contentType()).startsWith("text/html")) {
             throw SdkClientException.create("the response is a web page");
         }
-        return response.eTag() == null && response.lastModified() != null
-                ? "\"none\""
-                : required("ETag", response.eTag());
+        return response.eTag() == null && response.lastModified() != null ? NO_ETAG : required("ETag", response.eTag());
     }
 
     @Override
@@ -121,6 +120,9 @@ final class S3Store implements ObjectStore {
 
     @Override
     public Optional<String> replace(String key, ByteBuffer content, @Nullable String version) throws IOException {
+        if (NO_ETAG.equals(version)) {
+            throw new IOException("the object has no ETag; download it, and upload it again");
+        }
         var condition = PutObjectRequest.builder().ifMatch(version).ifNoneMatch(version == null ? "*" : null);
         return send(client -> {
             try {

@@ -40,7 +40,9 @@ final class S3StoreTest {
                 exchange.getRequestBody().readAllBytes();
                 headers.forEach(exchange.getResponseHeaders()::set);
                 exchange.sendResponseHeaders(200, body.isEmpty() ? -1 : body.length());
-                exchange.getResponseBody().write(body.getBytes(UTF_8));
+                if (!body.isEmpty()) {
+                    exchange.getResponseBody().write(body.getBytes(UTF_8));
+                }
             }
         });
         server.start();
@@ -93,7 +95,10 @@ final class S3StoreTest {
         body = "<CopyObjectResult><LastModified>2026-01-01T00:00:00Z</LastModified></CopyObjectResult>";
         assertTrue(store.copy(store, "key", 200));
         headers = Map.of("Last-Modified", "Thu, 01 Jan 2026 00:00:00 GMT");
-        assertEquals(UTF_8.encode(body), store.get("key", 200).orElseThrow().content());
+        var copy = store.get("key", 200).orElseThrow();
+        assertEquals(UTF_8.encode(body), copy.content());
+        headers = Map.of("ETag", "accepted");
+        assertThrows(IOException.class, () -> store.replace("key", content, copy.version()));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.lograft.torture.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.sim.SimScheduler;
@@ -8,6 +9,9 @@ import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.tier.PartitionObjects;
 import io.lograft.metadata.op.TierConfigs;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.v1.AlterConfigRequest;
+import io.lograft.proto.v1.AlterConfigResponse;
+import io.lograft.proto.v1.ConfigResource;
 import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.CreateTopicResponse;
 import io.lograft.proto.v1.RestoreRequest;
@@ -99,10 +103,36 @@ class BackupFaultsTest {
         scheduler.runFor(30_000);
         assertEquals(objects, List.copyOf(store.below(folder).keySet()));
 
+        store.put(folder + PartitionObjects.DATA + ".nfs0001", List.of());
         for (String key : objects) {
             store.delete(key);
         }
-        old.await("Progress", () -> !store.below(folder + PartitionObjects.DATA).isEmpty());
+        old.await(
+                "Progress",
+                () -> !store.below(folder + PartitionObjects.DATA + "0").isEmpty());
+    }
+
+    @Test
+    void disablingDeletesObjectsWithoutAManifest() throws IOException {
+        BackupFaultsTest running = new BackupFaultsTest();
+        running.old.createTopic(Map.of(TierConfigs.ENABLE, "true"));
+        running.old.writeBatches(30);
+        running.scheduler.runFor(10_000);
+        String manifest = running.manifestKey();
+        var objects = running.store.below(manifest.replace(PartitionObjects.MANIFEST, PartitionObjects.DATA));
+        assertFalse(objects.isEmpty());
+        running.store.delete(manifest);
+
+        running.old.call(
+                Rpc.ALTER_CONFIG,
+                AlterConfigRequest.newBuilder()
+                        .setResource(ConfigResource.newBuilder().setTopic(Workload.TOPIC))
+                        .putSet(TierConfigs.ENABLE, "false")
+                        .putSet("remote.log.delete.on.disable", "true")
+                        .build(),
+                AlterConfigResponse::getError);
+
+        running.old.await("OrphansAreDeleted", objects::isEmpty);
     }
 
     @Test

@@ -119,7 +119,8 @@ class BackupFaultsTest {
         running.old.writeBatches(30);
         running.scheduler.runFor(10_000);
         String manifest = running.manifestKey();
-        var objects = running.store.below(manifest.replace(PartitionObjects.MANIFEST, PartitionObjects.DATA));
+        Map<String, ?> objects =
+                running.store.below(manifest.replace(PartitionObjects.MANIFEST, PartitionObjects.DATA));
         assertFalse(objects.isEmpty());
         running.store.delete(manifest);
 

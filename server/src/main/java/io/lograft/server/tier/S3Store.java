@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.core.sync.ResponseTransformer;
+import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
@@ -66,9 +67,7 @@ final class S3Store implements ObjectStore {
 
     /** Some stores give a copied object no ETag. It can be restored from, but not replaced. */
     private static String versionOf(GetObjectResponse response) {
-        if (String.valueOf(response.contentType()).startsWith("text/html")) {
-            throw SdkClientException.create("the response is a web page");
-        }
+        refuseWebPage(response.sdkHttpResponse());
         return response.eTag() == null && response.lastModified() != null ? NO_ETAG : required("ETag", response.eTag());
     }
 
@@ -141,7 +140,17 @@ final class S3Store implements ObjectStore {
     /** Returns the object's new version. */
     private String upload(S3Client client, PutObjectRequest.Builder request, String key, List<ByteBuffer> parts) {
         request.bucket(bucket).key(prefix + key).contentMD5(md5(parts));
-        return required("ETag", client.putObject(request.build(), body(parts)).eTag());
+        var response = client.putObject(request.build(), body(parts));
+        refuseWebPage(response.sdkHttpResponse());
+        return required("ETag", response.eTag());
+    }
+
+    /** A static page can have an ETag. An empty body is no page, whatever its type. */
+    private static void refuseWebPage(SdkHttpResponse response) {
+        if (response.firstMatchingHeader("Content-Type").orElse("").startsWith("text/html")
+                && !response.matchingHeaders("Content-Length").contains("0")) {
+            throw SdkClientException.create("the response is a web page");
+        }
     }
 
     /** The SDK takes any status 200 for a success, also that of a proxy's maintenance page. */

@@ -77,10 +77,14 @@ final class S3StoreTest {
     }
 
     @Test
-    void aStaticPageIsNoObject() {
+    void aStaticPageIsRefusedDespiteItsETag() throws IOException {
         body = "<html/>";
         headers = Map.of("ETag", "\"page\"", "Content-Type", "text/html; charset=utf-8");
         assertThrows(IOException.class, () -> store.get("key", 100));
+        assertThrows(IOException.class, () -> store.put("key", List.of(content)));
+        assertThrows(IOException.class, () -> store.replace("key", content, null));
+        body = "";
+        assertEquals(Optional.of("\"page\""), store.replace("key", content, null));
     }
 
     @Test

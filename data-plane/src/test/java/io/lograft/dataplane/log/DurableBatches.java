@@ -113,6 +113,22 @@ public final class DurableBatches {
                 && (isJournaled(id, sought, RECENT_GROUPS) || isJournaled(id, sought, Integer.MAX_VALUE));
     }
 
+    /** Whether one batch without records covers both offsets. */
+    public boolean isOneGap(String topic, TopicIdPartition id, long first, long last) {
+        return disk.durableFiles(dataDirectory.resolve(PartitionDirectory.name(topic, id))).entrySet().stream()
+                .filter(file -> file.getKey().endsWith(LogFiles.LOG_SUFFIX))
+                .anyMatch(file -> isOneGap(file.getValue(), first, last));
+    }
+
+    private boolean isOneGap(ByteBuffer file, long first, long last) {
+        for (int at = SegmentHeader.BYTES; RecordBatch.isComplete(file, at); at = view.endPosition()) {
+            if (view.wrap(file, at).nextOffset() > last) {
+                return view.baseOffset() <= first && view.recordCount() == 0;
+            }
+        }
+        return false;
+    }
+
     private boolean isJournaled(TopicIdPartition id, Held sought, int groups) {
         List<Held> journaled = new ArrayList<>();
         journal.batches(id::equals, groups).getOrDefault(id, List.of()).forEach(run -> addAll("", run, 0, journaled));

@@ -111,6 +111,11 @@ final class KafkaHosts {
             }
 
             @Override
+            public boolean isOneGap(int broker, String topic, TopicIdPartition id, long first, long last) {
+                return cluster.nodes().get(broker - 1).disk().isOneGap(topic, id, first, last);
+            }
+
+            @Override
             public long end(TopicIdPartition id) {
                 return committedEnd.applyAsLong(id);
             }

@@ -259,6 +259,10 @@ final class SimulatedDisk {
         return beforeLoss.contains(incarnation);
     }
 
+    boolean isOneGap(String topic, TopicIdPartition id, long first, long last) {
+        return batches.isOneGap(topic, id, first, last);
+    }
+
     /** Appends that were found to be there already, over all lives. */
     int duplicates() {
         return duplicates + (logs == null ? 0 : logs.duplicates());

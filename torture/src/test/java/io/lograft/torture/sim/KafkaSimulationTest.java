@@ -21,4 +21,9 @@ final class KafkaSimulationTest {
     void transactionsOfVersionOneKeepTheirInvariantsAndRepeatExactly() {
         assertEquals(0, SimMain.run("--kafka", "--transactions", "--seeds", "7", "--twice", "--no-shrink"));
     }
+
+    @Test
+    void aFetchMayWaitWhileTheHighWatermarkIsInsideACompactedGap() {
+        assertEquals(0, SimMain.run("--kafka", "--transactions", "--seeds", "350", "--no-shrink"));
+    }
 }

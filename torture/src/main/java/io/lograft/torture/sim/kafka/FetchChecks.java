@@ -92,11 +92,12 @@ final class FetchChecks {
         LogFacts.Bounds had = wanted.bounds();
         LogFacts.Bounds told = reported.get(name);
         boolean owed = had != null
+                && (data == null || !isServed(data))
                 && (told == null
                         || told.highWatermark() < had.highWatermark()
                         || told.logStartOffset() < had.logStartOffset()
-                        || wanted.offset() < (settings.readCommitted() ? had.lastStableOffset() : had.highWatermark()));
-        if (!owed || (data != null && isServed(data))) {
+                        || hasBatches(wanted, had));
+        if (!owed) {
             omissions.remove(name);
         } else if (omissions.merge(name, 1, Integer::sum) > OMISSIONS_MAX) {
             throw host.violated(
@@ -104,6 +105,14 @@ final class FetchChecks {
                     OMISSIONS_MAX + " responses had no records for " + wanted + ", and the last bounds in them were "
                             + told);
         }
+    }
+
+    /** A restarted leader's high watermark can lie inside an empty batch, which is served only when it has moved on. */
+    private boolean hasBatches(Wanted wanted, LogFacts.Bounds had) {
+        long bound = settings.readCommitted() ? had.lastStableOffset() : had.highWatermark();
+        Route route = wanted.route();
+        return wanted.offset() < bound
+                && !facts.isOneGap(route.leader(), route.name().topic(), route.id(), wanted.offset(), bound);
     }
 
     /** Only a single batch may exceed a limit (KIP-74). */

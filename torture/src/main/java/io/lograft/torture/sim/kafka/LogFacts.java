@@ -12,6 +12,9 @@ public interface LogFacts {
     @Nullable
     Bounds boundsAt(int broker, TopicIdPartition partition, int leaderEpoch);
 
+    /** Whether compaction has left one empty batch for both offsets in the broker's log. */
+    boolean isOneGap(int broker, String topic, TopicIdPartition partition, long first, long last);
+
     /** The end of what was ever committed. */
     long end(TopicIdPartition partition);
 

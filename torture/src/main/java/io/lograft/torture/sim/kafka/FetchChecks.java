@@ -111,8 +111,9 @@ final class FetchChecks {
     private boolean hasBatches(Wanted wanted, LogFacts.Bounds had) {
         long bound = settings.readCommitted() ? had.lastStableOffset() : had.highWatermark();
         Route route = wanted.route();
+        boolean stale = had.highWatermark() < facts.end(route.id());
         return wanted.offset() < bound
-                && !facts.isOneGap(route.leader(), route.name().topic(), route.id(), wanted.offset(), bound);
+                && !(stale && facts.isOneGap(route.leader(), route.name().topic(), route.id(), wanted.offset(), bound));
     }
 
     /** Only a single batch may exceed a limit (KIP-74). */

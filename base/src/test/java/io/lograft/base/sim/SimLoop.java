@@ -88,6 +88,11 @@ public final class SimLoop implements EventLoop {
         wake();
     }
 
+    /** Runs no task until the one that the other loop has begun has taken its time. */
+    public void awaitRunningTask(SimLoop other) {
+        busyUntilNs = Math.max(busyUntilNs, other.busyUntilNs);
+    }
+
     /** Refuses further tasks, and drops those that wait. */
     public void close() {
         closed = true;

@@ -113,6 +113,11 @@ public final class DurableBatches {
                 && (isJournaled(id, sought, RECENT_GROUPS) || isJournaled(id, sought, Integer.MAX_VALUE));
     }
 
+    /** Whether the journal would be replayed after a power cut. */
+    public boolean hasJournal() {
+        return journal.start() != null;
+    }
+
     /** Whether one batch without records covers both offsets. */
     public boolean isOneGap(String topic, TopicIdPartition id, long first, long last) {
         return disk.durableFiles(dataDirectory.resolve(PartitionDirectory.name(topic, id))).entrySet().stream()

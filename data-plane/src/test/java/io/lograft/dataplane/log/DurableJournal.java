@@ -30,14 +30,22 @@ final class DurableJournal {
         this.directory = directory;
     }
 
+    /** Where a replay would begin; null if there would be none. */
+    JournalStart start() {
+        ByteBuffer state = disk.durableFiles(directory).get(StoreState.FILE);
+        try {
+            return state == null ? null : StoreState.decode(state, directory).journal();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** The runs of batches that a replay would restore from this many of the newest groups, by partition. */
     Map<TopicIdPartition, List<ByteBuffer>> batches(Predicate<TopicIdPartition> wanted, int groups) {
         Map<String, ByteBuffer> files = disk.durableFiles(directory);
         Map<TopicIdPartition, List<ByteBuffer>> found = new LinkedHashMap<>();
         try {
-            ByteBuffer state = files.get(StoreState.FILE);
-            JournalStart start =
-                    state == null ? null : StoreState.decode(state, directory).journal();
+            JournalStart start = start();
             if (start == null) {
                 return found;
             }

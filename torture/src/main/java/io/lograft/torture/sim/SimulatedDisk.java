@@ -1,7 +1,7 @@
 package io.lograft.torture.sim;
 
-import io.lograft.base.EventLoop;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.base.sim.SimLoop;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.UnsyncedFate;
@@ -66,14 +66,14 @@ final class SimulatedDisk {
     /** Opens the logs of a new life, on a loop of it. */
     void open(Consumer<LogStore> opened) {
         mend();
-        EventLoop io = node.newLoop("io");
+        SimLoop io = node.newLoop("io");
         DiskThreads threads = new DiskThreads(
                 io,
                 node.newPool("flushers", 3),
                 node.newPool("readers", 2),
                 node.newPool("repair", 1),
                 node.newLoop("background"),
-                node.newLoop("journal"));
+                new JournalLoop(node.newLoop("journal"), io, batches));
         DiskLogsOptions options = new DiskLogsOptions(
                 DIRECTORY,
                 directoryId,

@@ -25,6 +25,11 @@ class SimulationTest {
     }
 
     @Test
+    void aJournalStartsWhileAFollowerCatchesUpAfterAFullDisk() {
+        assertEquals(0, SimMain.run("--seeds", "961", "--no-shrink"));
+    }
+
+    @Test
     void transactionsKeepTheirInvariantsAndRepeatExactly() {
         assertEquals(0, SimMain.run("--transactions", "--seeds", "1..8", "--twice", "--no-shrink"));
     }

@@ -26,7 +26,7 @@ final class JournalLoop implements EventLoop {
 
     @Override
     public void execute(Runnable task) {
-        // Only the running task is awaited, so a start that is saved later, or never, still breaks an invariant.
+        // This cannot tell the order of saving and publishing within the task; JournalTest checks that.
         if (!used && !durable.hasJournal()) {
             loop.awaitRunningTask(io);
         }

@@ -254,6 +254,23 @@ final class JournalTest {
         }
     }
 
+    @Test
+    void takesNoAppendUntilItsStartIsSaved() throws IOException {
+        List<OpenLog> logs = start(1, 0);
+        Runnable heal = fixture.disk.faults().failOpens(path -> path.toString().contains(StoreState.FILE));
+        fixture.store.enableJournal(1 << 20);
+        fixture.scheduler.runFor(500);
+        appendToAll(logs, "a");
+        assertEquals(0, fixture.disk.files().get(FIRST_FILE));
+
+        heal.run();
+        fixture.scheduler.runFor(2_000);
+        appendToAll(logs, "b");
+        assertEquals(0, savedStart().firstGroup());
+        assertTrue(fixture.disk.files().get(FIRST_FILE) > 0);
+        assertAllHold(loseUnsyncedData(), "a", "b");
+    }
+
     /** A release without the copy would leave it stale after a rollback. */
     @Test
     void writesNoCopyOfItsStartUntilTheFeatureLevelAllowsIt() throws IOException {

@@ -20,7 +20,8 @@ import org.apache.ratis.server.protocol.TermIndex;
  * it was refused. Uses what Ratis has for handing leadership over, as if the dead leader had asked for it. Always safe: an
  * election is decided by votes and logs; at worst a living leader is replaced. The surviving voters stand one after the other,
  * lowest id first, so that the vote is not split; a later one stands only if none before it has won. A survivor whose log is behind
- * does not stand: it would lose, and raise the term, after which Ratis refuses this shortcut to the others.
+ * does not stand: it would lose, and raise the term, after which Ratis refuses this shortcut to the others. For the same reason,
+ * none stands before a majority has answered its survey, or against a candidate that has its pre-vote.
  * If nobody wins this way, Raft's own timeout decides. On the watchdog's thread.
  */
 final class FastElection {
@@ -31,15 +32,25 @@ final class FastElection {
     private static final long TURN_MS = 200;
 
     private static final long APPEND_WAIT_MS = 5;
+    private static final long RETRY_MS = 20;
 
     private final RaftServer server;
     private final RaftServer.Division division;
     private final SerialAppends appends;
     private final ScheduledExecutorService timer;
     private final long surveyMs;
+    private final long timeoutNanos;
 
     private boolean tried;
     private long triedAtNanos;
+    private volatile PreVote granted = new PreVote(-1, 0);
+
+    /** Ratis forgets its leader when the election timeout expires, which can precede the refused connection. */
+    private RaftPeerId lastLeader;
+
+    private long lastLeaderTerm;
+
+    private record PreVote(long term, long atNanos) {}
 
     FastElection(
             RaftServer server,
@@ -48,6 +59,7 @@ final class FastElection {
             ScheduledExecutorService timer,
             RaftOptions options) {
         this.surveyMs = options.electionTimeoutMinMs() / 2;
+        this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(options.electionTimeoutMinMs());
         this.server = server;
         this.division = division;
         this.appends = appends;
@@ -67,16 +79,38 @@ final class FastElection {
                 .toList();
     }
 
+    /** Notes who leads. */
+    void look() {
+        long term = division.getInfo().getCurrentTerm();
+        RaftPeerId leader = division.getInfo().getLeaderId();
+        if (leader != null || term != lastLeaderTerm) {
+            lastLeader = leader;
+            lastLeaderTerm = term;
+        }
+    }
+
+    /** This member has granted a pre-vote while it was in this term. From any thread. */
+    void preVoteGranted(long term) {
+        granted = new PreVote(term, System.nanoTime());
+    }
+
     /** If the node led the quorum, this member campaigns when its turn comes. */
     void gone(int node, long nowNanos) {
-        RaftPeerId leader = division.getInfo().getLeaderId();
+        look();
+        RaftPeerId leader = lastLeader;
         boolean recently = tried && nowNanos - triedAtNanos < TimeUnit.MILLISECONDS.toNanos(PAUSE_MS);
         if (leader == null || RatisMetadataLog.nodeIdOf(leader) != node || recently || leader.equals(server.getId())) {
             return;
         }
         tried = true;
         triedAtNanos = nowNanos;
-        survey(leader, division.getInfo().getCurrentTerm());
+        survey(leader, lastLeaderTerm);
+    }
+
+    private void retry(Runnable step, long delayMs) {
+        if (System.nanoTime() - triedAtNanos < TimeUnit.MILLISECONDS.toNanos(PAUSE_MS)) {
+            timer.schedule(step, delayMs, TimeUnit.MILLISECONDS);
+        }
     }
 
     private void survey(RaftPeerId leader, long term) {
@@ -94,6 +128,11 @@ final class FastElection {
         if (own == null || ends.values().stream().anyMatch(end -> end.compareTo(own) > 0)) {
             return;
         }
+        int voters = others.size() + 2;
+        if (2 * (ends.size() + 1) <= voters) {
+            retry(() -> survey(leader, term), RETRY_MS);
+            return;
+        }
         int ownId = RatisMetadataLog.nodeIdOf(server.getId());
         long before = others.stream()
                 .filter(peer -> RatisMetadataLog.nodeIdOf(peer) < ownId
@@ -103,8 +142,17 @@ final class FastElection {
     }
 
     private void stand(RaftPeerId gone, long term) {
+        if (division.getInfo().getCurrentTerm() != term) {
+            return;
+        }
         if (!appends.isIdle()) {
             survey(gone, term);
+            return;
+        }
+        PreVote last = granted;
+        boolean rival = last.term() == term && System.nanoTime() - last.atNanos() < timeoutNanos;
+        if (rival || division.getInfo().isCandidate()) {
+            retry(() -> stand(gone, term), RETRY_MS);
             return;
         }
         RaftPeerId leader = division.getInfo().getLeaderId();

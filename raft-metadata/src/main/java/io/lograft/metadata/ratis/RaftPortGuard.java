@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -55,10 +58,12 @@ final class RaftPortGuard extends ChannelInboundHandlerAdapter implements GrpcSe
     private final AtomicBoolean reported = new AtomicBoolean();
     private final @Nullable NodeTls tls;
     private final Consumer<RequestVoteRequestProto> beforeVote;
+    private final LongConsumer onPreVoteGranted;
 
-    RaftPortGuard(@Nullable NodeTls tls, Consumer<RequestVoteRequestProto> beforeVote) {
+    RaftPortGuard(@Nullable NodeTls tls, Consumer<RequestVoteRequestProto> beforeVote, LongConsumer onPreVoteGranted) {
         this.tls = tls;
         this.beforeVote = beforeVote;
+        this.onPreVoteGranted = onPreVoteGranted;
     }
 
     @Override
@@ -121,20 +126,38 @@ final class RaftPortGuard extends ChannelInboundHandlerAdapter implements GrpcSe
         }
         if (RaftServerProtocolServiceGrpc.SERVICE_NAME.equals(
                 call.getMethodDescriptor().getServiceName())) {
-            return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-                @Override
-                public void onMessage(Q message) {
-                    if (message instanceof RequestVoteRequestProto vote) {
-                        beforeVote.accept(vote);
-                    }
-                    super.onMessage(message);
-                }
-            };
+            return reportingVotes(call, headers, next);
         }
         call.close(
                 Status.PERMISSION_DENIED.withDescription("this port serves only voters; use lograft quorum"),
                 new Metadata());
         return new ServerCall.Listener<>() {};
+    }
+
+    private <Q, P> ServerCall.Listener<Q> reportingVotes(
+            ServerCall<Q, P> call, Metadata headers, ServerCallHandler<Q, P> next) {
+        AtomicBoolean preVote = new AtomicBoolean();
+        ServerCall<Q, P> replies = new SimpleForwardingServerCall<>(call) {
+            @Override
+            public void sendMessage(P message) {
+                if (preVote.get()
+                        && message instanceof RequestVoteReplyProto reply
+                        && reply.getServerReply().getSuccess()) {
+                    onPreVoteGranted.accept(reply.getTerm());
+                }
+                super.sendMessage(message);
+            }
+        };
+        return new SimpleForwardingServerCallListener<>(next.startCall(replies, headers)) {
+            @Override
+            public void onMessage(Q message) {
+                if (message instanceof RequestVoteRequestProto vote) {
+                    preVote.set(vote.getPreVote());
+                    beforeVote.accept(vote);
+                }
+                super.onMessage(message);
+            }
+        };
     }
 
     void close() {

@@ -116,6 +116,11 @@ final class RaftWatchdog {
         post(() -> connections.running(member));
     }
 
+    /** See {@link FastElection#preVoteGranted}. */
+    void preVoteGranted(long term) {
+        election.preVoteGranted(term);
+    }
+
     /** Whether the configured election timeout, without its backoff, would have ended this member's leadership. */
     boolean isCutOff() {
         return leader.majoritySilentMs() > options.electionTimeoutMaxMs();
@@ -145,6 +150,7 @@ final class RaftWatchdog {
             }
             openAtMs = clock.monotonicMs();
             leader.look();
+            election.look();
             noteMembership();
             machine.noteEnd();
             repair.look(division, System.nanoTime());

@@ -31,6 +31,7 @@ import org.apache.logging.log4j.Logger;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.metrics.MetricRegistries;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -116,16 +117,7 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
         RaftStateMachine machine =
                 new RaftStateMachine(new RealDisk(), listener, this::directoryExists, this::endedByOthers, fatal);
         stateMachine = machine;
-        port = new RaftPortGuard(tls, vote -> {
-            RaftServer.Division current = division;
-            if (current != null) {
-                NewMemberVote.enable(current, vote);
-            }
-            RaftWatchdog watching = watchdog;
-            if (watching != null) {
-                watching.running(RaftPeerId.valueOf(vote.getServerRequest().getRequestorId()));
-            }
-        });
+        port = new RaftPortGuard(tls, this::beforeVote, this::onPreVoteGranted);
         SerialAppends appends = new SerialAppends();
         Parameters parameters = repair.parameters(appends);
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, port);
@@ -154,6 +146,24 @@ public final class RatisMetadataLog implements MetadataLog, RaftView, AutoClosea
         watchdog.start();
         listener.onLeadershipChanged();
         LOG.info("Raft member {} of group {} listens on port {}.", self, groupId.getUuid(), options.bindPort());
+    }
+
+    private void beforeVote(RequestVoteRequestProto vote) {
+        RaftServer.Division current = division;
+        if (current != null) {
+            NewMemberVote.enable(current, vote);
+        }
+        RaftWatchdog watching = watchdog;
+        if (watching != null) {
+            watching.running(RaftPeerId.valueOf(vote.getServerRequest().getRequestorId()));
+        }
+    }
+
+    private void onPreVoteGranted(long term) {
+        RaftWatchdog watching = watchdog;
+        if (watching != null) {
+            watching.preVoteGranted(term);
+        }
     }
 
     private void directoryExists() {

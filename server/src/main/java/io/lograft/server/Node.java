@@ -123,6 +123,10 @@ final class Node {
         readiness.stage("looking for the other voters of the quorum");
         await(voting);
         readiness.started();
+        if (rehearses) {
+            CompletableFuture<Void> serving = parts.broker().isPresent() ? inService : voting;
+            parts.voter().ifPresent(voter -> serving.thenRun(voter::warmUp));
+        }
     }
 
     private void warnOfPlaintext(NodeOptions options) {

@@ -16,6 +16,7 @@ import io.lograft.metadata.identity.QuorumBootstrap;
 import io.lograft.metadata.identity.QuorumIdentity;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.membership.QuorumChanges;
+import io.lograft.metadata.ratis.LeaderWarmUp;
 import io.lograft.metadata.ratis.RaftOptions;
 import io.lograft.metadata.ratis.RatisMetadataLog;
 import io.lograft.metadata.session.BrokerSession;
@@ -24,6 +25,7 @@ import io.lograft.metadata.session.SessionSettings;
 import io.lograft.security.tls.NodeTls;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.options.ReplicationOptions;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -261,6 +263,14 @@ final class Voter implements QuorumBootstrap.Listener {
         RatisMetadataLog raft = log;
         if (raft != null) {
             raft.processGone(nodeId);
+        }
+    }
+
+    /** Prepares the JVM for taking over from another voter, in the background. From any thread. */
+    void warmUp() {
+        RatisMetadataLog raft = log;
+        if (raft != null && raft.voters().size() > 1 && !raft.leadership().ready()) {
+            var unused = LeaderWarmUp.begin(Path.of(System.getProperty("java.io.tmpdir")));
         }
     }
 

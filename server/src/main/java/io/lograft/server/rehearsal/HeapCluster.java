@@ -7,6 +7,7 @@ import io.lograft.base.EventLoop;
 import io.lograft.dataplane.NodeDataPlane;
 import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.ImageDelta;
 import io.lograft.metadata.op.AlterPartition;
 import io.lograft.metadata.op.BrokerRequest;
@@ -67,6 +68,9 @@ final class HeapCluster {
         Decision<MetadataRecord, R> decision =
                 operation.decide(image, request, loop.clock().wallMs());
         if (!decision.records().isEmpty()) {
+            if (!decision.records().stream().allMatch(FeatureLevel.NEWEST::allows)) {
+                throw new IllegalStateException("no feature level allows " + decision.records());
+            }
             long term = 1;
             ImageDelta delta = image.step(throughTheLog(decision.records()), image.version() + 1, term);
             image = delta.to();

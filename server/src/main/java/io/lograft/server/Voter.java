@@ -262,6 +262,7 @@ final class Voter implements QuorumBootstrap.Listener {
     void processGone(int nodeId) {
         RatisMetadataLog raft = log;
         if (raft != null) {
+            endpoint.controllerGone(nodeId);
             raft.processGone(nodeId);
         }
     }

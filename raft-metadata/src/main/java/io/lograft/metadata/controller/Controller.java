@@ -33,8 +33,8 @@ import org.apache.logging.log4j.Logger;
 /**
  * Decides, commits and answers while this voter leads the quorum.
  *
- * <p>States: INACTIVE → ACTIVATING when the log says that this voter leads and is ready; ACTIVATING → ACTIVE when a barrier
- * has passed in the same term; ACTIVATING → INACTIVE when it fails (and again after a pause); ACTIVE → INACTIVE when the
+ * <p>States: INACTIVE → ACTIVATING when the log says that this voter leads and is ready; ACTIVATING → ACTIVE once earlier
+ * entries are applied here, which takes a barrier if it was active in this term before; ACTIVATING → INACTIVE when it fails (and again after a pause); ACTIVE → INACTIVE when the
  * leadership or the term changes, and on any outcome of an entry but "applied", a timeout included: what is committed is
  * then learned anew, through another barrier.
  *
@@ -448,7 +448,12 @@ public final class Controller {
         state = State.ACTIVATING;
         epoch = term;
         long current = ++life;
-        log.barrier(passed -> loop.execute(() -> onBarrier(current, passed)));
+        if (term == activeEpoch) {
+            log.barrier(passed -> loop.execute(() -> onBarrier(current, passed)));
+        } else {
+            // No entry of this term is in doubt, and those of earlier terms are already queued on this loop.
+            loop.execute(() -> onBarrier(current, true));
+        }
         appendTimer = loop.schedule(settings.appendTimeoutMs(), () -> onBarrier(current, false));
     }
 
@@ -475,14 +480,17 @@ public final class Controller {
         active = true;
         activations++;
         LOG.info("node {} is the active controller of epoch {}, at metadata version {}", nodeId, epoch, basis);
-        writeIdentity();
-        scheduleIdleEntry(life);
+        // Every reply waits for this entry, which proves that a majority still follows. A listener's first change
+        // shares it.
+        collectIdentity();
         for (ControllerListener listener : listeners) {
             listener.onActivated(epoch, committed);
         }
+        appendNext();
+        scheduleIdleEntry(life);
     }
 
-    private void writeIdentity() {
+    private void collectIdentity() {
         List<MetadataRecord> records = new ArrayList<>(2);
         if (speculative.clusterId().isEmpty()) {
             records.add(MetadataRecord.newBuilder()
@@ -497,7 +505,6 @@ public final class Controller {
                 .build());
         speculative = speculative.apply(records, ClusterImage.UNCOMMITTED, epoch);
         collect(records, EntryCodec.sizeOf(records));
-        appendNext();
     }
 
     private String newClusterId() {
@@ -516,7 +523,8 @@ public final class Controller {
             }
             boolean idle = inFlight == null && collecting.isEmpty();
             if (idle && loop.clock().monotonicMs() - lastEntryMs >= settings.idleEntryMs()) {
-                writeIdentity();
+                collectIdentity();
+                appendNext();
             }
             scheduleIdleEntry(ofLife);
         });

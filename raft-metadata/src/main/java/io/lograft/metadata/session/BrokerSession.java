@@ -63,15 +63,8 @@ public final class BrokerSession {
         this.locator = new ControllerLocator(voters);
         this.follower = new MetadataFollower(
                 profile.id(), profile.clusterId(), net, intakeLoop, settings, locator, metadataListener);
-        this.liveness = new LivenessClient(
-                net,
-                livenessLoop,
-                settings,
-                locator,
-                this::registration,
-                () -> follower.image().version(),
-                sessionListener,
-                () -> follower.follow(locator.current()));
+        this.liveness =
+                new LivenessClient(net, livenessLoop, settings, locator, this::registration, sessionListener, follower);
         this.control = new ControlClient(profile.id(), net, settings, locator, liveness::brokerEpoch);
     }
 

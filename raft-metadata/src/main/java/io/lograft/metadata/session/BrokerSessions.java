@@ -42,6 +42,9 @@ import org.apache.logging.log4j.Logger;
 final class BrokerSessions {
     private static final Logger LOG = LogManager.getLogger(BrokerSessions.class);
 
+    /** A refused connection stands in for a probe during the election that it starts. */
+    private static final long GONE_VALID_MS = 2_000;
+
     private final int nodeId;
     private final EventLoop loop;
     private final Clock clock;
@@ -57,6 +60,8 @@ final class BrokerSessions {
     private long epoch;
     private ClusterImage image = ClusterImage.EMPTY;
     private Timer timer;
+    private int goneNode = -1;
+    private long goneAtMs;
     private volatile int count;
     private volatile long fencings;
 
@@ -117,6 +122,12 @@ final class BrokerSessions {
 
     // -- the controller's life
 
+    /** The controller's node has refused a connection. */
+    void controllerGone(int node) {
+        goneNode = node;
+        goneAtMs = clock.monotonicMs();
+    }
+
     void activated(long newEpoch, ClusterImage committed) {
         epoch = newEpoch;
         image = committed;
@@ -127,9 +138,13 @@ final class BrokerSessions {
                 // The controller before this one was voted out for its silence, or else it answers at once.
                 boolean wasController = broker.id() == committed.controllerId() && broker.id() != nodeId;
                 long silentMs = wasController ? settings.electionTimeoutMs() : 0;
-                carryOut(List.of(table.inherit(broker.id(), broker.incarnation(), broker.epoch(), silentMs, now)));
+                SessionTable.Action probe =
+                        table.inherit(broker.id(), broker.incarnation(), broker.epoch(), silentMs, now);
+                boolean gone = wasController && broker.id() == goneNode && now - goneAtMs <= GONE_VALID_MS;
+                carryOut(gone ? probed(broker.id(), broker.incarnation(), SessionTable.Finding.GONE) : List.of(probe));
             }
         }
+        goneNode = -1;
         timer = loop.schedule(table.nextTickMs(), this::tick);
     }
 
@@ -409,15 +424,14 @@ final class BrokerSessions {
                         if (table == asked && table != null) {
                             timer.cancel();
                             timer = loop.schedule(SessionTable.PROBE_INTERVAL_MS, BrokerSessions.this::tick);
-                            carryOut(table.probed(
-                                    probe.brokerId(),
-                                    probe.incarnation(),
-                                    finding,
-                                    image.brokers().size(),
-                                    clock.monotonicMs()));
+                            carryOut(probed(probe.brokerId(), probe.incarnation(), finding));
                         }
                     }
                 });
+    }
+
+    private List<SessionTable.Action> probed(int brokerId, String incarnation, SessionTable.Finding finding) {
+        return table.probed(brokerId, incarnation, finding, image.brokers().size(), clock.monotonicMs());
     }
 
     private void fence(SessionTable.Fence fence) {

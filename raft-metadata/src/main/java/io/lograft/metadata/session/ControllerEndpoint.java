@@ -87,6 +87,11 @@ public final class ControllerEndpoint implements ControllerListener, BrokerLink.
         calls.attach(changes);
     }
 
+    /** The controller's node has refused a connection. If this voter takes over, it fences that broker without a probe. From any thread. */
+    public void controllerGone(int nodeId) {
+        controllerLoop.execute(() -> sessions.controllerGone(nodeId));
+    }
+
     /** Brokers with an open or awaited session, as of now; for metrics. */
     public int sessions() {
         return sessions.count();

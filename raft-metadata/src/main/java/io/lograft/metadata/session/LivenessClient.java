@@ -21,7 +21,6 @@ import io.lograft.proto.internal.v1.Register;
 import io.lograft.proto.internal.v1.Registered;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -36,6 +35,7 @@ import org.apache.logging.log4j.Logger;
 final class LivenessClient {
     private static final Logger LOG = LogManager.getLogger(LivenessClient.class);
     private static final int REMEMBERED = 64;
+    private static final long SUCCESSOR_WAIT_MS = 500;
 
     private enum State {
         IDLE,
@@ -50,9 +50,8 @@ final class LivenessClient {
     private final SessionSettings settings;
     private final ControllerLocator locator;
     private final Supplier<Register> registration;
-    private final LongSupplier metadataVersion;
     private final SessionListener listener;
-    private final Runnable onLive;
+    private final MetadataFollower follower;
     private final long[] sentAtMs = new long[REMEMBERED];
 
     private State state = State.IDLE;
@@ -89,18 +88,16 @@ final class LivenessClient {
             SessionSettings settings,
             ControllerLocator locator,
             Supplier<Register> registration,
-            LongSupplier metadataVersion,
             SessionListener listener,
-            Runnable onLive) {
+            MetadataFollower follower) {
         this.net = net;
         this.loop = loop;
         this.clock = loop.clock();
         this.settings = settings;
         this.locator = locator;
         this.registration = registration;
-        this.metadataVersion = metadataVersion;
         this.listener = listener;
-        this.onLive = onLive;
+        this.follower = follower;
         this.sessionTimeoutMs = settings.sessionTimeoutMs();
     }
 
@@ -168,6 +165,7 @@ final class LivenessClient {
                 } else {
                     disconnect();
                 }
+                follower.follow(locator.current());
                 connect();
             }
         });
@@ -244,6 +242,15 @@ final class LivenessClient {
         timer = loop.schedule(atOnce ? 0 : settings.findMs(), this::connect);
     }
 
+    /** The next controller announces itself. A search would only load the voters during their election, so it is the fallback. */
+    private void awaitSuccessor() {
+        long waitMs = Math.min(SUCCESSOR_WAIT_MS, sessionTimeoutMs / 2);
+        disconnect();
+        locator.moveOn(peer, -1);
+        follower.postponeSearch(waitMs);
+        timer = loop.schedule(waitMs, this::connect);
+    }
+
     private void disconnect() {
         state = State.IDLE;
         live = false;
@@ -282,8 +289,8 @@ final class LivenessClient {
             if (cause.refused() && state == State.REGISTERING && peer.id() == lastController) {
                 lastController = -1;
                 listener.onControllerGone(peer.id());
-            }
-            if (state == State.LIVE) {
+                awaitSuccessor();
+            } else if (state == State.LIVE) {
                 lookAgain(cause.message());
             } else {
                 giveUp(-1, cause.message());
@@ -336,7 +343,7 @@ final class LivenessClient {
                 message.getControllerEpoch(),
                 message.getBrokerEpoch());
         listener.onRegistered(message.getBrokerEpoch(), message.getClusterId());
-        onLive.run();
+        follower.follow(locator.current());
         beatAndSchedule();
     }
 
@@ -365,7 +372,7 @@ final class LivenessClient {
         link.send(LivenessRequest.newBuilder()
                 .setHeartbeat(Heartbeat.newBuilder()
                         .setSequence(sequence)
-                        .setMetadataVersion(metadataVersion.getAsLong())
+                        .setMetadataVersion(follower.image().version())
                         .setReady(ready)
                         .setDisksFull(disksFull)
                         .setShuttingDown(shuttingDown))

@@ -54,6 +54,7 @@ final class MetadataFollower {
     private Timer timer;
     private Timer silence;
     private long heardAtMs;
+    private long searchFromMs = Long.MIN_VALUE;
     private boolean stopped;
     private boolean fromScratch;
     private SnapshotReader snapshot;
@@ -106,6 +107,7 @@ final class MetadataFollower {
     /** The liveness stream is with this controller now. */
     void follow(Voter controller) {
         loop.run(() -> {
+            searchFromMs = Long.MIN_VALUE;
             if (!stopped && (link == null || controller.id() != peer.id())) {
                 disconnect();
                 connect();
@@ -113,8 +115,17 @@ final class MetadataFollower {
         });
     }
 
+    /** Opens no stream for this long, unless {@link #follow} names a controller. */
+    void postponeSearch(long delayMs) {
+        loop.run(() -> searchFromMs = clock.monotonicMs() + delayMs);
+    }
+
     private void connect() {
         if (stopped || link != null) {
+            return;
+        }
+        if (clock.monotonicMs() < searchFromMs) {
+            timer = loop.schedule(searchFromMs - clock.monotonicMs(), this::connect);
             return;
         }
         peer = locator.current();

@@ -154,6 +154,21 @@ class ControllerTest {
     }
 
     @Test
+    void aNewControllerAnswersNothingBeforeAMajorityHasConfirmedIt() {
+        startThree();
+        ControllerNode old = active();
+        old.node.kill();
+        scheduler.runUntil("another controller", () -> active() != null, 5_000);
+        ControllerNode next = active();
+        assertEquals(old.id, next.controller.image().controllerId());
+
+        ControllerNode.Answer<Long> read = next.submit(READ, 0);
+
+        runUntilGiven(read);
+        assertEquals(next.id, read.applied.controllerId());
+    }
+
+    @Test
     void anIdleControllerGivesASignOfLifeEverySecond() {
         startThree();
         long before = active().controller.image().version();

@@ -152,6 +152,9 @@ final class SimMember implements SessionListener, MetadataListener {
     @Override
     public void onControllerGone(int nodeId) {
         events.add("gone " + nodeId);
+        if (endpoint != null) {
+            endpoint.controllerGone(nodeId);
+        }
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** A node's options, checked one by one and against each other. Immutable. */
@@ -37,6 +38,9 @@ public final class NodeOptions {
     private final QuorumVoters voters;
     private final Machine machine;
     private final MemoryPlan memory;
+
+    /** Some options are read for every request. */
+    private final Map<String, Object> cache = new ConcurrentHashMap<>();
 
     private NodeOptions(OptionValues values, Path home, Machine machine) {
         this.machine = machine;
@@ -178,10 +182,13 @@ public final class NodeOptions {
     }
 
     /** The value of any option that has a fixed default or sizes a memory pool. */
+    @SuppressWarnings("unchecked") // Each value is stored under its own option's name.
     public <T> T get(Option<T> option) {
-        return memory.bytes(option)
-                .map(bytes -> option.type().parse(bytes.toString()))
-                .orElseGet(() -> values.get(option));
+        return (T) cache.computeIfAbsent(
+                option.name(),
+                name -> memory.bytes(option)
+                        .map(bytes -> option.type().parse(bytes.toString()))
+                        .orElseGet(() -> values.get(option)));
     }
 
     /** The value of an option whose default follows from others; empty if it is not set. */

@@ -78,6 +78,7 @@ final class SimulatedNode {
     private final SimulatedDisk disk;
 
     // Of the present life.
+    private ControllerEndpoint endpoint;
     private MetadataView view;
     private NodeDataPlane dataPlane;
     private NodeMemory memory;
@@ -236,7 +237,7 @@ final class SimulatedNode {
 
     private void serveVoter(SimNetServer nodePort, Net net) {
         SimLoop loop = node.newLoop("controller");
-        ControllerEndpoint endpoint =
+        endpoint =
                 new ControllerEndpoint(id, loop, node.newLoop("feed"), node.clock(), node.rng("topics"), net, SESSIONS);
         endpoint.serve(nodePort);
         Balancer balancer = new Balancer(loop, node.newLoop("planner"), (image, asking, then) -> then.accept(Map.of()));
@@ -370,6 +371,11 @@ final class SimulatedNode {
         @Override
         public void onRefused(ErrorCode code, String message) {
             cluster.scheduler().note(node + " is refused: " + code + " " + message);
+        }
+
+        @Override
+        public void onControllerGone(int nodeId) {
+            endpoint.controllerGone(nodeId);
         }
     }
 

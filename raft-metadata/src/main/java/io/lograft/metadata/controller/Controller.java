@@ -34,7 +34,8 @@ import org.apache.logging.log4j.Logger;
  * Decides, commits and answers while this voter leads the quorum.
  *
  * <p>States: INACTIVE → ACTIVATING when the log says that this voter leads and is ready; ACTIVATING → ACTIVE once earlier
- * entries are applied here, which takes a barrier if it was active in this term before; ACTIVATING → INACTIVE when it fails (and again after a pause); ACTIVE → INACTIVE when the
+ * entries are applied here, which takes a barrier if it was active in this term before; ACTIVATING → INACTIVE
+ * when that barrier fails (and again after a pause); ACTIVE → INACTIVE when the
  * leadership or the term changes, and on any outcome of an entry but "applied", a timeout included: what is committed is
  * then learned anew, through another barrier.
  *

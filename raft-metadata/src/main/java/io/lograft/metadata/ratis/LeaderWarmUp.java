@@ -77,7 +77,7 @@ public final class LeaderWarmUp {
                         .map(id -> RaftPeer.newBuilder().setId(id).build())
                         .toList());
         CompletableFuture<Void> ready = new CompletableFuture<>();
-        try (RaftServer server = RaftServer.newBuilder()
+        RaftServer server = RaftServer.newBuilder()
                 .setServerId(SELF)
                 .setGroup(group)
                 .setProperties(properties(directory))
@@ -90,13 +90,16 @@ public final class LeaderWarmUp {
                         ready.complete(null);
                     }
                 })
-                .build()) {
+                .build();
+        try {
             server.start();
             ready.get(LIMIT_MS, TimeUnit.MILLISECONDS);
             for (int entry = 0; entry < ENTRIES; entry++) {
                 commit(server, group.getGroupId());
             }
             var unused = server.getDivision(group.getGroupId()).getInfo().getRoleInfoProto();
+        } finally {
+            RatisProcess.closeWithin(server, LIMIT_MS);
         }
     }
 

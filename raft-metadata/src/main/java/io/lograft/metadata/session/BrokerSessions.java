@@ -42,7 +42,7 @@ import org.apache.logging.log4j.Logger;
 final class BrokerSessions {
     private static final Logger LOG = LogManager.getLogger(BrokerSessions.class);
 
-    /** A refused connection stands in for a probe during the election that it starts. */
+    /** How long a probe from before the election counts. */
     private static final long GONE_VALID_MS = 2_000;
 
     private final int nodeId;
@@ -122,10 +122,25 @@ final class BrokerSessions {
 
     // -- the controller's life
 
-    /** The controller's node has refused a connection. */
+    /** Probes the controller's broker during the election. The caller may have seen only a reset, which does not justify fencing. */
     void controllerGone(int node) {
-        goneNode = node;
-        goneAtMs = clock.monotonicMs();
+        BrokerImage broker = image.broker(node);
+        if (broker == null) {
+            return;
+        }
+        ProbeRequest anonymous = ProbeRequest.getDefaultInstance();
+        net.call(broker.nodeAddress(), Rpc.PROBE, anonymous, GONE_VALID_MS, loop, new CallHandler<ProbeResponse>() {
+            @Override
+            public void onReply(ProbeResponse alive) {}
+
+            @Override
+            public void onFailure(Closed cause) {
+                if (cause.refused()) {
+                    goneNode = node;
+                    goneAtMs = clock.monotonicMs();
+                }
+            }
+        });
     }
 
     void activated(long newEpoch, ClusterImage committed) {

@@ -87,7 +87,7 @@ public final class ControllerEndpoint implements ControllerListener, BrokerLink.
         calls.attach(changes);
     }
 
-    /** The controller's node has refused a connection. If this voter takes over, it fences that broker without a probe. From any thread. */
+    /** The controller's node seems to be gone. If a probe confirms that and this voter takes over, its first entry fences that broker. From any thread. */
     public void controllerGone(int nodeId) {
         controllerLoop.execute(() -> sessions.controllerGone(nodeId));
     }

@@ -30,7 +30,8 @@ import org.apache.logging.log4j.Logger;
  * liveness loop; the getters may be called from any thread.
  *
  * <p>States: IDLE → REGISTERING (stream opened, Register sent) → LIVE (Registered came) → IDLE (broken, refused, or without
- * an acknowledgement for half a session timeout in which this loop ran), and again after {@link SessionSettings#findMs}; from each → STOPPED.
+ * an acknowledgement for half a session timeout in which this loop ran), and again after {@link SessionSettings#findMs},
+ * or after {@link #awaitSuccessor} if the controller is gone; from each → STOPPED.
  */
 final class LivenessClient {
     private static final Logger LOG = LogManager.getLogger(LivenessClient.class);
@@ -160,6 +161,7 @@ final class LivenessClient {
             boolean running = timer != null && state != State.STOPPED;
             if (running && epoch > followedEpoch && epoch >= locator.highestEpoch() && locator.moveTo(controllerId)) {
                 followedEpoch = epoch;
+                lastController = -1;
                 if (state == State.IDLE) {
                     timer.cancel();
                 } else {
@@ -245,6 +247,8 @@ final class LivenessClient {
     /** The next controller announces itself. A search would only load the voters during their election, so it is the fallback. */
     private void awaitSuccessor() {
         long waitMs = Math.min(SUCCESSOR_WAIT_MS, sessionTimeoutMs / 2);
+        // Should the controller live after all, its own probe ends the wait too.
+        followedEpoch = 0;
         disconnect();
         locator.moveOn(peer, -1);
         follower.postponeSearch(waitMs);

@@ -111,7 +111,7 @@ final class FastElectionTest {
                 // The request for the real vote is slow.
                 firstToStand
                         .copy()
-                        .completeOnTimeout(-1, 700, TimeUnit.MILLISECONDS)
+                        .completeOnTimeout(-1, 300, TimeUnit.MILLISECONDS)
                         .join();
             }
         });

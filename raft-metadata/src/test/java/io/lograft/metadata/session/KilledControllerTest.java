@@ -28,13 +28,13 @@ final class KilledControllerTest {
     }
 
     @Test
-    void anOldRefusalDoesNotFenceAControllerThatLives() {
+    void aFalseAlarmDoesNotFenceAControllerThatLives() {
         SimCluster cluster = SimCluster.ofThree(4);
         cluster.awaitAllInService();
         SimMember first = cluster.active();
         SimMember next = cluster.bystander();
         next.endpoint.controllerGone(first.id);
-        cluster.runFor(3_000);
+        cluster.runFor(30);
 
         cluster.quorum.elect(next.id);
 

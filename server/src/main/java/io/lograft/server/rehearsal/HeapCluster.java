@@ -68,6 +68,7 @@ final class HeapCluster {
         Decision<MetadataRecord, R> decision =
                 operation.decide(image, request, loop.clock().wallMs());
         if (!decision.records().isEmpty()) {
+            // As the controller does; the first such check reflects on every record type.
             if (!decision.records().stream().allMatch(FeatureLevel.NEWEST::allows)) {
                 throw new IllegalStateException("no feature level allows " + decision.records());
             }

@@ -60,7 +60,7 @@ final class BrokerSessions {
     private long epoch;
     private ClusterImage image = ClusterImage.EMPTY;
     private Timer timer;
-    private int goneNode = -1;
+    private String goneIncarnation = "";
     private long goneAtMs;
     private volatile int count;
     private volatile long fencings;
@@ -136,7 +136,7 @@ final class BrokerSessions {
             @Override
             public void onFailure(Closed cause) {
                 if (cause.refused()) {
-                    goneNode = node;
+                    goneIncarnation = broker.incarnation();
                     goneAtMs = clock.monotonicMs();
                 }
             }
@@ -155,11 +155,13 @@ final class BrokerSessions {
                 long silentMs = wasController ? settings.electionTimeoutMs() : 0;
                 SessionTable.Action probe =
                         table.inherit(broker.id(), broker.incarnation(), broker.epoch(), silentMs, now);
-                boolean gone = wasController && broker.id() == goneNode && now - goneAtMs <= GONE_VALID_MS;
+                boolean gone = wasController
+                        && broker.incarnation().equals(goneIncarnation)
+                        && now - goneAtMs <= GONE_VALID_MS;
                 carryOut(gone ? probed(broker.id(), broker.incarnation(), SessionTable.Finding.GONE) : List.of(probe));
             }
         }
-        goneNode = -1;
+        goneIncarnation = "";
         timer = loop.schedule(table.nextTickMs(), this::tick);
     }
 

@@ -44,6 +44,27 @@ final class KilledControllerTest {
     }
 
     @Test
+    void aLivingControllersProbeEndsTheWait() {
+        SimCluster cluster = new SimCluster(7, 3, 1, SimLogFaults.NONE, SessionSettings.DEFAULTS);
+        cluster.awaitAllInService();
+        SimMember controller = cluster.active();
+        SimMember broker = cluster.member(4);
+
+        controller.node.pause();
+        cluster.await(
+                "a reset that looks like a crash",
+                () -> {
+                    cluster.network.reset(controller.node, broker.node);
+                    return broker.events.contains("gone " + controller.id);
+                },
+                100);
+        controller.node.resume();
+
+        cluster.await("a new session", broker.session::live, 200);
+        assertEquals(0, controller.endpoint.fencings());
+    }
+
+    @Test
     void brokersWaitForTheSuccessorAndFollowItAtOnce() {
         SimCluster cluster = new SimCluster(5, 3, 2, SimLogFaults.NONE, SessionSettings.DEFAULTS);
         cluster.awaitAllInService();

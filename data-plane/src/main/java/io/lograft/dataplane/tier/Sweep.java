@@ -19,6 +19,11 @@ final class Sweep {
     private long deletedBelow;
     private long nextDeletionMs = Long.MIN_VALUE;
 
+    /** The last name that the running deletion has seen, since a listing may still have deleted ones, and the manifest's start when it began. */
+    private String expiredAfter = "";
+
+    private long expiringBelow;
+
     /** When orphans are looked for next, and when the last one that is known of may have appeared. */
     private long orphansDueMs = NEVER;
 
@@ -69,13 +74,17 @@ final class Sweep {
 
     private CompletableFuture<Boolean> deleteExpired(Manifest manifest) {
         String end = ObjectName.before(manifest.getStartOffset());
-        return objects.bucket().list(objects.key(""), "", NAMES_MAX).thenCompose(names -> {
+        if (expiredAfter.isEmpty()) {
+            expiringBelow = manifest.getStartOffset();
+        }
+        return objects.bucket().list(objects.key(""), expiredAfter, NAMES_MAX).thenCompose(names -> {
             List<String> below =
                     names.stream().filter(name -> name.compareTo(end) < 0).toList();
             return deleteUnnamed(manifest, below).thenApply(deleted -> {
-                boolean more = deleted > 0 && below.size() == names.size();
+                boolean more = !names.isEmpty() && below.size() == names.size();
+                expiredAfter = more ? names.get(names.size() - 1) : "";
                 if (!more) {
-                    deletedBelow = manifest.getStartOffset();
+                    deletedBelow = expiringBelow;
                     nextDeletionMs = nowMs() + TICKS_BETWEEN_DELETIONS * settings.tickMs();
                 }
                 return more;
@@ -104,16 +113,12 @@ final class Sweep {
                 }));
     }
 
-    /** Returns how many were deleted. */
-    private CompletableFuture<Integer> deleteUnnamed(Manifest manifest, List<String> names) {
-        List<CompletableFuture<Boolean>> deletions = names.stream()
+    private CompletableFuture<Void> deleteUnnamed(Manifest manifest, List<String> names) {
+        return Async.all(names.stream()
                 .map(name -> isNeeded(manifest, name)
-                        .thenCompose(needed -> needed
-                                ? CompletableFuture.completedFuture(false)
-                                : objects.bucket().delete(objects.key(name)).thenApply(nothing -> true)))
-                .toList();
-        return Async.all(deletions).thenApply(nothing ->
-                (int) deletions.stream().filter(CompletableFuture::join).count());
+                        .thenCompose(needed ->
+                                needed ? Async.done() : objects.bucket().delete(objects.key(name))))
+                .toList());
     }
 
     private CompletableFuture<Boolean> isNeeded(Manifest manifest, String name) {

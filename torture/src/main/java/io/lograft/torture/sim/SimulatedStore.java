@@ -39,6 +39,7 @@ final class SimulatedStore implements ObjectStore {
     private Consumer<String> onChange = key -> {};
     private int faultsPerMille;
     private boolean down;
+    private boolean keepsDeleted;
     private long delayMsMax = 10;
     private long changes;
 
@@ -63,6 +64,11 @@ final class SimulatedStore implements ObjectStore {
 
     void setDown(boolean isDown) {
         down = isDown;
+    }
+
+    /** Confirms deletions, but keeps listing the objects, as a store with stale listings does. */
+    void keepDeleted() {
+        keepsDeleted = true;
     }
 
     long changes() {
@@ -152,7 +158,9 @@ final class SimulatedStore implements ObjectStore {
     @Override
     public void delete(String key) throws IOException {
         var unused = change(() -> {
-            objects.remove(key);
+            if (!keepsDeleted) {
+                objects.remove(key);
+            }
             onChange.accept(key);
             return ++changes;
         });

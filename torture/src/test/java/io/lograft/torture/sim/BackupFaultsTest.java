@@ -18,6 +18,7 @@ import io.lograft.proto.v1.RestoreRequest;
 import io.lograft.proto.v1.RestoreResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -134,6 +135,35 @@ class BackupFaultsTest {
                 AlterConfigResponse::getError);
 
         running.old.await("OrphansAreDeleted", objects::isEmpty);
+    }
+
+    @Test
+    void expiredObjectsThatStayListedAreNotDeletedOverAndOver() {
+        BackupFaultsTest running = new BackupFaultsTest();
+        running.store.keepDeleted();
+        running.old.createTopic(Map.of(TierConfigs.ENABLE, "true", "cleanup.policy", "delete", "retention.ms", "-1"));
+        running.old.writeBatches(30);
+        running.scheduler.runFor(10_000);
+        List<String> changed = new ArrayList<>();
+        running.store.watch(changed::add);
+
+        running.old.call(
+                Rpc.ALTER_CONFIG,
+                AlterConfigRequest.newBuilder()
+                        .setResource(ConfigResource.newBuilder().setTopic(Workload.TOPIC))
+                        .putSet("retention.ms", "1000")
+                        .build(),
+                AlterConfigResponse::getError);
+        running.scheduler.runFor(30_000);
+        assertTrue(changed.stream().anyMatch(key -> key.contains(PartitionObjects.DATA)));
+        changed.clear();
+        running.scheduler.runFor(5_000);
+
+        assertEquals(
+                0,
+                changed.stream()
+                        .filter(key -> key.contains(PartitionObjects.DATA))
+                        .count());
     }
 
     @Test

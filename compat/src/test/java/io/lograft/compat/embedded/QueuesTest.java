@@ -594,6 +594,25 @@ class QueuesTest extends QueueFixture {
     }
 
     @Test
+    void kafkasConsumerReleasesAndRejects() {
+        configure();
+        send("a");
+        try (var consumer = shareConsumer("explicit")) {
+            for (AcknowledgeType decision : List.of(AcknowledgeType.RELEASE, AcknowledgeType.REJECT)) {
+                var received = consumer.poll(LIMIT).iterator().next();
+                assertEquals(
+                        Optional.of((short) (decision == AcknowledgeType.RELEASE ? 1 : 2)), received.deliveryCount());
+                consumer.acknowledge(received, decision);
+                assertEquals(
+                        List.of(Optional.empty()),
+                        List.copyOf(consumer.commitSync().values()));
+            }
+            send("b");
+            assertEquals("b", consumer.poll(LIMIT).iterator().next().value());
+        }
+    }
+
+    @Test
     void readCommittedSkipsAbortedRecords() {
         configure("share.isolation.level=read_committed");
         try (Producer producer = cluster.client().producer(ProducerConfig.of(Map.of("transactional.id", topic)));

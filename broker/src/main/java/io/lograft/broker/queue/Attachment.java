@@ -73,13 +73,16 @@ final class Attachment {
         post(at -> at.detach(this), () -> {});
     }
 
-    /** {@code stored} follows the reply if records were taken. */
-    void take(Limit limit, TakeReply reply, StateWrites.Waiter stored) {
+    /** {@code stored} follows the reply if records were taken. A worker that {@code yields} takes none ahead of those that wait. */
+    void take(Limit limit, boolean yields, TakeReply reply, StateWrites.Waiter stored) {
         post(
                 at -> {
-                    Taken taken = at.take(this, limit, committed -> own.execute(() -> stored.onStored(committed)));
+                    boolean queued = yields && at.waitBehindOthers(this);
+                    Taken taken = queued
+                            ? Taken.NONE
+                            : at.take(this, limit, committed -> own.execute(() -> stored.onStored(committed)));
                     int lockMs = taken.isEmpty() ? 0 : at.lockMs();
-                    boolean waits = taken.isEmpty() && at.awaitRecords(this);
+                    boolean waits = queued || (taken.isEmpty() && at.awaitRecords(this));
                     boolean contended = !taken.isEmpty() && at.hasWaitingWorkers();
                     last = taken;
                     own.execute(() -> reply.onTaken(taken, lockMs, waits, contended));

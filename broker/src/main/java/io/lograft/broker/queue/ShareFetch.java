@@ -48,6 +48,10 @@ final class ShareFetch {
     private State state = State.TAKING;
     private Timer timer = () -> {};
     private boolean mayWait;
+
+    /** Its response waits for the request's acknowledgements, so other workers would get records sooner. */
+    private boolean held;
+
     private int records;
     private int bytes;
     private int unstored;
@@ -101,7 +105,9 @@ final class ShareFetch {
 
     void holdUntil(CompletionStage<?> stage) {
         unstored++;
+        held = !stage.toCompletableFuture().isDone();
         var unused = stage.whenComplete((done, failed) -> request.loop().execute(() -> {
+            held = false;
             unstored--;
             readIfStored();
         }));
@@ -150,6 +156,7 @@ final class ShareFetch {
                                 limit.bytes() - bytes,
                                 limit.wholeBatches(),
                                 parts.isEmpty()),
+                        mayWait && held,
                         (taken, lockMs, waits, contended) -> onTaken(new Part(next, taken, lockMs, contended), waits),
                         committed -> onStored(next, committed));
                 return;

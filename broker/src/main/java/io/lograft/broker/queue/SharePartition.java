@@ -159,11 +159,11 @@ final class SharePartition {
         }
         Taken taken = open.window().acquire(worker, limit);
         if (!taken.isEmpty()) {
-            // With key order, the write also commits the end of each record's predecessor.
-            if (open.writes().hasLease() && !open.window().settings().keyOrder()) {
-                led.loop().execute(() -> stored.onStored(true));
-            } else {
+            if (open.window().settings().keyOrder()) {
+                // The write also commits the end of each record's predecessor.
                 open.writes().await(stored);
+            } else {
+                open.writes().awaitLease(stored);
             }
             pumpSoon();
         }
@@ -177,6 +177,15 @@ final class SharePartition {
             waiting.add(worker);
         }
         return waits;
+    }
+
+    /** Returns whether others wait for records. The worker is then woken in its turn. */
+    boolean waitBehindOthers(Attachment worker) {
+        boolean behind = woken == null ? waiting.size() > (waiting.contains(worker) ? 1 : 0) : !woken.equals(worker);
+        if (behind) {
+            waiting.add(worker);
+        }
+        return behind;
     }
 
     boolean hasWaitingWorkers() {

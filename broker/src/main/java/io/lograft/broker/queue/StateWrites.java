@@ -39,6 +39,10 @@ final class StateWrites {
     private long startOffset = -1;
     private List<Waiter> waiting = new ArrayList<>();
     private List<Waiter> inFlight = List.of();
+
+    /** They wait for the next write, unless the one in flight gives a lease. */
+    private final List<Waiter> unleased = new ArrayList<>();
+
     private boolean wanted;
     private boolean busy;
     private long confirmedMs;
@@ -76,8 +80,17 @@ final class StateWrites {
         });
     }
 
+    /** As {@link #await}, but a lease is enough, now or from the write in flight. */
+    void awaitLease(Waiter waiter) {
+        if (hasLease()) {
+            led.loop().execute(() -> waiter.onStored(true));
+        } else {
+            unleased.add(waiter);
+        }
+    }
+
     /** Whether no later leader can have confirmed an acknowledgement yet. */
-    boolean hasLease() {
+    private boolean hasLease() {
         return led.nowMs() < leaseEndMs;
     }
 
@@ -99,7 +112,7 @@ final class StateWrites {
 
     /** As {@link #flush}, if something waits. */
     void flushWaiting() {
-        if (!waiting.isEmpty()) {
+        if (!waiting.isEmpty() || !unleased.isEmpty()) {
             flush();
         }
     }
@@ -122,6 +135,7 @@ final class StateWrites {
         if (led.isOver()) {
             return;
         }
+        waiting.addAll(takeUnleased());
         Content now = content.get();
         // A coordinator that has been replaced could answer a mere check, but cannot commit a write.
         nextLeaseEndMs = 0;
@@ -156,6 +170,9 @@ final class StateWrites {
         }
         confirmedMs = led.nowMs();
         leaseEndMs = Math.max(leaseEndMs, nextLeaseEndMs);
+        if (hasLease()) {
+            takeUnleased().forEach(waiter -> waiter.onStored(true));
+        }
         busy = false;
         if (wanted) {
             flush();
@@ -163,7 +180,14 @@ final class StateWrites {
         onCommitted.run();
     }
 
+    private List<Waiter> takeUnleased() {
+        List<Waiter> taken = List.copyOf(unleased);
+        unleased.clear();
+        return taken;
+    }
+
     void close() {
+        waiting.addAll(takeUnleased());
         List<Waiter> open = Stream.concat(inFlight.stream(), waiting.stream()).toList();
         inFlight = List.of();
         waiting = new ArrayList<>();

@@ -613,6 +613,22 @@ class QueuesTest extends QueueFixture {
     }
 
     @Test
+    void aFetchWithAcknowledgementsLeavesRecordsToWaitingWorkers() {
+        configure();
+        send("a");
+        try (var consumer = shareConsumer("explicit")) {
+            var received = consumer.poll(LIMIT).iterator().next();
+            try (QueueWorker waiting = worker(2)) {
+                send("b");
+                next(waiting, "b", 1).accept().join();
+                consumer.acknowledge(received, AcknowledgeType.RELEASE);
+                assertEquals(0, consumer.poll(Duration.ofMillis(500)).count());
+                next(waiting, "a", 2);
+            }
+        }
+    }
+
+    @Test
     void readCommittedSkipsAbortedRecords() {
         configure("share.isolation.level=read_committed");
         try (Producer producer = cluster.client().producer(ProducerConfig.of(Map.of("transactional.id", topic)));

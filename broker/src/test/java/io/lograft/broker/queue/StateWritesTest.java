@@ -1,0 +1,128 @@
+package io.lograft.broker.queue;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.protobuf.ByteString;
+import io.lograft.base.ErrorCode;
+import io.lograft.base.EventLoop;
+import io.lograft.base.TopicId;
+import io.lograft.base.TopicIdPartition;
+import io.lograft.base.sim.SimNode;
+import io.lograft.base.sim.SimScheduler;
+import io.lograft.broker.memory.NodeMemory;
+import io.lograft.dataplane.api.transaction.TransactionPeers;
+import io.lograft.dataplane.api.transaction.TransactionResponses;
+import io.lograft.proto.group.v1.ShareClaim;
+import io.lograft.proto.internal.v1.TransactionResponse;
+import io.lograft.proto.internal.v1.TransactionStep;
+import io.lograft.proto.v1.InitProducerResponse;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** Which write a delivery and an acknowledgement wait for. */
+class StateWritesTest {
+    private final SimScheduler scheduler = new SimScheduler(1);
+    private final EventLoop loop = new SimNode(scheduler, "node").newLoop("data");
+    private final ArrayDeque<Consumer<TransactionResponse>> unanswered = new ArrayDeque<>();
+    private final List<String> told = new ArrayList<>();
+    private final StateWrites writes = new StateWrites(
+            leadership(),
+            ShareClaim.getDefaultInstance(),
+            () -> new StateWrites.Content(0, ByteString.EMPTY),
+            () -> {},
+            () -> {});
+
+    private Leadership leadership() {
+        TransactionPeers coordinator = new TransactionPeers() {
+            @Override
+            public void send(TransactionStep step, EventLoop on, Consumer<TransactionResponse> reply) {
+                unanswered.add(reply);
+            }
+
+            @Override
+            public void allocateProducerId(EventLoop on, Consumer<InitProducerResponse> reply) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public boolean reportStarts() {
+                return true;
+            }
+        };
+        QueueNode node =
+                new QueueNode(null, null, coordinator, null, new NodeMemory(4_000, 4_000, 4_000, 4_000), null, null);
+        return new Leadership(new LoopQueues(node, loop), "jobs", new TopicIdPartition(new TopicId(1, 1), 0), 0);
+    }
+
+    private void after(long ms, Runnable step) {
+        loop.schedule(ms, step);
+        scheduler.runFor(ms + 1);
+    }
+
+    private void answerAfter(long ms, TransactionResponse response) {
+        after(ms, () -> unanswered.remove().accept(response));
+    }
+
+    private void waitBehindAWrite() {
+        after(0, writes::flush);
+        after(0, () -> {
+            writes.awaitLease(committed -> told.add("delivery " + committed));
+            writes.await(committed -> told.add("acknowledgement " + committed));
+            writes.flushWaiting();
+        });
+    }
+
+    private void assertBothWaitForTheNextWrite() {
+        assertEquals(List.of(), told);
+        answerAfter(200, TransactionResponses.DONE);
+        assertEquals(List.of("acknowledgement true", "delivery true"), told);
+    }
+
+    @Test
+    void onlyADeliveryUsesTheLeaseOfTheWriteInFlight() {
+        waitBehindAWrite();
+        answerAfter(80, TransactionResponses.DONE);
+        assertEquals(List.of("delivery true"), told);
+        answerAfter(80, TransactionResponses.DONE);
+        assertEquals(List.of("delivery true", "acknowledgement true"), told);
+    }
+
+    @Test
+    void aSlowWriteGivesNoLease() {
+        waitBehindAWrite();
+        answerAfter(100, TransactionResponses.DONE);
+        assertBothWaitForTheNextWrite();
+    }
+
+    @Test
+    void aFailedWriteGivesNoLease() {
+        waitBehindAWrite();
+        answerAfter(10, TransactionResponses.refused(ErrorCode.UNKNOWN_OUTCOME, "no response"));
+        assertBothWaitForTheNextWrite();
+    }
+
+    @Test
+    void aWriteFromBeforeARecheckGivesNoLease() {
+        waitBehindAWrite();
+        after(0, writes::recheck);
+        answerAfter(10, TransactionResponses.DONE);
+        assertBothWaitForTheNextWrite();
+    }
+
+    @Test
+    void aDeliveryAloneStartsAWriteAndFailsWithTheWindow() {
+        after(0, () -> {
+            writes.awaitLease(committed -> told.add("first " + committed));
+            writes.flushWaiting();
+        });
+        assertEquals(1, unanswered.size());
+        after(0, () -> {
+            writes.awaitLease(committed -> told.add("second " + committed));
+            writes.close();
+        });
+        assertEquals(List.of("first false", "second false"), told);
+    }
+}

@@ -9,6 +9,7 @@ import io.lograft.broker.queue.window.Taken;
 import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.Request;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,13 +44,17 @@ final class ShareFetch {
     private final ReadMemory memory;
     private final Map<Attachment, Part> parts = new LinkedHashMap<>();
     private final Set<Attachment> undelivered = new LinkedHashSet<>();
+
+    /** A fetch yields once per partition. Two that miss their turns would otherwise queue behind each other again and again. */
+    private final Set<Attachment> yieldedAt = new HashSet<>();
+
     private final List<Fetched.Part> read = new ArrayList<>();
     private final Map<TopicIdPartition, Refusal> refused = new LinkedHashMap<>();
     private State state = State.TAKING;
     private Timer timer = () -> {};
     private boolean mayWait;
 
-    /** Its response waits for the request's acknowledgements, so other workers would get records sooner. */
+    /** Whether the response still waits for the request's acknowledgements. Other workers would get records sooner. */
     private boolean held;
 
     private int records;
@@ -156,7 +161,7 @@ final class ShareFetch {
                                 limit.bytes() - bytes,
                                 limit.wholeBatches(),
                                 parts.isEmpty()),
-                        mayWait && held,
+                        mayWait && held && yieldedAt.add(next),
                         (taken, lockMs, waits, contended) -> onTaken(new Part(next, taken, lockMs, contended), waits),
                         committed -> onStored(next, committed));
                 return;

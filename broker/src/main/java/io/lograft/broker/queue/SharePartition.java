@@ -179,8 +179,12 @@ final class SharePartition {
         return waits;
     }
 
-    /** Returns whether others wait for records. The worker is then woken in its turn. */
+    /** Queues the worker if others wait and it is not its turn. Returns whether it did. */
     boolean waitBehindOthers(Attachment worker) {
+        // With key order the others would wait for a write too, and perhaps for a later one.
+        if (open == null || open.window().settings().keyOrder()) {
+            return false;
+        }
         boolean behind = woken == null ? waiting.size() > (waiting.contains(worker) ? 1 : 0) : !woken.equals(worker);
         if (behind) {
             waiting.add(worker);

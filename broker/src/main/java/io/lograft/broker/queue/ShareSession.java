@@ -168,7 +168,7 @@ public final class ShareSession {
         fetch.start(Math.min(bytesMin, bytes), waitMs);
     }
 
-    /** Keeps the fetch that was just started from reading, which starts its locks, until its response can leave. */
+    /** Keeps the fetch that was just started from reading, which starts its locks, until its response can leave. Waiting workers go first meanwhile. */
     public void holdFetchUntil(CompletionStage<?> stage) {
         Objects.requireNonNull(fetch).holdUntil(stage);
     }

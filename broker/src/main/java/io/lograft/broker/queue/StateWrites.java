@@ -40,7 +40,7 @@ final class StateWrites {
     private List<Waiter> waiting = new ArrayList<>();
     private List<Waiter> inFlight = List.of();
 
-    /** They wait for the next write, unless the one in flight gives a lease. */
+    /** Deliveries that wait for the next write, unless the one in flight gives a lease. */
     private final List<Waiter> unleased = new ArrayList<>();
 
     private boolean wanted;

@@ -113,6 +113,15 @@ class StateWritesTest {
     }
 
     @Test
+    void aCheckOfTheClaimGivesNoLease() {
+        after(0, writes::flush);
+        answerAfter(200, TransactionResponses.DONE);
+        waitBehindAWrite();
+        answerAfter(10, TransactionResponses.DONE);
+        assertBothWaitForTheNextWrite();
+    }
+
+    @Test
     void aDeliveryAloneStartsAWriteAndFailsWithTheWindow() {
         after(0, () -> {
             writes.awaitLease(committed -> told.add("first " + committed));

@@ -613,16 +613,18 @@ class QueuesTest extends QueueFixture {
     }
 
     @Test
-    void aFetchWithAcknowledgementsLeavesRecordsToWaitingWorkers() {
+    void aFetchWithAcknowledgementsIsServedAfterWaitingWorkers() {
         configure();
-        send("a");
+        send("a", "b");
         try (var consumer = shareConsumer("explicit")) {
-            var received = consumer.poll(LIMIT).iterator().next();
-            try (QueueWorker waiting = worker(2)) {
-                send("b");
-                next(waiting, "b", 1).accept().join();
-                consumer.acknowledge(received, AcknowledgeType.RELEASE);
-                assertEquals(0, consumer.poll(Duration.ofMillis(500)).count());
+            var received = consumer.poll(LIMIT);
+            assertEquals(2, received.count());
+            try (QueueWorker waiting = worker(1)) {
+                send("c");
+                next(waiting, "c", 1).accept().join();
+                awaitFigures(0, 2, 0, 0);
+                received.forEach(record -> consumer.acknowledge(record, AcknowledgeType.RELEASE));
+                assertEquals("b", consumer.poll(LIMIT).iterator().next().value());
                 next(waiting, "a", 2);
             }
         }

@@ -2,11 +2,17 @@ package io.lograft.dataplane;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.Link;
+import java.util.ArrayList;
+import java.util.List;
 
-/** Always ready, and drops what is sent. */
+/** Always ready, and only records what is sent. */
 public final class UnconnectedLink<Q> implements Link<Q> {
+    public final List<Q> sent = new ArrayList<>();
+
     @Override
-    public void send(Q message) {}
+    public void send(Q message) {
+        sent.add(message);
+    }
 
     @Override
     public boolean isReady() {

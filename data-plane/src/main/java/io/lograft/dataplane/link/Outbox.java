@@ -278,8 +278,12 @@ final class Outbox {
         while (!marked.isEmpty() && link.isReady() && unacknowledgedBytes < windowBytes) {
             marked.pollFirst().pushSome();
         }
-        if (boundsDue && link.isReady()) {
+        if ((boundsDue || messageEntries > 0) && link.isReady()) {
             boundsDue = false;
+            if (boundsTimer != null) {
+                boundsTimer.cancel();
+                boundsTimer = null;
+            }
             while (!boundsMarked.isEmpty()) {
                 boundsMarked.pollFirst().pushBounds();
             }

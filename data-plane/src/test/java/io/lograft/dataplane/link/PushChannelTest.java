@@ -21,6 +21,8 @@ import io.lograft.dataplane.replica.PushSource;
 import io.lograft.dataplane.replica.PushTarget;
 import io.lograft.dataplane.replica.ReplicaContext;
 import io.lograft.proto.internal.v1.Ack;
+import io.lograft.proto.internal.v1.Push;
+import io.lograft.proto.internal.v1.ReplicateResponse;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,15 +33,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Nothing is sent, stored or asked of the controller. */
+/** Nothing is stored or asked of the controller. */
 final class PushChannelTest {
     private static final TopicIdPartition ID = new TopicIdPartition(new TopicId(1, 2), 0);
     private static final int EPOCH = 7;
 
     private final Leader leader = new Leader();
     private final CatchUpThrottle throttle = new CatchUpThrottle();
-    private final LeaderLink link = new LeaderLink(
-            new UnconnectedLink<>(), leader.context.loop(), List.of(leader), id -> 0, 60_000, throttle, gone -> {});
+    private final UnconnectedLink<ReplicateResponse> wire = new UnconnectedLink<>();
+    private final LeaderLink link =
+            new LeaderLink(wire, leader.context.loop(), List.of(leader), id -> 0, 60_000, throttle, gone -> {});
     private Outbox outbox = new Outbox(link, leader, new LinkLiveness(0), 1, throttle);
 
     @BeforeEach
@@ -108,6 +111,30 @@ final class PushChannelTest {
         assertEquals(10_000, leader.reads);
     }
 
+    @Test
+    void aHighWatermarkSharesAnotherPartitionsMessageOrGoesAlone() {
+        Offer caughtUp = new Offer(ID, 2, 2, EPOCH, 1, new UUID(1, 2), 0, 10, List.of());
+        outbox.take(List.of(), List.of(), List.of(), List.of(new Outbox.NumberedOffer(0, caughtUp)));
+        leader.scheduler.runFor(10);
+        wire.sent.clear();
+
+        leader.highWatermark = 5;
+        leader.target.boundsMoved();
+        outbox.push(Push.newBuilder().setChannel(1).setHighWatermark(77).build(), 100);
+        leader.scheduler.runFor(10);
+        leader.highWatermark = 6;
+        leader.target.boundsMoved();
+        leader.scheduler.runFor(10);
+
+        assertEquals(
+                List.of(List.of(77L, 5L), List.of(6L)),
+                wire.sent.stream()
+                        .map(message -> message.getPushesList().stream()
+                                .map(Push::getHighWatermark)
+                                .toList())
+                        .toList());
+    }
+
     /** Each of 10,000 partitions lacks this many bytes, which have left the tail cache. */
     private void fallBehind(int bytes) {
         leader.bytesOnDisk = bytes;
@@ -144,6 +171,7 @@ final class PushChannelTest {
                 new LargePushes());
         private PushTarget target;
         private boolean inSync;
+        private long highWatermark;
         private int reads;
         private int bytesOnDisk;
         private boolean diskFailed;
@@ -190,7 +218,7 @@ final class PushChannelTest {
 
         @Override
         public long highWatermark() {
-            return 0;
+            return highWatermark;
         }
 
         @Override

@@ -66,6 +66,10 @@ final class SentAcknowledgements {
         }
     }
 
+    long lastOffset() {
+        return lastOffset;
+    }
+
     /** Completes once {@link #error} is final. */
     CompletableFuture<Void> submit(ShareSession session, Request admitted, KafkaRequest request) {
         CompletableFuture<Void> done = new CompletableFuture<>();

@@ -1,5 +1,6 @@
 package io.lograft.kafka.share;
 
+import io.lograft.base.Clock;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.queue.ShareSession;
@@ -38,6 +39,7 @@ public final class ShareConnection implements ConnectionState {
             AdminError.invalid("the request names a negative partition; check the client");
 
     private @Nullable ShareSession session;
+    private LastDelivery last = new LastDelivery();
     private String memberId = "";
     private int nextEpoch;
 
@@ -114,16 +116,22 @@ public final class ShareConnection implements ConnectionState {
         if (epoch == CLOSE || message.maxRecords() <= 0 || open.wanted().isEmpty()) {
             fetched.complete(null);
         } else {
+            Clock clock = request.loop().clock();
+            // A shorter wait would return less than the minimum.
+            long waitMs = message.minBytes() > 1
+                    ? message.maxWaitMs()
+                    : last.waitMs(message.maxWaitMs(), clock.monotonicMs());
             open.fetch(
                     admitted,
                     message.maxRecords(),
                     message.minBytes(),
                     message.maxBytes(),
                     message.shareAcquireMode() == 0,
-                    message.maxWaitMs(),
+                    waitMs,
                     result -> {
                         request.whenFinished(result.memory()::release);
                         admitted.transferred(result.bytes());
+                        last.onFetched(result.parts(), clock.monotonicMs());
                         response.add(result);
                         fetched.complete(null);
                     });
@@ -166,8 +174,9 @@ public final class ShareConnection implements ConnectionState {
         return stored.thenApply(done -> new ShareResponses(request, open.group()).ofAcknowledge(sent.values()));
     }
 
-    private static CompletableFuture<Void> submit(
+    private CompletableFuture<Void> submit(
             Collection<SentAcknowledgements> sent, ShareSession open, Request admitted, KafkaRequest request) {
+        sent.forEach(one -> last.onAcknowledged(one.id, one.lastOffset()));
         return CompletableFuture.allOf(
                 sent.stream().map(one -> one.submit(open, admitted, request)).toArray(CompletableFuture<?>[]::new));
     }
@@ -188,6 +197,7 @@ public final class ShareConnection implements ConnectionState {
                 return new AdminError(Errors.INVALID_REQUEST, refused.getMessage());
             }
             memberId = member;
+            last = new LastDelivery();
         } else if (session == null || !session.group().equals(group) || !memberId.equals(member)) {
             return new AdminError(Errors.SHARE_SESSION_NOT_FOUND, null);
         } else if (epoch != CLOSE && epoch != nextEpoch) {

@@ -90,6 +90,10 @@ final class Attachment {
                 () -> reply.onTaken(Taken.NONE, 0, true, false));
     }
 
+    void awaitLease(StateWrites.Waiter then) {
+        post(at -> at.awaitLease(leased -> own.execute(() -> then.onStored(leased))), () -> then.onStored(false));
+    }
+
     /** An attachment that has ended has nothing. */
     void countBytes(LongConsumer then) {
         post(

@@ -26,12 +26,16 @@ final class ShareFetch {
     private static final long GATHER_MS = 25;
     private static final long GATHER_MS_PER_PARTITION = 4;
 
+    /** Records that have waited this long since their lease need another, because their leader may have been replaced. */
+    private static final long STALE_MS = 500;
+
     private enum State {
         GATHERING,
         TAKING,
         WAITING,
         STORING,
         READING,
+        RECHECKING,
         DONE
     }
 
@@ -61,6 +65,8 @@ final class ShareFetch {
     private int bytes;
     private int unstored;
     private int unread;
+    private int unchecked;
+    private long staleAtMs = Long.MAX_VALUE;
 
     /** The partitions that this pass may still try. */
     private int turns;
@@ -214,6 +220,7 @@ final class ShareFetch {
             return;
         }
         unstored--;
+        staleAtMs = Math.min(staleAtMs, request.loop().clock().monotonicMs() + STALE_MS);
         if (!committed) {
             parts.remove(from);
             undelivered.remove(from);
@@ -246,9 +253,34 @@ final class ShareFetch {
                     read.add(new Fetched.Part(part.from().id, batches, found, part.lockMs()));
                 }
                 if (--unread == 0 && state != State.DONE) {
-                    finish();
+                    onRead();
                 }
             });
+        }
+    }
+
+    private void onRead() {
+        if (read.isEmpty() || request.loop().clock().monotonicMs() < staleAtMs) {
+            finish();
+            return;
+        }
+        state = State.RECHECKING;
+        unchecked = parts.size();
+        parts.keySet().forEach(from -> from.awaitLease(this::onRechecked));
+    }
+
+    /** One failure returns all records, since the others may have waited long for it. */
+    private void onRechecked(boolean leased) {
+        if (state == State.DONE) {
+            return;
+        }
+        if (!leased) {
+            undelivered.forEach(Attachment::giveBack);
+            undelivered.clear();
+            read.clear();
+            finish();
+        } else if (--unchecked == 0) {
+            finish();
         }
     }
 

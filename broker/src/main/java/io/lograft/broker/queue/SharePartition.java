@@ -170,6 +170,16 @@ final class SharePartition {
         return taken;
     }
 
+    /** Reports whether this leader may still deliver, after a write if its lease has ended. */
+    void awaitLease(StateWrites.Waiter then) {
+        if (open == null || !open.writes().failure().isEmpty()) {
+            then.onStored(false);
+            return;
+        }
+        open.writes().awaitLease(then);
+        flush();
+    }
+
     /** Whether the worker will be woken. If not, there are records already. */
     boolean awaitRecords(Attachment worker) {
         boolean waits = !hasRecords();

@@ -22,6 +22,9 @@ import org.apache.kafka.common.requests.RequestUtils;
 final class BrokerConnection implements LinkHandler<byte[]> {
     static final int REQUEST_TIMEOUT_MS = 1_500;
 
+    /** Longer than a broker tries to store acknowledgements, so that the worker sees the response after that. */
+    private static final int SHARE_FETCH_TIMEOUT_MS = 5_000;
+
     private record InFlight(
             int correlationId, ApiKeys api, Consumer<ApiMessage> then, Runnable onLost, Timer timeout) {}
 
@@ -73,7 +76,10 @@ final class BrokerConnection implements LinkHandler<byte[]> {
                 api,
                 response -> then.accept(responseType.cast(response)),
                 onLost,
-                host.loop().schedule(REQUEST_TIMEOUT_MS, this::close)));
+                host.loop()
+                        .schedule(
+                                api == ApiKeys.SHARE_FETCH ? SHARE_FETCH_TIMEOUT_MS : REQUEST_TIMEOUT_MS,
+                                this::close)));
     }
 
     @Override

@@ -49,8 +49,6 @@ public final class QueueReceiver {
     private boolean flushDue;
     private boolean finishing;
     private volatile boolean aborted;
-    /** The application has stopped taking records, so there is no credit until it asks again. */
-    private volatile boolean abandoned;
 
     private record Place(int partition, long offset) {}
 
@@ -131,10 +129,6 @@ public final class QueueReceiver {
 
     /** The next record; null if none arrives in time. From any thread. */
     public @Nullable Held take(Duration timeout) {
-        if (abandoned) {
-            abandoned = false;
-            loop.execute(this::flush);
-        }
         Held next = inbox.take(TimeUnit.NANOSECONDS.convert(timeout));
         LograftException why = failure;
         if (why != null) {
@@ -258,7 +252,7 @@ public final class QueueReceiver {
         }
         long nowMs = loop.clock().monotonicMs();
         if (giveBack(held -> nowMs - held.sinceMs > Math.max(holdMaxMs, held.record.lockMs() / 2))) {
-            abandoned = true;
+            inbox.abandon();
         }
         for (Held held : holding.values()) {
             if (nowMs >= held.renewAtMs && nowMs - held.sinceMs <= holdMaxMs) {
@@ -301,7 +295,7 @@ public final class QueueReceiver {
             return;
         }
         Leases leases = member.leases();
-        boolean takes = !finishing && !abandoned;
+        boolean takes = !finishing && !inbox.isAbandoned();
         int more = inbox.grant(takes ? recordsMax - holding.size() - credit : 0, leases.awaitResults());
         credit = takes ? credit + more : 0;
         leases.fetch(credit, true, false);

@@ -23,6 +23,7 @@ final class WorkerInbox<T> {
     private boolean awaitsResult;
     private boolean owesCall;
     private boolean called;
+    private boolean abandoned;
     private boolean closed;
 
     /** {@code onCalled} runs on the loop, and must call {@link #runDecisions} and then {@link #grant}. */
@@ -34,6 +35,10 @@ final class WorkerInbox<T> {
 
     /** The next record; null after the timeout, an interrupt or {@link #close}. */
     synchronized @Nullable T take(long timeoutNs) {
+        if (abandoned) {
+            abandoned = false;
+            loop.execute(onCalled);
+        }
         if (records.isEmpty()) {
             callIfDue();
             long beganNs = loop.clock().monotonicNs();
@@ -90,6 +95,15 @@ final class WorkerInbox<T> {
         List<T> withdrawn = new ArrayList<>();
         records.removeIf(record -> which.test(record) && withdrawn.add(record));
         return withdrawn;
+    }
+
+    /** The application has stopped taking records, unless it has just begun to wait. It needs no credit until its next {@link #take}. */
+    synchronized void abandon() {
+        abandoned = waiters == 0;
+    }
+
+    synchronized boolean isAbandoned() {
+        return abandoned;
     }
 
     void runDecisions() {

@@ -1,8 +1,10 @@
 package io.lograft.client.core.queue;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
@@ -40,6 +42,33 @@ class WorkerInboxTest {
     void theFirstDecisionLeavesAtOnceAndOthersInHalvesOrWithTheLastRecord() {
         offer(10);
         assertEquals(List.of(1, 1, 6, 6, 10), List.of(handle(1), handle(4), handle(1), handle(3), handle(1)));
+    }
+
+    @Test
+    void aWaitingApplicationIsNotAbandoned() {
+        Thread application = new Thread(() -> inbox.take(Long.MAX_VALUE));
+        application.start();
+        await().until(() -> application.getState() == Thread.State.TIMED_WAITING);
+
+        inbox.abandon();
+        inbox.close();
+
+        assertFalse(inbox.isAbandoned());
+    }
+
+    @Test
+    void anAbandonedWorkerCallsTheLoopWithItsNextTake() {
+        List<String> calls = new ArrayList<>();
+        WorkerInbox<Integer> idle =
+                new WorkerInbox<>(new SimNode(scheduler, "other").newLoop("loop"), 10, () -> calls.add("call"));
+        idle.abandon();
+        assertTrue(idle.isAbandoned());
+
+        idle.take(0);
+        scheduler.runFor(1);
+
+        assertFalse(idle.isAbandoned());
+        assertEquals(List.of("call"), calls);
     }
 
     @Test

@@ -134,7 +134,8 @@ final class ShareOperations implements Operations {
         acknowledge(version, 7, 7, ACCEPT);
         acknowledge(version, 4, 4, RENEW);
         pair.same(ApiKeys.SHARE_FETCH, version, "again", side -> receive(side, version));
-        acknowledge(version, 1, 1, ACCEPT);
+        acceptInFetch(version, 1);
+        acceptInFetch(version, 7);
         pair.same(version, side -> acknowledge(side, -1, 4, 4, ACCEPT));
         pair.same(version, side -> acknowledge(side, 1, 4, 4, ACCEPT));
     }
@@ -149,6 +150,29 @@ final class ShareOperations implements Operations {
                                                 .get(0)
                                                 .acquiredRecords()
                                                 .isEmpty()));
+    }
+
+    private void acceptInFetch(int version, long offset) throws Exception {
+        pair.same(
+                ApiKeys.SHARE_FETCH,
+                version,
+                "accept " + offset,
+                side -> {
+                    ShareFetchRequestData request = fetch(side, nextEpoch(side));
+                    request.topics()
+                            .iterator()
+                            .next()
+                            .partitions()
+                            .iterator()
+                            .next()
+                            .acknowledgementBatches()
+                            .add(new ShareFetchRequestData.AcknowledgementBatch()
+                                    .setFirstOffset(offset)
+                                    .setLastOffset(offset)
+                                    .setAcknowledgeTypes(List.of(ACCEPT)));
+                    return side.client.call(request, version, ApiMessage.class);
+                },
+                "acknowledgeErrorMessage");
     }
 
     private int nextEpoch(Side side) {

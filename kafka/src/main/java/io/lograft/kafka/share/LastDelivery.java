@@ -27,8 +27,8 @@ final class LastDelivery {
         }
     }
 
-    void onAcknowledged(TopicIdPartition id, long lastOffset) {
-        lastOffsets.computeIfPresent(id, (same, delivered) -> lastOffset >= delivered ? null : delivered);
+    void onAcknowledged(SentAcknowledgements sent) {
+        lastOffsets.computeIfPresent(sent.id, (id, offset) -> sent.decide(offset) ? null : offset);
     }
 
     /** The wait doubles with each empty response, so a worker that never acknowledges causes few more requests. */

@@ -66,8 +66,12 @@ final class SentAcknowledgements {
         }
     }
 
-    long lastOffset() {
-        return lastOffset;
+    /** Whether they end the lock of this offset. */
+    boolean decide(long offset) {
+        return decisions.stream()
+                .anyMatch(one -> one.outcome() != QueueOutcome.QUEUE_OUTCOME_RENEW
+                        && one.firstOffset() <= offset
+                        && offset <= one.lastOffset());
     }
 
     /** Completes once {@link #error} is final. */

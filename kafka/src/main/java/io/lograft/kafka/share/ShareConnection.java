@@ -176,7 +176,7 @@ public final class ShareConnection implements ConnectionState {
 
     private CompletableFuture<Void> submit(
             Collection<SentAcknowledgements> sent, ShareSession open, Request admitted, KafkaRequest request) {
-        sent.forEach(one -> last.onAcknowledged(one.id, one.lastOffset()));
+        sent.forEach(last::onAcknowledged);
         return CompletableFuture.allOf(
                 sent.stream().map(one -> one.submit(open, admitted, request)).toArray(CompletableFuture<?>[]::new));
     }

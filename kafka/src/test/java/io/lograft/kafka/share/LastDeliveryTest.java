@@ -7,6 +7,7 @@ import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.queue.Fetched;
 import io.lograft.broker.queue.window.Taken;
 import java.util.List;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,11 +30,13 @@ class LastDeliveryTest {
     @Test
     void theWholeWaitAppliesOnceEveryPartitionIsAcknowledged() {
         last.onFetched(List.of(offsets7And8(FIRST), offsets7And8(SECOND)), 0);
-        last.onAcknowledged(FIRST, 8);
-        last.onAcknowledged(SECOND, 7);
+        acknowledge(FIRST, 8, AcknowledgeType.ACCEPT);
+        acknowledge(SECOND, 7, AcknowledgeType.ACCEPT);
+        acknowledge(SECOND, 9, AcknowledgeType.ACCEPT);
+        acknowledge(SECOND, 8, AcknowledgeType.RENEW);
         assertEquals(5, last.waitMs(500, 0));
 
-        last.onAcknowledged(SECOND, 8);
+        acknowledge(SECOND, 8, AcknowledgeType.ACCEPT);
         assertEquals(500, last.waitMs(500, 0));
     }
 
@@ -41,9 +44,15 @@ class LastDeliveryTest {
     void aLostAcknowledgementIsForgottenWithTheNextRecords() {
         last.onFetched(List.of(offsets7And8(FIRST)), 0);
         last.onFetched(List.of(offsets7And8(SECOND)), 0);
-        last.onAcknowledged(SECOND, 8);
+        acknowledge(SECOND, 8, AcknowledgeType.ACCEPT);
 
         assertEquals(500, last.waitMs(500, 0));
+    }
+
+    private void acknowledge(TopicIdPartition id, long offset, AcknowledgeType type) {
+        SentAcknowledgements sent = new SentAcknowledgements(id, true);
+        sent.add(offset, offset, List.of(type.id));
+        last.onAcknowledged(sent);
     }
 
     private static Fetched.Part offsets7And8(TopicIdPartition id) {

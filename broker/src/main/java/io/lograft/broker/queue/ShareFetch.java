@@ -53,6 +53,7 @@ final class ShareFetch {
     private final Set<Attachment> yieldedAt = new HashSet<>();
 
     private final List<Fetched.Part> read = new ArrayList<>();
+    private final Set<Attachment> unchecked = new LinkedHashSet<>();
     private final Map<TopicIdPartition, Refusal> refused = new LinkedHashMap<>();
     private State state = State.TAKING;
     private Timer timer = () -> {};
@@ -65,7 +66,6 @@ final class ShareFetch {
     private int bytes;
     private int unstored;
     private int unread;
-    private int unchecked;
     private long staleAtMs = Long.MAX_VALUE;
 
     /** The partitions that this pass may still try. */
@@ -154,6 +154,11 @@ final class ShareFetch {
     void refuse(TopicIdPartition id, Refusal why) {
         refused.put(id, why);
         stopWaiting();
+    }
+
+    /** The partition's window has closed, so its records may be another worker's by now. */
+    void drop(Attachment ended) {
+        read.removeIf(part -> part.id().equals(ended.id));
     }
 
     private void takeNext() {
@@ -251,6 +256,7 @@ final class ShareFetch {
             part.from().read(part.taken(), memory, (batches, found) -> {
                 if (!found.isEmpty()) {
                     read.add(new Fetched.Part(part.from().id, batches, found, part.lockMs()));
+                    unchecked.add(part.from());
                 }
                 if (--unread == 0 && state != State.DONE) {
                     onRead();
@@ -265,12 +271,13 @@ final class ShareFetch {
             return;
         }
         state = State.RECHECKING;
-        unchecked = parts.size();
-        parts.keySet().forEach(from -> from.awaitLease(this::onRechecked));
+        for (Attachment from : unchecked) {
+            from.awaitLease(leased -> onRechecked(from, leased));
+        }
     }
 
     /** One failure returns all records, since the others may have waited long for it. */
-    private void onRechecked(boolean leased) {
+    private void onRechecked(Attachment from, boolean leased) {
         if (state == State.DONE) {
             return;
         }
@@ -279,7 +286,7 @@ final class ShareFetch {
             undelivered.clear();
             read.clear();
             finish();
-        } else if (--unchecked == 0) {
+        } else if (unchecked.remove(from) && unchecked.isEmpty()) {
             finish();
         }
     }

@@ -327,6 +327,9 @@ public final class ShareSession {
 
         @Override
         public void onEnded(Attachment attachment, Refusal why) {
+            if (fetch != null) {
+                fetch.drop(attachment);
+            }
             if (attachments.remove(attachment.id, attachment) && wanted.contains(attachment.id)) {
                 markReady(attachment.id);
                 if (fetch != null) {

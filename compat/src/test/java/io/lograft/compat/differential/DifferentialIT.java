@@ -60,6 +60,11 @@ class DifferentialIT {
                     Map.of(
                             "num.partitions",
                             "4",
+                            // Records with expired timestamps then fail every run, instead of a few.
+                            "log.initial.task.delay.ms",
+                            "0",
+                            "log.retention.check.interval.ms",
+                            "200",
                             "share.coordinator.state.topic.replication.factor",
                             "1",
                             "share.coordinator.state.topic.min.isr",

@@ -40,6 +40,7 @@ final class ShareOperations implements Operations {
     private static final byte REJECT = 3;
     private static final byte RENEW = 4;
 
+    private final long startMs = System.currentTimeMillis();
     private Pair pair;
     private String group;
     private String topic;
@@ -81,7 +82,7 @@ final class ShareOperations implements Operations {
         MemoryRecords records = MemoryRecords.withRecords(
                 Compression.NONE,
                 IntStream.range(0, 5)
-                        .mapToObj(i -> new SimpleRecord(1, new byte[] {(byte) i}))
+                        .mapToObj(i -> new SimpleRecord(startMs, new byte[] {(byte) i}))
                         .toArray(SimpleRecord[]::new));
         side.client.call(Requests.produce(topic, side.topicId(topic), 0, records), 12, ApiMessage.class);
         await().atMost(LIMIT).until(() -> {

@@ -36,7 +36,7 @@ record KsqlScenarios(SqlCluster cluster) {
     }
 
     private void tombstonesAndTimes() throws Exception {
-        cluster.workspace.run("./lograft topic create edits --partitions 1");
+        cluster.workspace.run("./lograft topic create edits --partitions 1 --config retention.ms=-1");
         try (var producer = new KafkaProducer<>(
                 Map.<String, Object>of("bootstrap.servers", cluster.local.bootstrapServer()),
                 new StringSerializer(),

@@ -106,6 +106,7 @@ record StatementScenarios(SqlCluster cluster) {
     }
 
     private void pseudocolumns() throws Exception {
+        cluster.workspace.run("./lograft topic create tagged --partitions 1 --config retention.ms=-1");
         var record = new ProducerRecord<>("tagged", 0, 1234L, "k", "{\"a\":{\"b\":[{\"c\":true}]}}");
         record.headers().add("trace", "t1".getBytes(UTF_8));
         send(List.of(record));

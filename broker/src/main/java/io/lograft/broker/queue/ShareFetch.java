@@ -26,7 +26,7 @@ final class ShareFetch {
     private static final long GATHER_MS = 25;
     private static final long GATHER_MS_PER_PARTITION = 4;
 
-    /** Records that have waited this long since their lease need another, because their leader may have been replaced. */
+    /** Records that were taken or checked this long ago need another lease, because their leader may have been replaced. */
     private static final long STALE_MS = 500;
 
     private enum State {
@@ -53,7 +53,7 @@ final class ShareFetch {
     private final Set<Attachment> yieldedAt = new HashSet<>();
 
     private final List<Fetched.Part> read = new ArrayList<>();
-    private final Set<Attachment> unchecked = new LinkedHashSet<>();
+    private final Map<Attachment, Long> recheckedMs = new LinkedHashMap<>();
     private final Map<TopicIdPartition, Refusal> refused = new LinkedHashMap<>();
     private State state = State.TAKING;
     private Timer timer = () -> {};
@@ -66,6 +66,7 @@ final class ShareFetch {
     private int bytes;
     private int unstored;
     private int unread;
+    private int unchecked;
     private long staleAtMs = Long.MAX_VALUE;
 
     /** The partitions that this pass may still try. */
@@ -198,6 +199,8 @@ final class ShareFetch {
         } else {
             parts.put(part.from(), part);
             unstored++;
+            // A write's reply can come late, and proves only that this node led when the write began.
+            staleAtMs = Math.min(staleAtMs, nowMs() + STALE_MS);
             records += part.taken().records().size();
             bytes += part.taken().bytes();
             turns = part.taken().alone() ? 0 : turns;
@@ -225,11 +228,8 @@ final class ShareFetch {
             return;
         }
         unstored--;
-        staleAtMs = Math.min(staleAtMs, request.loop().clock().monotonicMs() + STALE_MS);
         if (!committed) {
-            parts.remove(from);
-            undelivered.remove(from);
-            from.giveBack();
+            giveBack(from);
         }
         readIfStored();
     }
@@ -256,7 +256,6 @@ final class ShareFetch {
             part.from().read(part.taken(), memory, (batches, found) -> {
                 if (!found.isEmpty()) {
                     read.add(new Fetched.Part(part.from().id, batches, found, part.lockMs()));
-                    unchecked.add(part.from());
                 }
                 if (--unread == 0 && state != State.DONE) {
                     onRead();
@@ -266,29 +265,49 @@ final class ShareFetch {
     }
 
     private void onRead() {
-        if (read.isEmpty() || request.loop().clock().monotonicMs() < staleAtMs) {
+        if (read.isEmpty() || nowMs() < staleAtMs) {
             finish();
             return;
         }
         state = State.RECHECKING;
-        for (Attachment from : unchecked) {
-            from.awaitLease(leased -> onRechecked(from, leased));
+        unchecked = read.size();
+        for (Attachment from : parts.keySet()) {
+            if (read.stream().anyMatch(part -> part.id().equals(from.id))) {
+                from.awaitLease(leased -> onRechecked(from, leased));
+            }
         }
     }
 
-    /** One failure returns all records, since the others may have waited long for it. */
+    /** The last check counts however long it took, so that a slow coordinator does not stop all deliveries. */
     private void onRechecked(Attachment from, boolean leased) {
         if (state == State.DONE) {
             return;
         }
-        if (!leased) {
-            undelivered.forEach(Attachment::giveBack);
-            undelivered.clear();
-            read.clear();
-            finish();
-        } else if (unchecked.remove(from) && unchecked.isEmpty()) {
+        long nowMs = nowMs();
+        if (leased) {
+            recheckedMs.put(from, nowMs);
+        } else {
+            giveBack(from);
+        }
+        if (--unchecked == 0) {
+            recheckedMs.forEach((checked, atMs) -> {
+                if (nowMs >= atMs + STALE_MS) {
+                    giveBack(checked);
+                }
+            });
             finish();
         }
+    }
+
+    private void giveBack(Attachment from) {
+        parts.remove(from);
+        undelivered.remove(from);
+        drop(from);
+        from.giveBack();
+    }
+
+    private long nowMs() {
+        return request.loop().clock().monotonicMs();
     }
 
     private void finish() {

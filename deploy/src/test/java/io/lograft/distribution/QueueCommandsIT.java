@@ -23,6 +23,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -54,6 +56,36 @@ final class QueueCommandsIT {
         if (client != null) {
             client.close();
         }
+    }
+
+    @Test
+    void printedRecordsAreAcceptedWhileTheReaderHoldsUpLaterOnes() throws IOException, InterruptedException {
+        List<String> lines =
+                IntStream.range(0, 100).mapToObj(i -> i + "x".repeat(2_000)).toList();
+        client.admin().createTopic(new NewTopic("slow", 1, 1)).join();
+        try (Producer producer = client.producer()) {
+            lines.stream()
+                    .map(line -> producer.send(new ProducerRecord("slow", bytes(line))))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+        shell.bash("mkfifo ~/gate").expect(0);
+        Running piped = shell.startBash("\"$LOGRAFT\" consume slow --queue slow --exit-at-end | cat ~/gate -");
+        try {
+            await().atMost(LIMIT)
+                    .ignoreExceptions()
+                    .until(() -> client.admin()
+                                    .queues()
+                                    .describe("slow")
+                                    .join()
+                                    .partitions()
+                                    .get(0)
+                                    .getStartOffset()
+                            > 0);
+        } finally {
+            shell.bash(": > ~/gate");
+        }
+        assertEquals(lines, piped.await(LIMIT).expect(0).out().lines().toList());
     }
 
     @Test

@@ -8,8 +8,6 @@ import io.lograft.client.QueueDelivery;
 import io.lograft.client.QueueWorker;
 import io.lograft.client.WorkerConfig;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -49,7 +47,9 @@ final class QueueReading {
             long lastRecordMs = clock.monotonicMs();
             while (!isOver()
                     && (limits.timeoutMs() == null || clock.monotonicMs() - lastRecordMs < limits.timeoutMs())) {
-                if (writeSome(worker)) {
+                Optional<QueueDelivery> next = worker.poll(IDLE);
+                if (next.isPresent()) {
+                    write(next.get());
                     lastRecordMs = clock.monotonicMs();
                 } else if (exitAtEnd && isEmpty()) {
                     break;
@@ -61,35 +61,20 @@ final class QueueReading {
         return unconfirmed.get();
     }
 
-    private boolean writeSome(QueueWorker worker) {
-        List<QueueDelivery> written = new ArrayList<>();
-        while (!isOver()) {
-            Optional<QueueDelivery> next = worker.poll(written.isEmpty() ? IDLE : Duration.ZERO);
-            if (next.isEmpty()) {
-                break;
-            }
-            try {
-                out.write(next.get().record());
-            } catch (RuntimeException unwritable) {
-                var unused = next.get().giveBack();
-                settle(written);
-                throw unwritable;
-            }
-            written.add(next.get());
+    /** One record at a time: while a slow reader holds up the output, the locks of records that are printed but not accepted would expire. */
+    private void write(QueueDelivery delivery) {
+        try {
+            out.write(delivery.record());
+        } catch (RuntimeException unwritable) {
+            var unused = delivery.giveBack();
+            throw unwritable;
         }
-        settle(written);
-        return !written.isEmpty();
-    }
-
-    private void settle(List<QueueDelivery> written) {
         out.flush();
-        for (QueueDelivery delivery : written) {
-            if (out.isClosed()) {
-                var unused = delivery.giveBack();
-            } else {
-                unconfirmed.incrementAndGet();
-                var unused = delivery.accept().thenRun(unconfirmed::decrementAndGet);
-            }
+        if (out.isClosed()) {
+            var unused = delivery.giveBack();
+        } else {
+            unconfirmed.incrementAndGet();
+            var unused = delivery.accept().thenRun(unconfirmed::decrementAndGet);
         }
         out.report(-1);
     }

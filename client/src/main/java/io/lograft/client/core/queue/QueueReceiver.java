@@ -268,8 +268,8 @@ public final class QueueReceiver {
             ErrorCode code = Failures.code(error);
             if (code == ErrorCode.NONE) {
                 held.renewAtMs = sentMs + held.record.lockMs() / 3;
-            } else if (code != ErrorCode.INVALID_REQUEST) {
-                // Another worker may have the record by now.
+            } else {
+                // The lock will expire, or another worker may have the record by now.
                 giveBack(held::equals);
                 if (code.retriable()) {
                     held.renewAtMs = loop.clock().monotonicMs() + TICK_MS;

@@ -8,7 +8,6 @@ import io.lograft.broker.queue.window.Limit;
 import io.lograft.broker.queue.window.Taken;
 import io.lograft.broker.request.Refusal;
 import io.lograft.broker.request.Request;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -52,7 +51,7 @@ final class ShareFetch {
     /** A fetch yields once per partition. Two that miss their turns would otherwise queue behind each other again and again. */
     private final Set<Attachment> yieldedAt = new HashSet<>();
 
-    private final List<Fetched.Part> read = new ArrayList<>();
+    private final Map<Attachment, Fetched.Part> read = new LinkedHashMap<>();
     private final Map<Attachment, Long> recheckedMs = new LinkedHashMap<>();
     private final Map<TopicIdPartition, Refusal> refused = new LinkedHashMap<>();
     private State state = State.TAKING;
@@ -159,7 +158,7 @@ final class ShareFetch {
 
     /** The partition's window has closed, so its records may be another worker's by now. */
     void drop(Attachment ended) {
-        read.removeIf(part -> part.id().equals(ended.id));
+        read.remove(ended);
     }
 
     private void takeNext() {
@@ -255,7 +254,7 @@ final class ShareFetch {
         for (Part part : parts.values()) {
             part.from().read(part.taken(), memory, (batches, found) -> {
                 if (!found.isEmpty()) {
-                    read.add(new Fetched.Part(part.from().id, batches, found, part.lockMs()));
+                    read.put(part.from(), new Fetched.Part(part.from().id, batches, found, part.lockMs()));
                 }
                 if (--unread == 0 && state != State.DONE) {
                     onRead();
@@ -271,10 +270,8 @@ final class ShareFetch {
         }
         state = State.RECHECKING;
         unchecked = read.size();
-        for (Attachment from : parts.keySet()) {
-            if (read.stream().anyMatch(part -> part.id().equals(from.id))) {
-                from.awaitLease(leased -> onRechecked(from, leased));
-            }
+        for (Attachment from : read.keySet()) {
+            from.awaitLease(leased -> onRechecked(from, leased));
         }
     }
 
@@ -322,7 +319,7 @@ final class ShareFetch {
                         ? ErrorCode.NONE
                         : refused.values().iterator().next().code());
         boolean contended = !parts.isEmpty() && parts.values().stream().allMatch(Part::contended);
-        then.accept(new Fetched(read, refused, contended, memory.reservation()));
+        then.accept(new Fetched(List.copyOf(read.values()), refused, contended, memory.reservation()));
     }
 
     /** The session has ended. */

@@ -270,7 +270,10 @@ public final class QueueReceiver {
                 held.renewAtMs = sentMs + held.record.lockMs() / 3;
             } else {
                 // The lock will expire, or another worker may have the record by now.
-                giveBack(held::equals);
+                if (giveBack(held::equals) && code == ErrorCode.INVALID_REQUEST) {
+                    // A worker that is stuck would otherwise take the same record again and again.
+                    inbox.abandon();
+                }
                 if (code.retriable()) {
                     held.renewAtMs = loop.clock().monotonicMs() + TICK_MS;
                 }

@@ -17,6 +17,7 @@ import io.lograft.client.ProducerRecord;
 import io.lograft.client.QueueWorker;
 import io.lograft.client.WorkerConfig;
 import io.lograft.proto.batch.DeadLetterHeaders;
+import io.lograft.proto.v1.QueuePartition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,9 +60,10 @@ final class QueueCommandsIT {
     }
 
     @Test
-    void printedRecordsAreAcceptedWhileTheReaderHoldsUpLaterOnes() throws IOException, InterruptedException {
+    void aBlockedPipeCostsNoRecordAnAttempt() throws IOException, InterruptedException {
         List<String> lines =
                 IntStream.range(0, 100).mapToObj(i -> i + "x".repeat(2_000)).toList();
+        run("queue config slow share.delivery.count.limit=1", 0);
         client.admin().createTopic(new NewTopic("slow", 1, 1)).join();
         try (Producer producer = client.producer()) {
             lines.stream()
@@ -69,23 +71,30 @@ final class QueueCommandsIT {
                     .toList()
                     .forEach(CompletableFuture::join);
         }
-        shell.bash("mkfifo ~/gate").expect(0);
-        Running piped = shell.startBash("\"$LOGRAFT\" consume slow --queue slow --exit-at-end | cat ~/gate -");
+
+        shell.bash("mkfifo ~/pipe").expect(0);
+        Running blocked = shell.startBash("exec \"$LOGRAFT\" consume slow --queue slow 1<> ~/pipe");
         try {
-            await().atMost(LIMIT)
-                    .ignoreExceptions()
-                    .until(() -> client.admin()
-                                    .queues()
-                                    .describe("slow")
-                                    .join()
-                                    .partitions()
-                                    .get(0)
-                                    .getStartOffset()
-                            > 0);
+            await().atMost(LIMIT).ignoreExceptions().until(() -> startOffset("slow") > 0);
         } finally {
-            shell.bash(": > ~/gate");
+            ProcessHandle.of(blocked.pid()).ifPresent(ProcessHandle::destroy);
+            blocked.await(LIMIT);
         }
-        assertEquals(lines, piped.await(LIMIT).expect(0).out().lines().toList());
+
+        int printed = (int) startOffset("slow");
+        assertTrue(printed < lines.size(), "all records are finished, although the pipe cannot hold them");
+        assertEquals(
+                lines.subList(printed, lines.size()),
+                run("consume slow --queue slow --exit-at-end", 0).out().lines().toList());
+        assertEquals(0, firstPartition("slow").getDiscarded());
+    }
+
+    private long startOffset(String queue) {
+        return firstPartition(queue).getStartOffset();
+    }
+
+    private QueuePartition firstPartition(String queue) {
+        return client.admin().queues().describe(queue).join().partitions().get(0);
     }
 
     @Test

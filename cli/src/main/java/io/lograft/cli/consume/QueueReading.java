@@ -15,6 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Writes a queue's records to an output, and accepts each one that the output has taken. Used by one thread, except for {@link #stop}. */
 @NullMarked
@@ -31,6 +32,8 @@ final class QueueReading {
     private final CountDownLatch left = new CountDownLatch(1);
     private final AtomicLong unconfirmed = new AtomicLong();
     private volatile boolean stopped;
+    private volatile @Nullable QueueWorker working;
+    private volatile @Nullable QueueDelivery writing;
 
     QueueReading(LograftClient client, String queue, String topic, Writing out, Clock clock, Reading.Limits limits) {
         long wanted = Objects.requireNonNullElse(limits.maxMessages(), Long.MAX_VALUE);
@@ -44,6 +47,7 @@ final class QueueReading {
     /** Returns how many of the printed records may be delivered again. */
     long read(boolean exitAtEnd) {
         try (QueueWorker worker = client.worker(config)) {
+            working = worker;
             long lastRecordMs = clock.monotonicMs();
             while (!isOver()
                     && (limits.timeoutMs() == null || clock.monotonicMs() - lastRecordMs < limits.timeoutMs())) {
@@ -63,6 +67,7 @@ final class QueueReading {
 
     /** One record at a time: while a slow reader holds up the output, the locks of records that are printed but not accepted would expire. */
     private void write(QueueDelivery delivery) {
+        writing = delivery;
         try {
             out.write(delivery.record());
         } catch (RuntimeException unwritable) {
@@ -102,13 +107,27 @@ final class QueueReading {
         return stopped || out.isClosed() || (limits.maxMessages() != null && out.written() >= limits.maxMessages());
     }
 
-    /** Ends {@link #read}, and waits a few seconds for its acknowledgements. */
+    /** Ends {@link #read}, and waits a few seconds for its acknowledgements. Records that a blocked output holds up lose no attempt. */
     void stop() {
         stopped = true;
         try {
-            var unused = left.await(STOP_SECONDS, TimeUnit.SECONDS);
+            if (!left.await(STOP_SECONDS, TimeUnit.SECONDS)) {
+                giveBackUnwritten();
+            }
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private void giveBackUnwritten() {
+        QueueDelivery blocked = writing;
+        if (blocked != null) {
+            // This changes nothing if it is decided already.
+            var unused = blocked.giveBack();
+        }
+        QueueWorker worker = working;
+        if (worker != null) {
+            worker.close();
         }
     }
 }

@@ -433,7 +433,10 @@ class QueuesTest extends QueueFixture {
         send("a", "b");
         try (QueueWorker worker = worker(4)) {
             next(worker, "a", 1).accept().join();
-            awaitFigures(1, 0, 0, 0);
+            // The record also waits for a moment if the worker takes it again at once.
+            await().during(Duration.ofSeconds(5))
+                    .atMost(LIMIT)
+                    .until(() -> cluster.admin().queues().describe(topic).join().waiting() == 1);
             next(worker, "b", 1);
         }
     }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Renews deploy/src/main/dist/lib/classes.lst, the classes that bin/class-archive archives: runs a three-node cluster and the usual
+# Renews deploy/src/main/dist/lib/classes.lst, the classes that bin/class-archive archives: runs a three-node cluster with Kafka's clients and the usual
 # commands from the built distribution, and writes down which classes they loaded. Run it when ClassArchiveIT says the list is stale.
 #
 #   deploy/src/build/class-list.sh [BASE_PORT]     (default 30092; needs jq; build first: ./lograft --version)
@@ -8,11 +8,18 @@ set -eu
 root=$(cd "$(dirname "$0")/../../.." && pwd -P)
 base_port=${1:-30092}
 list=$root/deploy/src/main/dist/lib/classes.lst
+version=$("$root/lograft" --version)
+version=${version##* }
 work=$(mktemp -d)
 cluster=$work/cluster
 
 lograft() {
   LOGRAFT_JVM_OPTS="-Xshare:off -XX:DumpLoadedClassList=$work/%p.lst" LOGRAFT_BOOTSTRAP_SERVER="localhost:$base_port,localhost:$((base_port + 10))" "$root/lograft" "$@"
+}
+
+# kafka_clients PROPERTIES
+kafka_clients() {
+  "${JAVA_HOME:+$JAVA_HOME/bin/}java" -cp "$root/deploy/target/lograft-$version/lib/*" io.lograft.kafka.training.KafkaTraining "$1"
 }
 
 trap 'lograft down --data "$cluster" --wipe >/dev/null 2>&1 || true; rm -rf "$work"' EXIT
@@ -36,6 +43,8 @@ lograft kafka consumer-groups --describe --group classes >/dev/null
 lograft kafka configs --describe --topic classes >/dev/null
 lograft kafka get-offsets --topic classes >/dev/null
 lograft topic delete classes >/dev/null
+echo "bootstrap.servers=localhost:$base_port" >"$work/kafka.properties"
+kafka_clients "$work/kafka.properties"
 lograft cluster describe >/dev/null
 lograft cluster health >/dev/null
 lograft shell ls /brokers/ids >/dev/null
@@ -65,6 +74,7 @@ admin=$(lograft status --data "$cluster" --output json | sed -n 's/.*"adminConfi
 lograft topic create classes --partitions 6 --command-config "$admin"
 lograft acl grant --user reader --topic classes --operation read --command-config "$admin"
 printf 'v\n' | lograft produce classes --command-config "$admin"
+kafka_clients "$admin"
 lograft down --data "$cluster"
 lograft up --secure --data "$cluster" --base-port "$base_port"
 lograft consume classes --from-beginning --exit-at-end --group classes --command-config "$admin" >/dev/null
@@ -73,7 +83,7 @@ lograft down --data "$cluster" --wipe
 # Lines for custom class loaders ("… source: …") and for the JDK's own lambdas fit one version of Java only.
 awk 1 "$work"/*.lst | grep -v '^[@#]' | grep -v ' source: ' | sed 's/ id: [0-9]*$//' | LC_ALL=C sort -u >"$work/classes"
 # A failover runs some hundred lambdas for the first time. The last line of a killed node's list may be incomplete.
-awk 1 "$work"/*.lst | grep -E '^@lambda-proxy (io/lograft|org/apache/ratis)/.* REF_.* \(.*\)([BCDFIJSVZ]|.*;)$' | LC_ALL=C sort -u >>"$work/classes"
+awk 1 "$work"/*.lst | grep -E '^@lambda-proxy (io/lograft|org/apache/(kafka|ratis))/.* REF_.* \(.*\)([BCDFIJSVZ]|.*;)$' | LC_ALL=C sort -u >>"$work/classes"
 mv "$work/classes" "$list"
 chmod 644 "$list"
 echo "$(wc -l <"$list") classes and lambdas in ${list#"$root/"}"

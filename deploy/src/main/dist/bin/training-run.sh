@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Read by class-archive: runs a temporary cluster through a failover, so that the JVM can record what nodes load and run.
-# Expects `home`, and an empty directory in `work` whose path has no blanks. Runs on bash 3.2 with no GNU tools.
+# Expects `home`, `java`, and an empty directory in `work` whose path has no blanks. Runs on bash 3.2 with no GNU tools.
 
 # With its own home directory and none of the caller's variables, no command can reach a real cluster.
 in_training() {
@@ -12,6 +12,11 @@ end_training() {
     echo "lograft: the temporary nodes did not stop; run: HOME=$work $home/bin/lograft down --wipe" >&2
     return 1
   }
+}
+
+use_kafka_clients() {
+  "${java:?}" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx128m -cp "$home/lib/*" io.lograft.kafka.training.KafkaTraining \
+    "$work/.lograft/local/security/admin.properties"
 }
 
 # number_after NAME N: the Nth such field of the JSON on standard input.
@@ -56,6 +61,7 @@ train() {
     in_training topic create training --partitions 6 &&
     in_training perf produce training --num-records 20000 &&
     in_training consume training --from-beginning --exit-at-end --group training >/dev/null &&
+    use_kafka_clients &&
     in_training quorum transfer 3 &&
     kill_node 3 &&
     in_training perf produce training --num-records 4000 --throughput 2000 --linger-ms 0 &&

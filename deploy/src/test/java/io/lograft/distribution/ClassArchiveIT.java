@@ -1,5 +1,6 @@
 package io.lograft.distribution;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -43,26 +44,45 @@ final class ClassArchiveIT {
 
     @Test
     void aNodesClassesComeFromTheArchive() throws IOException, InterruptedException {
-        Path log = directory.resolve("node-classes");
+        Shell shell = new Shell(directory);
         int port = FreePorts.base(1);
-        new Shell(directory).bash("""
-                        export LOGRAFT_JVM_OPTS=-Xlog:class+load:file=%1$s
-                        "$LOGRAFT" up --nodes 1 --base-port %2$d --data %3$s/cluster
-                        unset LOGRAFT_JVM_OPTS
-                        "$LOGRAFT" down --data %3$s/cluster --wipe
-                        """.formatted(log + "-%p", port, directory)).expect(0);
-        try (var logs = Files.list(directory)) {
-            List<Path> found = logs.filter(file -> file.getFileName().toString().startsWith("node-classes"))
-                    .toList();
-            assertEquals(2, found.size(), () -> "the command and its node: " + found);
-            List<String> lines = new ArrayList<>();
-            for (Path each : found) {
-                assertMostComeFromTheArchive(each);
-                lines.addAll(Files.readAllLines(each));
-            }
-            assertLambdasAreArchived(lines, "org.apache.ratis");
-            assertLambdasAreArchived(lines, "io.lograft");
+        shell.bash("""
+                        LOGRAFT_JVM_OPTS=-Xlog:class+load:file=%1$s/node-classes-%%p "$LOGRAFT" up --nodes 1 --base-port %2$d --data %1$s/cluster
+                        """.formatted(directory, port)).expect(0);
+        try {
+            await("Kafka's APIs are loaded before a client connects")
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> nodeLines().stream().anyMatch(line -> line.contains("] io.lograft.kafka.Routes ")));
+            shell.bash("""
+                            echo bootstrap.servers=127.0.0.1:%2$d >%1$s/kafka.properties
+                            "%3$s/bin/java" -XX:TieredStopAtLevel=1 -cp "${LOGRAFT%%/bin/*}/lib/*" io.lograft.kafka.training.KafkaTraining %1$s/kafka.properties
+                            """.formatted(directory, port, System.getProperty("java.home")))
+                    .expect(0);
+        } finally {
+            shell.lograft("down", "--data", directory + "/cluster", "--wipe").expect(0);
         }
+        assertEquals(2, nodeLogs().size(), "the logs of the command and its node");
+        for (Path each : nodeLogs()) {
+            assertMostComeFromTheArchive(each);
+        }
+        for (String name : List.of("org.apache.ratis", "org.apache.kafka", "io.lograft", "io.lograft.kafka")) {
+            assertLambdasAreArchived(nodeLines(), name);
+        }
+    }
+
+    private List<Path> nodeLogs() throws IOException {
+        try (var logs = Files.list(directory)) {
+            return logs.filter(file -> file.getFileName().toString().startsWith("node-classes"))
+                    .toList();
+        }
+    }
+
+    private List<String> nodeLines() throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (Path each : nodeLogs()) {
+            lines.addAll(Files.readAllLines(each));
+        }
+        return lines;
     }
 
     @Test

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The table of APIs. It is built when the first Kafka client connects, so other nodes never load these classes. */
+/** The table of APIs. Building it loads some hundred classes, so a node does that in its warm-up. */
 final class Routes {
     private static final Map<Short, Route<?>> BY_KEY = Stream.<List<Route<?>>>of(
                     AdminRoutes.all(),

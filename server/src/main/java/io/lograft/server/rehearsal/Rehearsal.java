@@ -19,6 +19,7 @@ import io.lograft.dataplane.api.group.GroupSubscription;
 import io.lograft.dataplane.api.group.MemberAssignment;
 import io.lograft.dataplane.api.group.MemberStart;
 import io.lograft.dataplane.api.group.RefusedOffset;
+import io.lograft.kafka.KafkaFrontEnd;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.op.BeginShutdown;
 import io.lograft.metadata.op.CreateInternalTopic;
@@ -104,6 +105,7 @@ public final class Rehearsal {
         scenes.add(this::leave);
         scenes.add(this::append);
         scenes.add(this::read);
+        scenes.add(this::loadKafkaApis);
         scenes.add(() -> end(true));
         next();
     }
@@ -221,6 +223,12 @@ public final class Rehearsal {
                 next();
             }
         });
+    }
+
+    /** The first Kafka request would otherwise pause a data loop for this. */
+    private void loadKafkaApis() {
+        var unused = KafkaFrontEnd.apis();
+        next();
     }
 
     private void end(boolean whole) {

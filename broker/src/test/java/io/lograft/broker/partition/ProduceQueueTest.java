@@ -22,18 +22,17 @@ import io.lograft.broker.request.Resource;
 import io.lograft.broker.schema.SchemaCalls;
 import io.lograft.broker.schema.SchemaResources;
 import io.lograft.broker.schema.SchemaValidation;
+import io.lograft.broker.transaction.StepsOnly;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.Acks;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.ProduceReply;
 import io.lograft.dataplane.api.TransactionalProduce;
-import io.lograft.dataplane.api.transaction.TransactionPeers;
 import io.lograft.dataplane.api.transaction.TransactionResponses;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.proto.internal.v1.PartitionStart;
 import io.lograft.proto.internal.v1.TransactionResponse;
 import io.lograft.proto.internal.v1.TransactionStep;
-import io.lograft.proto.v1.InitProducerResponse;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -72,7 +71,7 @@ final class ProduceQueueTest {
         return new SchemaCalls(none, view, new Barrier(none, view), loop, SchemaResources.on(loop)).validation();
     }
 
-    private static final class Coordinator implements TransactionPeers {
+    private static final class Coordinator implements StepsOnly {
         final List<TransactionStep> steps = new ArrayList<>();
         TransactionResponse answer = TransactionResponses.DONE;
 
@@ -80,16 +79,6 @@ final class ProduceQueueTest {
         public void send(TransactionStep step, EventLoop loop, Consumer<TransactionResponse> reply) {
             steps.add(step);
             loop.execute(() -> reply.accept(answer));
-        }
-
-        @Override
-        public void allocateProducerId(EventLoop loop, Consumer<InitProducerResponse> reply) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public boolean reportStarts() {
-            return true;
         }
     }
 

@@ -14,23 +14,21 @@ import io.lograft.broker.metadata.MetadataView;
 import io.lograft.broker.request.Quotas;
 import io.lograft.broker.request.RecordingChain;
 import io.lograft.broker.request.RequestChain;
+import io.lograft.broker.transaction.StepsOnly;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.FetchSubscription;
 import io.lograft.dataplane.api.OffsetReply;
-import io.lograft.dataplane.api.transaction.TransactionPeers;
 import io.lograft.dataplane.api.transaction.TransactionResponses;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.ImageDelta;
 import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.internal.v1.ShareState;
 import io.lograft.proto.internal.v1.TransactionResponse;
-import io.lograft.proto.internal.v1.TransactionStep;
 import io.lograft.proto.metadata.v1.FeatureLevelRecord;
 import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.metadata.v1.NewPartition;
 import io.lograft.proto.metadata.v1.PartitionsRecord;
 import io.lograft.proto.metadata.v1.TopicRecord;
-import io.lograft.proto.v1.InitProducerResponse;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,22 +95,8 @@ class ShareFetchTest {
     }
 
     private Queues queues() {
-        TransactionPeers coordinator = new TransactionPeers() {
-            @Override
-            public void send(TransactionStep step, EventLoop on, Consumer<TransactionResponse> reply) {
-                partition(step.getShare().getPartition()).store(step.getShare(), reply);
-            }
-
-            @Override
-            public void allocateProducerId(EventLoop on, Consumer<InitProducerResponse> reply) {
-                throw new UnsupportedOperationException();
-            }
-
-            @Override
-            public boolean reportStarts() {
-                return true;
-            }
-        };
+        StepsOnly coordinator =
+                (step, on, reply) -> partition(step.getShare().getPartition()).store(step.getShare(), reply);
         RecordingChain audit = new RecordingChain(RecordingChain.denying(), Quotas.UNLIMITED);
         RequestChain chain = new RequestChain(RecordingChain.denying(), Quotas.UNLIMITED, memory, audit, audit);
         return new Queues(chain, dataPlane(), metadata(), coordinator, null);

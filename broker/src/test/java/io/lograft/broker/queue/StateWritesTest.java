@@ -10,12 +10,10 @@ import io.lograft.base.TopicIdPartition;
 import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.broker.memory.NodeMemory;
-import io.lograft.dataplane.api.transaction.TransactionPeers;
+import io.lograft.broker.transaction.StepsOnly;
 import io.lograft.dataplane.api.transaction.TransactionResponses;
 import io.lograft.proto.group.v1.ShareClaim;
 import io.lograft.proto.internal.v1.TransactionResponse;
-import io.lograft.proto.internal.v1.TransactionStep;
-import io.lograft.proto.v1.InitProducerResponse;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,22 +34,7 @@ class StateWritesTest {
             () -> {});
 
     private Leadership leadership() {
-        TransactionPeers coordinator = new TransactionPeers() {
-            @Override
-            public void send(TransactionStep step, EventLoop on, Consumer<TransactionResponse> reply) {
-                unanswered.add(reply);
-            }
-
-            @Override
-            public void allocateProducerId(EventLoop on, Consumer<InitProducerResponse> reply) {
-                throw new UnsupportedOperationException();
-            }
-
-            @Override
-            public boolean reportStarts() {
-                return true;
-            }
-        };
+        StepsOnly coordinator = (step, on, reply) -> unanswered.add(reply);
         QueueNode node =
                 new QueueNode(null, null, coordinator, null, new NodeMemory(4_000, 4_000, 4_000, 4_000), null, null);
         return new Leadership(new LoopQueues(node, loop), "jobs", new TopicIdPartition(new TopicId(1, 1), 0), 0);

@@ -58,14 +58,17 @@ public final class Queues implements BenchScenario {
         for (NodeProcess node : bench.cluster().nodes()) {
             recover(bench, queue);
             String role = bench.describe().controller() == node.id() ? " (the controller)" : "";
+            long killedMs = bench.nowMs();
             node.kill();
+            long exitMs = bench.nowMs() - killedMs;
             String what = "delivery resumes after kill -9 of node " + node.id() + role + ", ms";
-            long resumedMs = queue.awaitDeliveries();
+            long resumedMs = exitMs + queue.awaitDeliveries();
             report.figure(what, resumedMs);
             report.figure(
                     "of that, until the producer writes again after node " + node.id() + ", ms",
                     queue.load().writtenMs().values().stream()
                             .max(Long::compare)
+                            .map(writtenMs -> exitMs + writtenMs)
                             .orElse(resumedMs));
             report.limit(what, resumedMs, RESUME_LIMIT_MS);
         }

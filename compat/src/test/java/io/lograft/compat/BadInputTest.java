@@ -211,15 +211,16 @@ class BadInputTest {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> MetricsPage.sum(httpPort, "lograft_memory_rejections_total") > 0);
             assertEquals(Errors.NONE, produce(Requests.record(1_000_000)));
-            assertTrue(bystander
-                            .call(fetch, 12, FetchResponseData.class)
-                            .responses()
-                            .get(0)
-                            .partitions()
-                            .get(0)
-                            .records()
-                            .sizeInBytes()
-                    > 1_000_000);
+            // A fetch that does not wait is answered without records while the stalled clients still have the memory.
+            int fetchedBytes = bystander
+                    .call(fetch.setMaxWaitMs(20_000), 12, FetchResponseData.class)
+                    .responses()
+                    .get(0)
+                    .partitions()
+                    .get(0)
+                    .records()
+                    .sizeInBytes();
+            assertTrue(fetchedBytes > 1_000_000, "fetched " + fetchedBytes);
             assertTrue(used("responses") <= 12 << 20);
         } finally {
             for (WireClient client : stalled) {

@@ -30,7 +30,7 @@ import org.apache.logging.log4j.Logger;
  * liveness loop; the getters may be called from any thread.
  *
  * <p>States: IDLE → REGISTERING (stream opened, Register sent) → LIVE (Registered came) → IDLE (broken, refused, or without
- * an acknowledgement for half a session timeout in which this loop ran), and again after {@link SessionSettings#findMs},
+ * an acknowledgement for a session timeout in which this loop ran), and again after {@link SessionSettings#findMs},
  * or after {@link #awaitSuccessor} if the controller is gone; from each → STOPPED.
  */
 final class LivenessClient {
@@ -359,7 +359,8 @@ final class LivenessClient {
         if (blocked) {
             progressAtMs = now;
         }
-        if (silence.check(progressAtMs, now) > sessionTimeoutMs / 2) {
+        // Not earlier: the search sends no heartbeats, and one lost packet to another voter makes it last a second.
+        if (silence.check(progressAtMs, now) > sessionTimeoutMs) {
             giveUp(-1, "no acknowledgement for " + (now - progressAtMs) + " ms");
             return;
         }

@@ -29,6 +29,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SessionSimulationTest {
@@ -232,6 +233,32 @@ class SessionSimulationTest {
         assertEquals(0, controller.endpoint.fencings());
         assertTrue(cluster.inService(other.id));
         assertTrue(other.session.live());
+    }
+
+    /** Packet loss stalls the connection to the controller, and a new connection to another voter takes a second. */
+    @ParameterizedTest
+    @CsvSource({"true, 600", "true, 800", "false, 600", "false, 800"})
+    void aStallShorterThanTheSessionTimeoutKeepsTheSession(boolean towardsController, long stallMs) {
+        SimCluster cluster = new SimCluster(5, 3, 1, SimLogFaults.NONE, SessionSettings.DEFAULTS);
+        cluster.awaitAllInService();
+        SimNode controller = cluster.active().node;
+        SimMember broker = cluster.member(4);
+        List<String> before = List.copyOf(broker.events);
+        cluster.network.isolate(
+                broker.node,
+                cluster.members.values().stream()
+                        .map(m -> m.node)
+                        .filter(node -> !node.equals(controller))
+                        .toList());
+
+        cluster.network.cutOneWay(
+                towardsController ? broker.node : controller, towardsController ? controller : broker.node);
+        cluster.runFor(stallMs);
+        cluster.network.heal(broker.node, controller);
+        cluster.runFor(3_000);
+
+        assertEquals(0, cluster.active().endpoint.fencings());
+        assertEquals(before, broker.events);
     }
 
     @Test

@@ -91,16 +91,21 @@ final class SessionTable {
         final BrokerProcess process;
         final Contact contact;
         final PeerSilence silence;
+        final long openedMs;
         boolean gone;
         boolean linked;
         boolean fencing;
         long probeUntilMs;
         long nextProbeMs = Long.MAX_VALUE;
 
+        /** Silence from before the election. It counts until the broker shows that it can receive, which a registration does not. */
+        long earlierSilenceMs;
+
         Session(BrokerProcess process, long brokerEpoch, Contact contact, boolean linked, long nowMs) {
             this.incarnation = process.incarnation;
             this.process = process;
             this.silence = new PeerSilence(IDLE_TICK_MS, contact.atMs(), nowMs);
+            this.openedMs = nowMs;
             this.brokerEpoch = brokerEpoch;
             this.contact = contact;
             this.linked = linked;
@@ -113,8 +118,8 @@ final class SessionTable {
      * @param silentMs for how long nothing has been heard of it already, as far as is known; half of the grace at most
      */
     Action inherit(int brokerId, String incarnation, long brokerEpoch, long silentMs, long nowMs) {
-        long heardMs = nowMs - Math.min(silentMs, timeoutMs / 2);
-        Session session = new Session(process(brokerId, incarnation), brokerEpoch, new Contact(heardMs), false, nowMs);
+        Session session = new Session(process(brokerId, incarnation), brokerEpoch, new Contact(nowMs), false, nowMs);
+        session.earlierSilenceMs = Math.min(silentMs, timeoutMs / 2);
         sessions.put(brokerId, session);
         return beginProbing(brokerId, session, nowMs);
     }
@@ -142,7 +147,11 @@ final class SessionTable {
         guard.registered(brokerId, incarnation);
         BrokerProcess process = process(brokerId, incarnation);
         process.heard(contact.atMs());
-        sessions.put(brokerId, new Session(process, brokerEpoch, contact, true, contact.atMs()));
+        Session session = new Session(process, brokerEpoch, contact, true, contact.atMs());
+        Session before = sessions.put(brokerId, session);
+        if (before != null && before.process == process) {
+            session.earlierSilenceMs = before.earlierSilenceMs;
+        }
     }
 
     private BrokerProcess process(int brokerId, String incarnation) {
@@ -189,6 +198,7 @@ final class SessionTable {
             }
             case ALIVE -> {
                 session.contact.stamp(nowMs);
+                session.earlierSilenceMs = 0;
                 session.nextProbeMs = Long.MAX_VALUE;
             }
             case SILENT ->
@@ -219,11 +229,15 @@ final class SessionTable {
             long heardMs = session.contact.atMs();
             if (session.linked) {
                 session.process.heard(heardMs);
+                if (heardMs > session.openedMs) {
+                    session.earlierSilenceMs = 0;
+                }
             }
-            long silentMs = nowMs - heardMs;
+            long silentMs = session.earlierSilenceMs + nowMs - heardMs;
             boolean expired = session.gone
                     ? silentMs > timeoutMs
-                    : session.silence.check(heardMs, nowMs) > session.process.timeout.ms(nowMs);
+                    : session.earlierSilenceMs + session.silence.check(heardMs, nowMs)
+                            > session.process.timeout.ms(nowMs);
             if (expired) {
                 actions.add(fence(brokerId, session, "no heartbeat was received for " + silentMs + " ms"));
             } else if (!session.linked && nowMs >= session.nextProbeMs) {

@@ -217,10 +217,45 @@ class SessionTableTest {
     void whoAsksToBeRegisteredIsThere() {
         now = 5_000;
         table.tick(now);
-        table.inherit(1, "process-1", 11, 10 * TIMEOUT_MS, now);
+        table.inherit(1, "process-1", 11, 0, now);
         ticksUntil(now + TIMEOUT_MS / 2);
         table.heard(1, "process-x", now);
         table.heard(1, "process-1", now);
+        assertEquals(List.of(), ticksUntil(now + TIMEOUT_MS));
+    }
+
+    /** A registration shows that it can send, but not that it can receive. */
+    @Test
+    void aFormerControllerThatOnlyRegistersKeepsItsShorterTimeout() {
+        table.inherit(1, "process-1", 11, 300, now);
+        ticksUntil(now + 100);
+        table.heard(1, "process-1", now);
+        open(1);
+        assertEquals(List.of(), ticksUntil(now + TIMEOUT_MS - 300));
+        assertEquals(1, ticksUntil(now + 20).size());
+    }
+
+    @Test
+    void aFormerControllerHasTheFullTimeoutAfterAHeartbeat() {
+        table.inherit(1, "process-1", 11, 300, now);
+        Contact contact = open(1);
+        ticksUntil(now + 20);
+        contact.stamp(now);
+        assertEquals(List.of(), ticksUntil(now + TIMEOUT_MS));
+    }
+
+    @Test
+    void aFormerControllerHasTheFullTimeoutAfterAnsweringTheProbe() {
+        table.inherit(1, "process-1", 11, 300, now);
+        probed(1, Finding.ALIVE);
+        open(1);
+        assertEquals(List.of(), ticksUntil(now + TIMEOUT_MS));
+    }
+
+    @Test
+    void aFormerControllerHasTheFullTimeoutAfterARestart() {
+        table.inherit(1, "process-0", 5, 300, now);
+        open(1);
         assertEquals(List.of(), ticksUntil(now + TIMEOUT_MS));
     }
 

@@ -3,6 +3,7 @@ package io.lograft.metadata.ratis;
 import io.lograft.base.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -20,6 +21,7 @@ final class FollowerConnections {
     private final Consumer<RaftPeerId> probe;
     private final Consumer<RaftPeerId> close;
     private final Map<RaftPeerId, Long> silentSinceMs = new ConcurrentHashMap<>();
+    private final Set<RaftPeerId> replaced = ConcurrentHashMap.newKeySet();
     private long dueMs = Long.MIN_VALUE;
 
     /** {@code probe} must not block, and leads to {@link #found}. */
@@ -31,9 +33,23 @@ final class FollowerConnections {
 
     synchronized void look(List<RaftPeerId> otherFollowers) {
         silentSinceMs.keySet().retainAll(otherFollowers);
+        replaced.retainAll(otherFollowers);
         if (!otherFollowers.isEmpty() && clock.monotonicMs() >= dueMs) {
             dueMs = clock.monotonicMs() + PERIOD_MS;
             otherFollowers.forEach(probe);
+        }
+    }
+
+    /**
+     * The peer has called this member. If it has also been silent for a whole period, an outage has ended, and TCP may wait as long
+     * again before it retransmits. The connection is replaced, once for each silence, so that a slow handshake can still finish.
+     */
+    synchronized void running(RaftPeerId peer) {
+        Long sinceMs = silentSinceMs.get(peer);
+        if (sinceMs != null && clock.monotonicMs() - sinceMs >= PERIOD_MS && replaced.add(peer)) {
+            silentSinceMs.remove(peer);
+            close.accept(peer);
+            dueMs = Long.MIN_VALUE;
         }
     }
 
@@ -45,7 +61,9 @@ final class FollowerConnections {
             return;
         }
         silentSinceMs.remove(peer);
-        if (finding != LogSurvey.Finding.ALIVE) {
+        if (finding == LogSurvey.Finding.ALIVE) {
+            replaced.remove(peer);
+        } else {
             close.accept(peer);
         }
     }

@@ -113,7 +113,10 @@ final class RaftWatchdog {
 
     /** This member asks for a vote, so it is running. From any thread. */
     void running(RaftPeerId member) {
-        post(() -> connections.running(member));
+        post(() -> {
+            connections.running(member);
+            followers.running(member);
+        });
     }
 
     /** See {@link FastElection#preVoteGranted}. */

@@ -359,8 +359,8 @@ final class LivenessClient {
         if (blocked) {
             progressAtMs = now;
         }
-        // Not earlier: the search sends no heartbeats, and one lost packet to another voter makes it last a second.
-        if (silence.check(progressAtMs, now) > sessionTimeoutMs) {
+        // The last check within the session timeout: a search sends no heartbeats, and a successor waits no longer.
+        if (silence.check(progressAtMs, now) > sessionTimeoutMs - settings.heartbeatMs()) {
             giveUp(-1, "no acknowledgement for " + (now - progressAtMs) + " ms");
             return;
         }

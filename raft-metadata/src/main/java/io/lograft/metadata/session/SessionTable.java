@@ -121,7 +121,8 @@ final class SessionTable {
         Session session = new Session(process(brokerId, incarnation), brokerEpoch, new Contact(nowMs), false, nowMs);
         session.earlierSilenceMs = Math.min(silentMs, timeoutMs / 2);
         sessions.put(brokerId, session);
-        return beginProbing(brokerId, session, nowMs);
+        // The probe also announces this controller.
+        return beginProbing(brokerId, session, nowMs + timeoutMs);
     }
 
     /** This process asks to be registered, which may take a while. */
@@ -169,7 +170,7 @@ final class SessionTable {
             return List.of();
         }
         session.linked = false;
-        return List.of(beginProbing(brokerId, session, nowMs));
+        return List.of(beginProbing(brokerId, session, nowMs + PROBE_WINDOW_MS));
     }
 
     /** The broker ended its session in good order, after its leaderships were moved. */
@@ -269,8 +270,8 @@ final class SessionTable {
         return sessions.size();
     }
 
-    private Action beginProbing(int brokerId, Session session, long nowMs) {
-        session.probeUntilMs = nowMs + PROBE_WINDOW_MS;
+    private Action beginProbing(int brokerId, Session session, long untilMs) {
+        session.probeUntilMs = untilMs;
         session.nextProbeMs = Long.MAX_VALUE;
         return new Probe(brokerId, session.incarnation);
     }

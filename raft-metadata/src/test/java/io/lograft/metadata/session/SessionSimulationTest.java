@@ -193,9 +193,11 @@ class SessionSimulationTest {
         SimCluster cluster = new SimCluster(seed, 3, 1, SimLogFaults.NONE, SessionSettings.DEFAULTS);
         cluster.awaitAllInService();
         SimMember broker = cluster.member(4);
+        // The controller backs off after the first one.
+        pause(cluster, broker, 1_300);
         List<String> before = List.copyOf(broker.events);
         for (int i = 0; i < 5; i++) {
-            pause(cluster, broker, 600);
+            pause(cluster, broker, 1_300);
         }
         assertEquals(before, broker.events);
     }

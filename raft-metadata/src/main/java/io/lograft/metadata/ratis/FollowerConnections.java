@@ -21,7 +21,10 @@ final class FollowerConnections {
     private final Consumer<RaftPeerId> probe;
     private final Consumer<RaftPeerId> close;
     private final Map<RaftPeerId, Long> silentSinceMs = new ConcurrentHashMap<>();
-    private final Set<RaftPeerId> replaced = ConcurrentHashMap.newKeySet();
+
+    /** Peers whose connections {@link #running} leaves alone until a probe has succeeded. */
+    private final Set<RaftPeerId> kept = ConcurrentHashMap.newKeySet();
+
     private long dueMs = Long.MIN_VALUE;
 
     /** {@code probe} must not block, and leads to {@link #found}. */
@@ -33,7 +36,7 @@ final class FollowerConnections {
 
     synchronized void look(List<RaftPeerId> otherFollowers) {
         silentSinceMs.keySet().retainAll(otherFollowers);
-        replaced.retainAll(otherFollowers);
+        kept.retainAll(otherFollowers);
         if (!otherFollowers.isEmpty() && clock.monotonicMs() >= dueMs) {
             dueMs = clock.monotonicMs() + PERIOD_MS;
             otherFollowers.forEach(probe);
@@ -46,11 +49,16 @@ final class FollowerConnections {
      */
     synchronized void running(RaftPeerId peer) {
         Long sinceMs = silentSinceMs.get(peer);
-        if (sinceMs != null && clock.monotonicMs() - sinceMs >= PERIOD_MS && replaced.add(peer)) {
+        if (sinceMs != null && clock.monotonicMs() - sinceMs >= PERIOD_MS && kept.add(peer)) {
             silentSinceMs.remove(peer);
             close.accept(peer);
             dueMs = Long.MIN_VALUE;
         }
+    }
+
+    /** The first of the two connections works, so a silence of the second is its handshake and no outage. */
+    void connected(RaftPeerId peer) {
+        kept.add(peer);
     }
 
     /** A silent peer may be in a slow TLS handshake, and gets the time for it. */
@@ -62,7 +70,7 @@ final class FollowerConnections {
         }
         silentSinceMs.remove(peer);
         if (finding == LogSurvey.Finding.ALIVE) {
-            replaced.remove(peer);
+            kept.remove(peer);
         } else {
             close.accept(peer);
         }

@@ -75,12 +75,13 @@ final class LogSurvey {
     }
 
     /** Also uses the separate connection for heartbeats, which Ratis opens only once this member leads. */
-    static Finding probeBothConnections(RaftServer.Division division, RaftPeerId peer) {
+    static Finding probeBothConnections(RaftServer.Division division, RaftPeerId peer, Runnable onFirstReply) {
         Finding finding = probeOnce(division, peer);
         if (finding != Finding.ALIVE
                 || !(division.getRaftServer().getServerRpc() instanceof RaftServerRpcWithProxy<?, ?> rpc)) {
             return finding;
         }
+        onFirstReply.run();
         try {
             Object client = rpc.getProxies().getProxy(peer);
             Field channel = client.getClass().getDeclaredField("hbChannel");

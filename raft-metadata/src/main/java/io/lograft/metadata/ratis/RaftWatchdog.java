@@ -166,7 +166,8 @@ final class RaftWatchdog {
     }
 
     private void probeFollower(RaftPeerId peer) {
-        LogSurvey.inBackground(() -> followers.found(peer, LogSurvey.probeBothConnections(division, peer)));
+        LogSurvey.inBackground(() ->
+                followers.found(peer, LogSurvey.probeBothConnections(division, peer, () -> followers.connected(peer))));
     }
 
     private void disconnectFollower(RaftPeerId peer) {

@@ -59,6 +59,16 @@ class FollowerConnectionsTest {
     }
 
     @Test
+    void aCallDoesNotAbortTheSecondConnectionsHandshake() {
+        probeFor(PERIOD_MS, Finding.SILENT);
+        followers.connected(PEER);
+        probeFor(500, Finding.SILENT);
+
+        followers.running(PEER);
+        assertEquals(List.of(), closed);
+    }
+
+    @Test
     void callsAbortOneHandshakeForEachSilence() {
         for (int call = 0; call < 3; call++) {
             probeFor(PERIOD_MS, Finding.SILENT);

@@ -156,6 +156,14 @@ public final class Workload implements AutoCloseable {
         return previous;
     }
 
+    /** Waits until at most a tenth of a second's sends lack an outcome. */
+    public void awaitNoBacklog(Await await, long limitMs) throws NotInTimeException {
+        await.until(
+                "the producers have caught up",
+                limitMs,
+                () -> outstanding.get() <= ratePerSecond / 10 ? null : outstanding.get() + " sends wait");
+    }
+
     /** Stops sending, and waits until every send has its outcome. */
     public void stop(Await await, long limitMs) throws NotInTimeException {
         loop.execute(() -> sending = false);

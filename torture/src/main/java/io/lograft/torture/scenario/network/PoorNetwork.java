@@ -23,6 +23,7 @@ public final class PoorNetwork implements NetworkFault {
     private static final int JITTER_MS = 30;
     private static final int KILOBITS_PER_SECOND = 256;
     private static final long LATENCY_P99_LIMIT_MS = 2_000;
+    private static final long BACKLOG_GIVE_UP_MS = 60_000;
 
     private enum Kind {
         /** One packet of twenty gets lost, between the nodes and on the way to the clients. */
@@ -71,7 +72,8 @@ public final class PoorNetwork implements NetworkFault {
         ClusterState before = bench.describe();
         NodeProcess node = Victim.LEADER.choose(bench, before);
         String detail = kind == Kind.NARROW ? NodeDeath.detail(before, node) : "all nodes";
-        return NetworkFault.during(bench, label, detail, network -> {
+        long faultAt = bench.nowNs();
+        Round healed = NetworkFault.during(bench, label, detail, network -> {
             long begun = bench.nowNs();
             spoil(bench, network, kind, node);
             bench.await().pass(POOR_MS);
@@ -83,6 +85,10 @@ public final class PoorNetwork implements NetworkFault {
                 report.limit("changes of a leader or an ISR (" + label + ")", changes, 0);
             }
         });
+        // TCP's backoff can outlast the fault by seconds, which belongs to this round and not to the next one's
+        // latency.
+        bench.workload().awaitNoBacklog(bench.await(), BACKLOG_GIVE_UP_MS);
+        return new Round(label, detail, bench.gapMsSince(faultAt), healed.recoveredMs());
     }
 
     private static void spoil(Bench bench, Network network, Kind kind, NodeProcess node) throws Exception {

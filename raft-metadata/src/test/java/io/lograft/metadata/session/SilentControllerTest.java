@@ -60,13 +60,13 @@ class SilentControllerTest {
     @Test
     void aBrokerSearchesWithinTheSessionTimeoutAlsoWithRareHeartbeats() {
         SimCluster slow =
-                new SimCluster(1, 3, 1, SimLogFaults.NONE, new SessionSettings(4_200, 1_000, 60, 50, 1 << 20, 500));
+                new SimCluster(1, 3, 1, SimLogFaults.NONE, new SessionSettings(2_100, 500, 60, 50, 1 << 20, 500));
         slow.awaitAllInService();
         SimMember broker = slow.member(4);
         long contactMs = broker.session.lastContactMs();
         slow.await("an acknowledgement", () -> broker.session.lastContactMs() > contactMs);
         slow.network.cut(broker.node, slow.active().node);
-        slow.runFor(4_200);
+        slow.runFor(2_100);
         assertFalse(broker.session.live());
     }
 

@@ -85,8 +85,7 @@ public final class PoorNetwork implements NetworkFault {
                 report.limit("changes of a leader or an ISR (" + label + ")", changes, 0);
             }
         });
-        // TCP's backoff can outlast the fault by seconds, which belongs to this round and not to the next one's
-        // latency.
+        // A stall can outlast the fault by seconds. It counts in this round's gap, not in the next round's latency.
         bench.workload().awaitNoBacklog(bench.await(), BACKLOG_GIVE_UP_MS);
         return new Round(label, detail, bench.gapMsSince(faultAt), healed.recoveredMs());
     }

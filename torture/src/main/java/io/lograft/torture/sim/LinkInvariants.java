@@ -118,7 +118,10 @@ final class LinkInvariants {
                 throw violated("SameRecordAtSameOffset", id + " has " + batch + " without " + entry);
             }
         }
-        if (batch.hasProducerId() && !batch.isControl() && (batch.producerId() & Mirroring.PRODUCER_BIT) == 0) {
+        if (batch.hasProducerId()
+                && !batch.isControl()
+                && (batch.producerId() & Mirroring.PRODUCER_BIT) == 0
+                && !continuesOwnTransaction(id, batch)) {
             throw violated("ProducerIdsDiffer", id + " has " + batch + " under an ID that this cluster could allocate");
         }
         for (LogLedger.Entry entry : ledger(id).add(batch)) {
@@ -126,6 +129,15 @@ final class LinkInvariants {
                 throw violated("NoAbortedRecordIsRead", id + " commits " + entry + " with " + batch);
             }
         }
+    }
+
+    /** A forced promotion's end may lie within a local transaction, whose later batches return with the failback. */
+    private boolean continuesOwnTransaction(TopicIdPartition id, RecordBatch batch) {
+        long mirroredId = batch.producerId() | Mirroring.PRODUCER_BIT;
+        LogLedger original = source.apply(id.partition());
+        return ledger(id).hasOpenTransaction(batch.producerId())
+                && original.between(batch.baseOffset(), batch.nextOffset()).stream()
+                        .allMatch(entry -> entry.producerId() == mirroredId);
     }
 
     /** Only plain records are written after a promotion. */

@@ -73,6 +73,10 @@ final class LogLedger {
         return !open.isEmpty();
     }
 
+    boolean hasOpenTransaction(long producerId) {
+        return open.stream().anyMatch(entry -> entry.producerId() == producerId);
+    }
+
     Optional<Entry> at(long offset) {
         return Optional.ofNullable(records.get(offset));
     }

@@ -45,6 +45,11 @@ class SimulationTest {
     }
 
     @Test
+    void aFailbackContinuesALocalTransactionUnderItsOwnProducerId() {
+        assertEquals(0, SimMain.run("--links", "--seeds", "661", "--no-shrink"));
+    }
+
+    @Test
     void tieredStorageKeepsItsInvariantsAndRepeatsExactly() {
         assertEquals(0, SimMain.run("--tiered", "--seeds", "1..6", "--twice", "--no-shrink"));
     }

@@ -190,6 +190,10 @@ final class LinkSimulation {
         copy.stopWriting();
         source.await("Progress", () -> !source.mirror().getLink().isEmpty());
         awaitCopy(source, copy.ends());
+        // Before the promotion, which would abort them.
+        source.await(
+                "WayBackKeepsOnlyCommonRecords",
+                () -> source.ledgers().stream().noneMatch(LogLedger::hasOpenTransactions));
         copy.invariants().mirrors(source.ledgers()::get);
         source.promote(false);
         source.await("Progress", source.cluster()::isHealed);

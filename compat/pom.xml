@@ -56,6 +56,31 @@
       <artifactId>lograft-torture</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Only the migration's classes; a Connect worker runs in its own process. -->
+    <dependency>
+      <groupId>io.lograft</groupId>
+      <artifactId>lograft-connect</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-mirror</artifactId>
+      <version>${kafka.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>

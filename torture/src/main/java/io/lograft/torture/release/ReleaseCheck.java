@@ -31,8 +31,10 @@ record ReleaseCheck(SourceTree tree, Results results, Runner runner, Listener li
         OUTDATED,
         ALL;
 
+        /** Whether the step runs; one without a result always does. */
         boolean includes(Result result, String sources) {
             return this == ALL
+                    || result.status() == Status.NOT_RUN
                     || (result.isOutdatedBy(sources) && (this == OUTDATED || result.status() == Status.FAILED));
         }
     }
@@ -43,7 +45,7 @@ record ReleaseCheck(SourceTree tree, Results results, Runner runner, Listener li
         tree.requireCleanAt(commit);
         String sources = tree.productHash();
         for (Step step : selected) {
-            if (repeat.includes(results.of(step), sources) || results.of(step).status() == Status.NOT_RUN) {
+            if (repeat.includes(results.of(step), sources)) {
                 out.println(step.name() + ": running " + String.join(" ", step.command()));
                 String date = LocalDate.now(ZoneOffset.UTC).toString();
                 long beganNs = System.nanoTime();

@@ -1,6 +1,5 @@
 package io.lograft.torture.release;
 
-import io.lograft.torture.release.Outcome.Status;
 import io.lograft.torture.release.ReleaseCheck.Repeat;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -10,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -92,8 +90,10 @@ public final class ReleaseCheckMain implements Callable<Integer> {
         Path file = otherFile == null ? root.resolve(Results.FILE) : otherFile.toAbsolutePath();
         Results results = new Results(file, steps);
         PrintWriter out = spec.commandLine().getOut();
+        Repeat repeat = again ? Repeat.ALL : current ? Repeat.OUTDATED : Repeat.FIXED;
         if (list) {
-            list(selected.stream().map(results::of).toList(), out);
+            new StepList(tree.productHash(), repeat)
+                    .print(selected.stream().map(results::of).toList(), out);
             return 0;
         }
         if (!Files.isDirectory(file.resolve("..").normalize())) {
@@ -108,7 +108,6 @@ public final class ReleaseCheckMain implements Callable<Integer> {
             StepRunner runner = new StepRunner(root, logs, List.of("--base-port", Integer.toString(basePort)));
             Runtime.getRuntime().addShutdownHook(new Thread(runner::stop, "end-of-step"));
             out.println("Results go to " + file + ", and each step's output to " + logs);
-            Repeat repeat = again ? Repeat.ALL : current ? Repeat.OUTDATED : Repeat.FIXED;
             return new ReleaseCheck(tree, results, runner, this::updatePage, out).run(selected, repeat);
         }
     }
@@ -134,37 +133,5 @@ public final class ReleaseCheckMain implements Callable<Integer> {
 
     private static boolean isCalled(Step step, String name) {
         return step.name().equals(name) || step.section().label().equals(name);
-    }
-
-    private static void list(List<Result> results, PrintWriter out) {
-        for (Section section : Section.values()) {
-            List<Result> own = results.stream()
-                    .filter(result -> result.step().section() == section)
-                    .toList();
-            if (!own.isEmpty()) {
-                out.println(section.label() + ": " + total(own));
-            }
-            for (Result result : own) {
-                Step step = result.step();
-                out.printf(
-                        Locale.ROOT,
-                        "  %-44s %-3s %5.1f min  %s%n",
-                        step.name(),
-                        step.row(),
-                        step.minutes(),
-                        result.status().label());
-            }
-        }
-        out.println("total: " + total(results));
-    }
-
-    private static String total(List<Result> results) {
-        double all = 0;
-        double left = 0;
-        for (Result result : results) {
-            all += result.step().minutes();
-            left += result.status() == Status.NOT_RUN ? result.step().minutes() : 0;
-        }
-        return String.format(Locale.ROOT, "%d steps, about %.0f min, %.0f min left", results.size(), all, left);
     }
 }

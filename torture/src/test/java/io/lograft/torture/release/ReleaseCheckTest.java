@@ -104,6 +104,32 @@ final class ReleaseCheckTest {
     }
 
     @Test
+    void theListCountsTheStepsThatTheSameFlagsWouldRun() throws Exception {
+        Step outdated = new Step(Section.MATRIX, "outdated", "", 1, Step.Kind.SCENARIO, List.of("a"));
+        Step current = new Step(Section.MATRIX, "current", "", 2, Step.Kind.SCENARIO, List.of("b"));
+        Step notRun = new Step(Section.MATRIX, "not-run", "", 4, Step.Kind.SCENARIO, List.of("c"));
+        steps = List.of(outdated);
+        check(Repeat.FIXED, PASSES);
+        commit(PRODUCT);
+        steps = List.of(outdated, current);
+        check(Repeat.FIXED, PASSES);
+        steps = List.of(outdated, current, notRun);
+
+        assertEquals(
+                List.of(
+                        "matrix: 3 steps, about 7 min, 5 min left",
+                        "outdated 1.0 min passed, on other product sources",
+                        "current 2.0 min passed",
+                        "not-run 4.0 min not run",
+                        "total: 3 steps, about 7 min, 5 min left"),
+                list(Repeat.OUTDATED));
+        assertEquals(
+                "matrix: 3 steps, about 7 min, 4 min left", list(Repeat.FIXED).get(0));
+        assertEquals(
+                "matrix: 3 steps, about 7 min, 7 min left", list(Repeat.ALL).get(0));
+    }
+
+    @Test
     void aDirtyTreeIsRefused() throws Exception {
         change("server/src/main/java/New.java");
         IOException refused = assertThrows(IOException.class, () -> check(Repeat.FIXED, PASSES));
@@ -134,6 +160,16 @@ final class ReleaseCheckTest {
                         results -> change(ReliabilityPage.FILE),
                         new PrintWriter(new StringWriter()))
                 .run(steps, repeat);
+    }
+
+    private List<String> list(Repeat repeat) throws IOException, InterruptedException {
+        StringWriter text = new StringWriter();
+        new StepList(tree.productHash(), repeat)
+                .print(new Results(root.resolve(Results.FILE), steps).all(), new PrintWriter(text));
+        return text.toString()
+                .lines()
+                .map(line -> line.strip().replaceAll(" +", " "))
+                .toList();
     }
 
     private List<Result> saved() throws IOException {

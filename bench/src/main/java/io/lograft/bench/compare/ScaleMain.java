@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,6 +29,9 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ScaleMain {
     private static final String TOPIC = "scale";
+    private static final String COUNT = "[1-9][0-9]{0,4}";
+    private static final List<String> OPTIONS = List.of("--results", "--kills");
+    private static final List<Competitor> RESTARTABLE = List.of(Competitor.LOGRAFT, Competitor.LOGRAFT_BASELINE);
     private static final int RECORD_BYTES = 1_024;
     private static final double PER_SECOND = 2_000;
     private static final long WARM_UP_MS = 20_000;
@@ -39,13 +43,15 @@ public final class ScaleMain {
     private static final double NS_PER_SECOND = 1e9;
 
     private final int partitions;
+    private final int kills;
     private final Clock clock = new SystemClock();
     private final PrintStream out = System.out;
     private final Map<Competitor, List<Map<Figure, Double>>> rounds = new EnumMap<>(Competitor.class);
     private final Map<Competitor, List<String>> voided = new EnumMap<>(Competitor.class);
 
-    private ScaleMain(int partitions) {
+    private ScaleMain(int partitions, int kills) {
         this.partitions = partitions;
+        this.kills = kills;
     }
 
     /** The name under which a run with this many partitions is saved. */
@@ -54,17 +60,31 @@ public final class ScaleMain {
     }
 
     public static void main(String[] arguments) throws Exception {
-        int first = arguments.length > 1 && arguments[0].equals("--results") ? 2 : 0;
-        if (arguments.length < first + 2 || !arguments[first].matches("[1-9][0-9]{0,4}")) {
-            System.err.println("usage: bench/scale [--results FILE.json] PARTITIONS COMPETITOR...; for instance 10000"
-                    + " lograft kafka. A repeated competitor gets another round.");
+        Map<String, String> options = new HashMap<>();
+        int first = 0;
+        while (first + 1 < arguments.length && OPTIONS.contains(arguments[first])) {
+            options.put(arguments[first], arguments[first + 1]);
+            first += 2;
+        }
+        String kills = options.getOrDefault("--kills", "1");
+        if (arguments.length < first + 2 || !arguments[first].matches(COUNT) || !kills.matches(COUNT)) {
+            System.err.println(
+                    "usage: bench/scale [--results FILE.json] [--kills N] PARTITIONS COMPETITOR...; for instance 10000"
+                            + " lograft kafka. A repeated competitor gets another round.");
             System.exit(2);
         }
         List<Competitor> competitors =
                 Arrays.stream(arguments).skip(first + 1L).map(Competitor::of).toList();
-        ScaleMain scale = new ScaleMain(Integer.parseInt(arguments[first]));
+        ScaleMain scale = new ScaleMain(Integer.parseInt(arguments[first]), Integer.parseInt(kills));
+        if (scale.kills > 1 && !RESTARTABLE.containsAll(competitors)) {
+            System.err.println(
+                    "bench/scale: --kills " + kills + " cannot run " + competitors + "; use only " + RESTARTABLE);
+            System.exit(2);
+        }
         ResultsFile results = new ResultsFile(
-                first == 0 ? ResultsFile.defaultPath(scale.clock) : Path.of(arguments[1]),
+                options.containsKey("--results")
+                        ? Path.of(options.get("--results"))
+                        : ResultsFile.defaultPath(scale.clock),
                 "bench/scale " + String.join(" ", arguments),
                 scale.clock);
         scale.out.println(
@@ -101,6 +121,11 @@ public final class ScaleMain {
                         null)) {
             Contestant contestant = clusters.contestant(competitor);
             double created = create(contestant);
+            if (kills > 1) {
+                // A build that fences brokers during the creation would otherwise lose a node that leads few
+                // partitions.
+                ((LograftContestant) contestant).restore(TOPIC);
+            }
             TimeUnit.SECONDS.sleep(SETTLE_S);
             LocalNodes nodes = new LocalNodes(contestant.nodes());
             double before = nodes.cpuSeconds();
@@ -112,6 +137,10 @@ public final class ScaleMain {
             rounds.computeIfAbsent(competitor, absent -> new ArrayList<>())
                     .add(new TreeMap<>(Map.of(
                             Figure.CREATION, created, Figure.IDLE_CPU, idle, Figure.RSS, resident, Figure.GAP, gap)));
+            for (int kill = 2; kill <= kills; kill++) {
+                out.printf(
+                        "| %s, kill %d | | | | %.2f |%n", competitor, kill, laterGap((LograftContestant) contestant));
+            }
         } catch (UnacknowledgedException stalled) {
             out.println("voided round: " + stalled.getMessage());
             voided.computeIfAbsent(competitor, absent -> new ArrayList<>()).add(stalled.getMessage());
@@ -157,6 +186,15 @@ public final class ScaleMain {
         } finally {
             load.shutdownNow();
         }
+    }
+
+    /** The gap of another failover, once the killed node leads its partitions again and has written to them. */
+    private double laterGap(LograftContestant contestant) throws Exception {
+        contestant.restore(TOPIC);
+        try (LoadProducer producer = contestant.producerInTurn(TOPIC, partitions)) {
+            new SendLoop(producer, clock, PER_SECOND).send(payload(), Amount.ofMs(WARM_UP_MS));
+        }
+        return gap(contestant);
     }
 
     private static RandomPayload payload() {

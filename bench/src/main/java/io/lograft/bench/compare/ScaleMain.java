@@ -9,6 +9,7 @@ import io.lograft.cli.load.LoadProducer;
 import io.lograft.cli.load.LocalNodes;
 import io.lograft.cli.load.RandomPayload;
 import io.lograft.cli.load.SendLoop;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -70,7 +71,8 @@ public final class ScaleMain {
         if (arguments.length < first + 2 || !arguments[first].matches(COUNT) || !kills.matches(COUNT)) {
             System.err.println(
                     "usage: bench/scale [--results FILE.json] [--kills N] PARTITIONS COMPETITOR...; for instance 10000"
-                            + " lograft kafka. A repeated competitor gets another round.");
+                            + " lograft kafka. A repeated competitor gets another round."
+                            + " With N above 1, preferred leaders are elected before each of N kills; only the first gap is saved.");
             System.exit(2);
         }
         List<Competitor> competitors =
@@ -137,9 +139,8 @@ public final class ScaleMain {
             rounds.computeIfAbsent(competitor, absent -> new ArrayList<>())
                     .add(new TreeMap<>(Map.of(
                             Figure.CREATION, created, Figure.IDLE_CPU, idle, Figure.RSS, resident, Figure.GAP, gap)));
-            for (int kill = 2; kill <= kills; kill++) {
-                out.printf(
-                        "| %s, kill %d | | | | %.2f |%n", competitor, kill, laterGap((LograftContestant) contestant));
+            if (kills > 1) {
+                killAgain((LograftContestant) contestant);
             }
         } catch (UnacknowledgedException stalled) {
             out.println("voided round: " + stalled.getMessage());
@@ -188,13 +189,20 @@ public final class ScaleMain {
         }
     }
 
-    /** The gap of another failover, once the killed node leads its partitions again and has written to them. */
-    private double laterGap(LograftContestant contestant) throws Exception {
-        contestant.restore(TOPIC);
-        try (LoadProducer producer = contestant.producerInTurn(TOPIC, partitions)) {
-            new SendLoop(producer, clock, PER_SECOND).send(payload(), Amount.ofMs(WARM_UP_MS));
+    /** Prints the gaps of further failovers. A failure here does not void the round, whose figures precede them. */
+    private void killAgain(LograftContestant contestant) throws Exception {
+        for (int kill = 2; kill <= kills; kill++) {
+            try {
+                contestant.restore(TOPIC);
+                try (LoadProducer producer = contestant.producerInTurn(TOPIC, partitions)) {
+                    new SendLoop(producer, clock, PER_SECOND).send(payload(), Amount.ofMs(WARM_UP_MS));
+                }
+                out.printf("| %s, kill %d | | | | %.2f |%n", contestant.name(), kill, gap(contestant));
+            } catch (IOException | UnacknowledgedException failure) {
+                out.println("kill " + kill + " failed: " + failure.getMessage());
+                return;
+            }
         }
-        return gap(contestant);
     }
 
     private static RandomPayload payload() {

@@ -9,6 +9,8 @@ import io.lograft.cli.local.LocalCluster;
 import io.lograft.cli.local.LocalNode;
 import io.lograft.cli.local.NodeProcess;
 import io.lograft.cli.local.NodeStarter;
+import io.lograft.client.Admin;
+import io.lograft.client.PartitionDescription;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,6 +38,8 @@ public final class LograftCluster implements Closeable {
     private static final int STEP = 100;
     private static final long READY_LIMIT_MS = 120_000;
     private static final Duration END_LIMIT = Duration.ofSeconds(30);
+    private static final Duration RESTORE_POLL = Duration.ofMillis(500);
+    private static final int RESTORE_ATTEMPTS = 600;
 
     private final Path directory;
     private final LocalCluster cluster;
@@ -97,6 +101,31 @@ public final class LograftCluster implements Closeable {
     /** Starts the nodes that do not run, and waits until all are ready. */
     public void startStopped() throws IOException {
         starter.bringUp(cluster.nodes(), READY_LIMIT_MS, state -> {});
+    }
+
+    /** Starts the stopped nodes, and waits until each partition has a full ISR and its preferred leader. */
+    public void restore(Admin admin, String topic) throws IOException, InterruptedException {
+        startStopped();
+        for (int attempt = 0; attempt < RESTORE_ATTEMPTS; attempt++) {
+            List<PartitionDescription> partitions =
+                    admin.describeTopic(topic).join().partitions();
+            if (partitions.stream()
+                    .allMatch(partition ->
+                            partition.isr().size() == partition.replicas().size())) {
+                List<Integer> misplaced = partitions.stream()
+                        .filter(partition ->
+                                partition.leader() != partition.replicas().get(0))
+                        .map(PartitionDescription::partition)
+                        .toList();
+                if (misplaced.isEmpty()) {
+                    return;
+                }
+                admin.electLeaders(topic, misplaced).join();
+            }
+            Thread.sleep(RESTORE_POLL.toMillis());
+        }
+        throw new IOException("topic " + topic + " lacks a full ISR or a preferred leader after "
+                + RESTORE_POLL.multipliedBy(RESTORE_ATTEMPTS).toSeconds() + " s; try fewer partitions");
     }
 
     private static void secure(LocalNode node, ClusterKeys keys) throws IOException {

@@ -7,7 +7,6 @@ import io.lograft.cli.load.LograftLoadConsumer;
 import io.lograft.cli.load.LograftLoadProducer;
 import io.lograft.client.LograftClient;
 import io.lograft.client.NewTopic;
-import io.lograft.client.PartitionDescription;
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerConfig;
 import io.lograft.client.ProducerRecord;
@@ -19,13 +18,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /** Lograft with its own Java client. */
 final class LograftContestant implements Contestant {
-    private static final int RESTORE_ATTEMPTS = 150;
-    private static final long RESTORE_POLL_S = 2;
-
     private final String name;
     private final LograftCluster cluster;
     private final String flush;
@@ -83,27 +78,8 @@ final class LograftContestant implements Contestant {
                 .join();
     }
 
-    /** Starts the stopped nodes, and waits until each partition has a full ISR and its preferred leader. */
     void restore(String topic) throws IOException, InterruptedException {
-        cluster.startStopped();
-        for (int attempt = 0; attempt < RESTORE_ATTEMPTS; attempt++) {
-            List<PartitionDescription> partitions =
-                    operator.admin().describeTopic(topic).join().partitions();
-            if (partitions.stream().allMatch(partition -> partition.isr().size() == REPLICAS)) {
-                List<Integer> misplaced = partitions.stream()
-                        .filter(partition ->
-                                partition.leader() != partition.replicas().get(0))
-                        .map(PartitionDescription::partition)
-                        .toList();
-                if (misplaced.isEmpty()) {
-                    return;
-                }
-                operator.admin().electLeaders(topic, misplaced).join();
-            }
-            TimeUnit.SECONDS.sleep(RESTORE_POLL_S);
-        }
-        throw new IOException(name + ": topic " + topic + " lacks a full ISR or a preferred leader after "
-                + RESTORE_ATTEMPTS * RESTORE_POLL_S + " s; try fewer partitions");
+        cluster.restore(operator.admin(), topic);
     }
 
     @Override

@@ -17,7 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -129,12 +128,7 @@ public final class QueuesMain implements Callable<Integer> {
     private void killInTurn(LograftCluster cluster, Admin admin, Workers workers) throws Exception {
         List<Long> gapsMs = new ArrayList<>();
         for (int round = 0; round < rounds; round++) {
-            while (admin.describeTopic(TOPIC).join().partitions().stream()
-                    .anyMatch(partition -> partition.isr().size() < NODES)) {
-                TimeUnit.MILLISECONDS.sleep(100);
-            }
-            admin.electLeaders(TOPIC, IntStream.range(0, PARTITIONS).boxed().toList())
-                    .join();
+            cluster.restore(admin, TOPIC);
             TimeUnit.SECONDS.sleep(warmUpSeconds);
             int victim = round % NODES + 1;
             boolean controller = admin.describeCluster().join().controllerId() == victim;

@@ -56,7 +56,7 @@
       <artifactId>lograft-torture</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Only the migration's classes; a Connect worker runs in its own process. -->
+    <!-- Without the libraries that install plugins. Most tests run a Connect worker in its own process. -->
     <dependency>
       <groupId>io.lograft</groupId>
       <artifactId>lograft-connect</artifactId>
@@ -68,6 +68,18 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-runtime</artifactId>
+      <version>${kafka.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-file</artifactId>
+      <version>${kafka.version}</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>

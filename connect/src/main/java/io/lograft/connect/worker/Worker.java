@@ -20,7 +20,6 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.connect.cli.ConnectDistributed;
 import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.runtime.Connect;
 import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
@@ -33,6 +32,10 @@ public final class Worker {
 
     /** Returns when the worker has stopped. */
     public static void run(Map<String, String> settings) throws IOException {
+        start(settings).awaitStop();
+    }
+
+    static Connect<?> start(Map<String, String> settings) throws IOException {
         Map<String, String> properties = withDefaults(settings);
         System.err.println("starting a worker of group " + properties.get("group.id") + " for "
                 + properties.get("bootstrap.servers"));
@@ -40,7 +43,7 @@ public final class Worker {
         try {
             SecureWorker.configure(properties);
             RegistryConverter.useCluster(properties);
-            connect = new ConnectDistributed().startConnect(properties);
+            connect = new FlushingConnect().startConnect(properties);
         } catch (KafkaException failure) {
             String cause = new SecretMask(settings, Set.of())
                     .apply(failure.getMessage() + " (" + ExceptionUtils.getRootCauseMessage(failure) + ")");
@@ -52,7 +55,7 @@ public final class Worker {
         SecureWorker.acceptAnyHostHeader(connect.rest());
         SecureWorker.acceptEncodedSlashes(connect.rest());
         System.err.println("the worker listens on " + connect.rest().serverUrl());
-        connect.awaitStop();
+        return connect;
     }
 
     /** Parses the settings as Kafka's worker does when it starts, and those that it passes on to the connectors' clients. */

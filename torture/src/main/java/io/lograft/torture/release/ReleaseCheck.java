@@ -32,10 +32,11 @@ record ReleaseCheck(SourceTree tree, Results results, Runner runner, Listener li
         ALL;
 
         /** Whether the step runs; one without a result always does. */
-        boolean includes(Result result, String sources) {
+        boolean includes(Result result, Sources sources) {
             return this == ALL
                     || result.status() == Status.NOT_RUN
-                    || (result.isOutdatedBy(sources) && (this == OUTDATED || result.status() == Status.FAILED));
+                    || (result.isOutdatedBy(sources.of(result.step()))
+                            && (this == OUTDATED || result.status() == Status.FAILED));
         }
     }
 
@@ -43,7 +44,7 @@ record ReleaseCheck(SourceTree tree, Results results, Runner runner, Listener li
     int run(List<Step> selected, Repeat repeat) throws IOException, InterruptedException {
         String commit = tree.commit();
         tree.requireCleanAt(commit);
-        String sources = tree.productHash();
+        Sources sources = tree.sources();
         for (Step step : selected) {
             if (repeat.includes(results.of(step), sources)) {
                 out.println(step.name() + ": running " + String.join(" ", step.command()));
@@ -53,7 +54,7 @@ record ReleaseCheck(SourceTree tree, Results results, Runner runner, Listener li
                 long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNs);
                 // The launchers rebuild changed sources, so an edit during the run would be tested instead.
                 tree.requireCleanAt(commit);
-                results.save(step, new Result.Origin(commit, sources, date, machine()), seconds, outcome);
+                results.save(step, new Result.Origin(commit, sources.of(step), date, machine()), seconds, outcome);
                 listener.onSaved(results.all());
             }
             print(results.of(step));
@@ -66,7 +67,7 @@ record ReleaseCheck(SourceTree tree, Results results, Runner runner, Listener li
         }
         out.println("from other product sources: "
                 + selected.stream()
-                        .filter(step -> results.of(step).isOutdatedBy(sources))
+                        .filter(step -> results.of(step).isOutdatedBy(sources.of(step)))
                         .count());
         if (statuses.contains(Status.FAILED)) {
             return FAILED;

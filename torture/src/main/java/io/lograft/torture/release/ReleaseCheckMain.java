@@ -92,7 +92,7 @@ public final class ReleaseCheckMain implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         Repeat repeat = again ? Repeat.ALL : current ? Repeat.OUTDATED : Repeat.FIXED;
         if (list) {
-            new StepList(tree.productHash(), repeat)
+            new StepList(tree.sources(), repeat)
                     .print(selected.stream().map(results::of).toList(), out);
             return 0;
         }

@@ -11,7 +11,7 @@ record Result(Step step, Origin origin, long seconds, int earlierFailures, Outco
     /**
      * What was tested, when and where.
      *
-     * @param sources the {@linkplain SourceTree#productHash() hash of the product's sources}
+     * @param sources the {@linkplain Sources#of hash of the sources that the step runs}
      */
     record Origin(String commit, String sources, String date, String machine) {}
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The git work tree under test. */
 record SourceTree(Path root) {
@@ -21,12 +22,17 @@ record SourceTree(Path root) {
     }
 
     /** Equal for commits with the same product sources, so results survive a rebase or a change to the documents. */
-    String productHash() throws IOException, InterruptedException {
-        String files = git("ls-tree", "-r", "HEAD")
+    Sources sources() throws IOException, InterruptedException {
+        List<String> files = git("ls-tree", "-r", "HEAD")
                 .lines()
                 .filter(NOT_PRODUCT.asPredicate().negate())
-                .collect(Collectors.joining("\n"));
-        return UUID.nameUUIDFromBytes(files.getBytes(UTF_8)).toString();
+                .toList();
+        return new Sources(hash(files.stream()), hash(files.stream().filter(file -> !file.contains("\tconnect/"))));
+    }
+
+    private static String hash(Stream<String> files) {
+        return UUID.nameUUIDFromBytes(files.collect(Collectors.joining("\n")).getBytes(UTF_8))
+                .toString();
     }
 
     /** Throws if the tree differs from the commit in anything but the files that the check writes. */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** The output of {@code --list}. The minutes left are those of the steps that would run with the same flags. */
-record StepList(String sources, Repeat repeat) {
+record StepList(Sources sources, Repeat repeat) {
     void print(List<Result> results, PrintWriter out) {
         for (Section section : Section.values()) {
             List<Result> own = results.stream()
@@ -24,7 +24,7 @@ record StepList(String sources, Repeat repeat) {
                         step.row(),
                         step.minutes(),
                         result.status().label(),
-                        result.isOutdatedBy(sources) ? ", on other product sources" : "");
+                        result.isOutdatedBy(sources.of(step)) ? ", on other product sources" : "");
             }
         }
         out.println("total: " + total(results));

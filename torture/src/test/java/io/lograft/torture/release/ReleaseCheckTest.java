@@ -68,6 +68,23 @@ final class ReleaseCheckTest {
     }
 
     @Test
+    void aChangeOfConnectOutdatesOnlyTheStepsThatRunIt() throws Exception {
+        steps = Steps.all(Path.of("..")).stream()
+                .filter(step -> step.name().matches("killed-leader|rolling-upgrade.*4ae0a58|everything|ConnectIT"))
+                .toList();
+        check(Repeat.FIXED, PASSES);
+        assertEquals(5, ran.size());
+
+        commit("connect/src/main/java/Worker.java");
+        check(Repeat.OUTDATED, PASSES);
+        assertEquals(List.of("rolling-upgrade-services.4ae0a58", "everything", "ConnectIT"), ran);
+
+        commit("service/src/main/java/connect/Client.java");
+        check(Repeat.OUTDATED, PASSES);
+        assertEquals(5, ran.size());
+    }
+
+    @Test
     void afterAFixOnlyTheFailedStepRunsAgainAndEachKeepsItsCommit() throws Exception {
         String before = tree.commit();
         check(Repeat.FIXED, step -> Outcome.of(step.name().equals("b") ? Status.FAILED : Status.PASSED));
@@ -164,7 +181,7 @@ final class ReleaseCheckTest {
 
     private List<String> list(Repeat repeat) throws IOException, InterruptedException {
         StringWriter text = new StringWriter();
-        new StepList(tree.productHash(), repeat)
+        new StepList(tree.sources(), repeat)
                 .print(new Results(root.resolve(Results.FILE), steps).all(), new PrintWriter(text));
         return text.toString()
                 .lines()

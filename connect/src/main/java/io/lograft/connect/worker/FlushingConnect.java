@@ -1,13 +1,11 @@
 package io.lograft.connect.worker;
 
-import java.lang.reflect.Field;
-import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
-import org.apache.kafka.clients.producer.Producer;
+import com.google.common.collect.ForwardingConcurrentMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.Function;
+import org.apache.commons.lang3.reflect.FieldUtils;
 import org.apache.kafka.connect.cli.ConnectDistributed;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
-import org.apache.kafka.connect.runtime.AbstractHerder;
-import org.apache.kafka.connect.runtime.AbstractWorkerSourceTask;
 import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
 import org.apache.kafka.connect.runtime.distributed.DistributedHerder;
 import org.apache.kafka.connect.runtime.isolation.Plugins;
@@ -16,8 +14,8 @@ import org.apache.kafka.connect.runtime.rest.RestServer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kafka's distributed worker, whose exactly-once source tasks get a {@link FlushingProducer}. Connect has no extension point for a task's
- * producer, so it is replaced when the worker registers the task, which precedes the start of the task's thread.
+ * Kafka's distributed worker with the {@link Flushing} decorators. Connect has no extension point for them, so they replace private fields;
+ * a task's producer is replaced when the worker registers it, before its thread starts. {@code SourceCommitTest} checks a new version of Kafka.
  */
 final class FlushingConnect extends ConnectDistributed {
     @Override
@@ -29,43 +27,51 @@ final class FlushingConnect extends ConnectDistributed {
             RestServer restServer,
             RestClient restClient) {
         DistributedHerder herder = super.createHerder(config, workerId, plugins, policy, restServer, restClient);
-        try {
-            Object worker =
-                    Objects.requireNonNull(field(AbstractHerder.class, "worker").get(herder));
-            field(worker.getClass(), "tasks").set(worker, new Tasks());
-        } catch (ReflectiveOperationException failure) {
-            throw new LinkageError("this version of Kafka Connect is not supported", failure);
+        replace(herder, "configBackingStore", Flushing::configs);
+        if (config.exactlyOnceSourceEnabled()) {
+            Object worker = read(herder, "worker");
+            replace(worker, "globalOffsetBackingStore", Flushing::offsets);
+            replace(worker, "tasks", Tasks::new);
         }
         return herder;
     }
 
-    private static Field field(Class<?> type, String name) throws NoSuchFieldException {
-        Field field = type.getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
+    private static Object read(Object owner, String field) {
+        try {
+            return FieldUtils.readField(owner, field, true);
+        } catch (IllegalAccessException failure) {
+            throw new LinkageError("cannot read field " + field + " of " + owner.getClass(), failure);
+        }
     }
 
-    private static final class Tasks extends ConcurrentHashMap<Object, Object> {
-        private static final long serialVersionUID = 1L;
+    @SuppressWarnings("unchecked") // A field of another type fails the cast in the decorator's call.
+    private static <T> void replace(Object owner, String field, Function<T, Object> decorator) {
+        try {
+            FieldUtils.writeField(owner, field, decorator.apply((T) read(owner, field)), true);
+        } catch (IllegalAccessException failure) {
+            throw new LinkageError("cannot replace field " + field + " of " + owner.getClass(), failure);
+        }
+    }
 
-        private final Class<?> exactlyOnce;
-        private final transient Field producer;
+    /** Forwards to the worker's own map, which its metrics read. */
+    private static final class Tasks extends ForwardingConcurrentMap<Object, Object> {
+        private final ConcurrentMap<Object, Object> tasks;
 
-        Tasks() throws ReflectiveOperationException {
-            exactlyOnce = Class.forName("org.apache.kafka.connect.runtime.ExactlyOnceWorkerSourceTask");
-            producer = field(AbstractWorkerSourceTask.class, "producer");
+        Tasks(ConcurrentMap<Object, Object> tasks) {
+            this.tasks = tasks;
+        }
+
+        @Override
+        protected ConcurrentMap<Object, Object> delegate() {
+            return tasks;
         }
 
         @Override
         public @Nullable Object putIfAbsent(Object id, Object task) {
-            if (exactlyOnce.isInstance(task)) {
-                try {
-                    producer.set(task, FlushingProducer.of((Producer<?, ?>) producer.get(task)));
-                } catch (IllegalAccessException failure) {
-                    throw new LinkageError("cannot replace the producer of task " + id, failure);
-                }
+            if (task.getClass().getSimpleName().equals("ExactlyOnceWorkerSourceTask")) {
+                FlushingConnect.replace(task, "producer", Flushing::producer);
             }
-            return super.putIfAbsent(id, task);
+            return tasks.putIfAbsent(id, task);
         }
     }
 }

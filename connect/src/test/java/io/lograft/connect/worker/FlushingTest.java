@@ -3,18 +3,26 @@ package io.lograft.connect.worker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.google.common.reflect.Reflection;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.errors.ProducerFencedException;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.storage.OffsetBackingStore;
 import org.junit.jupiter.api.Test;
 
-final class FlushingProducerTest {
+final class FlushingTest {
     @Test
     void aFlushPrecedesEachEndOfATransaction() {
         List<String> calls = new ArrayList<>();
-        Producer<?, ?> producer = FlushingProducer.of(new MockProducer<String, String>() {
+        Producer<?, ?> producer = Flushing.producer(new MockProducer<String, String>() {
             @Override
             public void beginTransaction() {
                 calls.add("begin");
@@ -50,6 +58,18 @@ final class FlushingProducerTest {
         fenced.initTransactions();
         fenced.fenceProducer();
 
-        assertThrows(ProducerFencedException.class, FlushingProducer.of(fenced)::commitTransaction);
+        assertThrows(ProducerFencedException.class, Flushing.producer(fenced)::commitTransaction);
+    }
+
+    @Test
+    void aFailedWriteOfNullOffsetsPreventsTheCommit() {
+        RuntimeException refused = new RuntimeException("refused");
+        OffsetBackingStore store = Flushing.offsets(Reflection.newProxy(
+                OffsetBackingStore.class, (proxy, method, arguments) -> CompletableFuture.failedFuture(refused)));
+        Map<ByteBuffer, ByteBuffer> deletion = Collections.singletonMap(ByteBuffer.allocate(1), null);
+
+        ConnectException failure = assertThrows(ConnectException.class, () -> store.set(deletion, (error, none) -> {}));
+
+        assertEquals(refused, ExceptionUtils.getRootCause(failure));
     }
 }

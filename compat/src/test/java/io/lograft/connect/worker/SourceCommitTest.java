@@ -93,6 +93,7 @@ final class SourceCommitTest {
     }
 
     private final PausingBatches batches = new PausingBatches();
+    private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
     private LograftCluster cluster;
     private Connect<?> connect;
     private ConnectClient client;
@@ -122,6 +123,7 @@ final class SourceCommitTest {
     void stop() {
         batches.resume();
         connect.stop();
+        Thread.currentThread().setContextClassLoader(loader);
     }
 
     @Test
@@ -215,12 +217,13 @@ final class SourceCommitTest {
         return FieldUtils.readField(owner, name, true);
     }
 
-    /** Whether a thread waits inside a commit. */
+    /** Whether a thread waits inside a commit or a write to the config topic. */
     private static boolean isCommitting() {
         return Thread.getAllStackTraces().values().stream()
                 .map(stack ->
                         Stream.of(stack).map(StackTraceElement::getMethodName).toList())
-                .anyMatch(methods -> methods.contains("commitTransaction") && methods.contains("await"));
+                .anyMatch(methods -> (methods.contains("commitTransaction") || methods.contains("sendPrivileged"))
+                        && methods.contains("await"));
     }
 
     private void awaitValues(List<String> expected) {

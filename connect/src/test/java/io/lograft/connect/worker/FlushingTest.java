@@ -10,15 +10,18 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.apache.commons.lang3.exception.ExceptionUtils;
+import java.util.concurrent.ForkJoinPool;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.storage.OffsetBackingStore;
+import org.apache.kafka.connect.util.Callback;
 import org.junit.jupiter.api.Test;
 
 final class FlushingTest {
+    private static final Map<ByteBuffer, ByteBuffer> DELETION = Collections.singletonMap(ByteBuffer.allocate(1), null);
+
     @Test
     void aFlushPrecedesEachEndOfATransaction() {
         List<String> calls = new ArrayList<>();
@@ -64,12 +67,33 @@ final class FlushingTest {
     @Test
     void aFailedWriteOfNullOffsetsPreventsTheCommit() {
         RuntimeException refused = new RuntimeException("refused");
-        OffsetBackingStore store = Flushing.offsets(Reflection.newProxy(
-                OffsetBackingStore.class, (proxy, method, arguments) -> CompletableFuture.failedFuture(refused)));
-        Map<ByteBuffer, ByteBuffer> deletion = Collections.singletonMap(ByteBuffer.allocate(1), null);
+        List<Throwable> reported = new ArrayList<>();
 
-        ConnectException failure = assertThrows(ConnectException.class, () -> store.set(deletion, (error, none) -> {}));
+        ConnectException failure = assertThrows(
+                ConnectException.class, () -> store(refused).set(DELETION, (error, none) -> reported.add(error)));
 
-        assertEquals(refused, ExceptionUtils.getRootCause(failure));
+        assertEquals(refused, failure.getCause());
+        assertEquals(List.of(refused), reported);
+    }
+
+    @Test
+    void aFailedTransactionEndsTheWaitForNullOffsets() {
+        RuntimeException closed = new IllegalStateException("the producer is closed");
+
+        ConnectException failure = assertThrows(
+                ConnectException.class,
+                () -> store(null).set(DELETION, (error, none) -> {
+                    throw closed;
+                }));
+
+        assertEquals(closed, failure.getCause());
+    }
+
+    /** Calls back on another thread, and never completes its future. */
+    private static OffsetBackingStore store(Throwable error) {
+        return Flushing.offsets(Reflection.newProxy(OffsetBackingStore.class, (proxy, method, arguments) -> {
+            ForkJoinPool.commonPool().execute(() -> ((Callback<?>) arguments[1]).onCompletion(error, null));
+            return new CompletableFuture<Void>();
+        }));
     }
 }

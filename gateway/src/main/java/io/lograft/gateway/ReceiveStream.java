@@ -128,6 +128,10 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
         if (request.hasStart() == started) {
             return "the first request, and only that, must have a start";
         }
+        String oversized = GatewayLimits.oversized(request.getStart());
+        if (oversized != null) {
+            return oversized;
+        }
         if (credit > CREDIT_MAX || request.getAcknowledgementsCount() > GatewayLimits.RECORDS_MAX) {
             return "the credit is " + credit + " and the request has " + request.getAcknowledgementsCount()
                     + " acknowledgements; allowed: " + CREDIT_MAX + " and " + GatewayLimits.RECORDS_MAX;

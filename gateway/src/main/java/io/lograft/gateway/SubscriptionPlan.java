@@ -88,7 +88,7 @@ final class SubscriptionPlan {
         return start.getStart().hasOffset()
                 ? "the start names a group and an offset; allowed: earliest, latest or a time, for partitions in which the"
                         + " group has committed nothing"
-                : null;
+                : GatewayLimits.oversized(start.getGroup());
     }
 
     private static String positions(boolean hasStart, Position start, boolean hasStop, Position stop) {

@@ -3,6 +3,7 @@ package io.lograft.server.grpc;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.Message;
 import com.google.protobuf.WireFormat;
 import io.grpc.MethodDescriptor;
@@ -13,25 +14,28 @@ import java.io.InputStream;
 
 /**
  * Looks over each request's bytes before they are parsed. A message within one is two bytes on the wire and some hundred
- * in memory, so that a limit on bytes alone would let a small request take a node's whole heap. Thread-safe.
+ * in memory, so that a limit on bytes alone would let a small request take a node's whole heap. Unknown fields are
+ * dropped, because a handler may keep a part of a request after its memory is released. Thread-safe.
  */
 final class CountedMessages<Q> implements MethodDescriptor.Marshaller<Q> {
     /** Messages and repeated strings within a request, and fields that are not known: ten thousand records with some two dozen headers each. */
     static final int ELEMENTS_MAX = 250_000;
 
     private final MethodDescriptor.Marshaller<Q> parser;
-    private final Descriptor type;
+    private final Class<Q> javaType;
+    private final Message prototype;
 
-    private CountedMessages(MethodDescriptor.Marshaller<Q> parser, Descriptor type) {
+    private CountedMessages(MethodDescriptor.PrototypeMarshaller<Q> parser, Message prototype) {
         this.parser = parser;
-        this.type = type;
+        this.javaType = parser.getMessageClass();
+        this.prototype = prototype;
     }
 
     /** The method, with requests that are looked over, if they are protobuf's. */
     static <Q, P> MethodDescriptor<Q, P> of(MethodDescriptor<Q, P> method) {
         if (method.getRequestMarshaller() instanceof MethodDescriptor.PrototypeMarshaller<Q> marshaller
                 && marshaller.getMessagePrototype() instanceof Message prototype) {
-            CountedMessages<Q> counted = new CountedMessages<>(marshaller, prototype.getDescriptorForType());
+            CountedMessages<Q> counted = new CountedMessages<>(marshaller, prototype);
             return method.toBuilder(counted, method.getResponseMarshaller()).build();
         }
         return method;
@@ -44,12 +48,18 @@ final class CountedMessages<Q> implements MethodDescriptor.Marshaller<Q> {
 
     @Override
     public Q parse(InputStream received) {
+        Descriptor type = prototype.getDescriptorForType();
         InputStream bytes;
         try {
             bytes = received.markSupported() ? received : new ByteArrayInputStream(received.readAllBytes());
             bytes.mark(bytes.available());
-            count(CodedInputStream.newInstance(bytes), type, 0);
+            Scan scan = new Scan();
+            scan.count(CodedInputStream.newInstance(bytes), type);
             bytes.reset();
+            if (scan.hasUnknown) {
+                return javaType.cast(DiscardUnknownFieldsParser.wrap(prototype.getParserForType())
+                        .parseFrom(bytes));
+            }
         } catch (IOException garbage) {
             throw Status.INVALID_ARGUMENT
                     .withDescription("the request is not a " + type.getFullName() + ": " + garbage.getMessage())
@@ -59,29 +69,38 @@ final class CountedMessages<Q> implements MethodDescriptor.Marshaller<Q> {
         return parser.parse(bytes);
     }
 
-    private static int count(CodedInputStream in, Descriptor type, int before) throws IOException {
-        int elements = before;
-        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-            FieldDescriptor field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
-            boolean message = field != null
-                    && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
-                    && WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED;
-            if ((message || field == null || (field.isRepeated() && !field.isPackable()))
-                    && ++elements > ELEMENTS_MAX) {
-                throw Status.RESOURCE_EXHAUSTED
-                        .withDescription("the request has more than " + ELEMENTS_MAX
-                                + " messages within it (records, headers); send it in several")
-                        .asRuntimeException();
-            }
-            if (message) {
-                int outer = in.pushLimit(in.readRawVarint32());
-                elements = count(in, field.getMessageType(), elements);
-                in.checkLastTagWas(0);
-                in.popLimit(outer);
-            } else {
-                in.skipField(tag);
+    /** One pass over one request. */
+    private static final class Scan {
+        private int elements;
+        private boolean hasUnknown;
+
+        void count(CodedInputStream in, Descriptor type) throws IOException {
+            for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+                FieldDescriptor field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
+                boolean known = field != null && fits(field, WireFormat.getTagWireType(tag));
+                boolean message = known && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
+                hasUnknown |= !known;
+                if ((message || !known || (field.isRepeated() && !field.isPackable())) && ++elements > ELEMENTS_MAX) {
+                    throw Status.RESOURCE_EXHAUSTED
+                            .withDescription("the request has more than " + ELEMENTS_MAX
+                                    + " messages within it (records, headers); send it in several")
+                            .asRuntimeException();
+                }
+                if (message) {
+                    int outer = in.pushLimit(in.readRawVarint32());
+                    count(in, field.getMessageType());
+                    in.checkLastTagWas(0);
+                    in.popLimit(outer);
+                } else {
+                    in.skipField(tag);
+                }
             }
         }
-        return elements;
+
+        /** Protobuf keeps a field of another wire type as an unknown one. */
+        private static boolean fits(FieldDescriptor field, int wireType) {
+            return wireType == field.getLiteType().getWireType()
+                    || (wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED && field.isPackable());
+        }
     }
 }

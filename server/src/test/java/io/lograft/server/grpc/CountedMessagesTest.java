@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.UnknownFieldSet;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -16,6 +17,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What a request may be made of. */
@@ -58,6 +60,34 @@ class CountedMessagesTest {
         }
         fields.flush();
         assertEquals(Status.Code.RESOURCE_EXHAUSTED, refused(unknown.toByteArray()));
+    }
+
+    @Test
+    void unknownFieldsAreDroppedAtEveryDepth() {
+        UnknownFieldSet.Field bytes = UnknownFieldSet.Field.newBuilder()
+                .addLengthDelimited(ByteString.copyFromUtf8("padding"))
+                .build();
+        UnknownFieldSet unknown =
+                UnknownFieldSet.newBuilder().addField(999, bytes).build();
+        UnknownFieldSet.Field group =
+                UnknownFieldSet.Field.newBuilder().addGroup(unknown).build();
+        UnknownFieldSet ofAnotherWireType =
+                UnknownFieldSet.newBuilder().addField(1, group).build();
+        PublishRecord record = PublishRecord.newBuilder().setTimestampMs(7).build();
+        PublishRequest request =
+                PublishRequest.newBuilder().setTopic("t").addRecords(record).build();
+
+        for (UnknownFieldSet padding : List.of(unknown, ofAnotherWireType)) {
+            assertEquals(
+                    request,
+                    parse(request.toBuilder().setUnknownFields(padding).build().toByteArray()));
+            assertEquals(
+                    request,
+                    parse(request.toBuilder()
+                            .setRecords(0, record.toBuilder().setUnknownFields(padding))
+                            .build()
+                            .toByteArray()));
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.lograft.broker.queue;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lograft.broker.queue.window.Taken;
+import io.lograft.metadata.image.QueueSettings;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.TopicSettings;
 import io.lograft.proto.batch.BatchBuilder;
@@ -37,6 +38,7 @@ final class LetterBatch implements QueueRecords.Visitor {
     private final String source;
     private final TopicImage target;
     private final boolean copies;
+    private final boolean readCommitted;
     private final BatchBuilder builder;
     private final List<Taken.Delivery> included = new ArrayList<>();
     private final List<Taken.Delivery> circular = new ArrayList<>();
@@ -44,11 +46,12 @@ final class LetterBatch implements QueueRecords.Visitor {
     private boolean closed;
     private String problem = "";
 
-    LetterBatch(Leadership led, String source, TopicImage target, boolean copies) {
+    LetterBatch(Leadership led, String source, TopicImage target, QueueSettings settings) {
         this.led = led;
         this.source = source;
         this.target = target;
-        this.copies = copies;
+        this.copies = settings.copiesDeadLetters();
+        this.readCommitted = settings.readCommitted();
         this.letterBytesMax = TopicSettings.of(target.configs()).maxMessageBytes();
         this.builder = new BatchBuilder(1 << 10, Math.min(BYTES_MAX, letterBytesMax));
     }
@@ -73,7 +76,7 @@ final class LetterBatch implements QueueRecords.Visitor {
 
     @Override
     public void onAbsent(Taken.Delivery wanted) {
-        add(wanted, null, 0);
+        add(wanted, null, 0, false);
     }
 
     @Override
@@ -83,10 +86,10 @@ final class LetterBatch implements QueueRecords.Visitor {
 
     @Override
     public boolean onRecord(Taken.Delivery dead, RecordBatch batch, RecordCursor record, long bytes) {
-        return add(dead, record, bytes);
+        return add(dead, record, bytes, batch.isTransactional() && !readCommitted);
     }
 
-    private boolean add(Taken.Delivery dead, @Nullable RecordCursor record, long bytes) {
+    private boolean add(Taken.Delivery dead, @Nullable RecordCursor record, long bytes, boolean mayBeAborted) {
         List<RecordHeader> own = record == null ? List.of() : record.headers();
 
         long growth = 2L
@@ -127,6 +130,9 @@ final class LetterBatch implements QueueRecords.Visitor {
                 dead.rejected() ? "Offset rejected by client." : "Offset delivery count exceeded the threshold."));
         if (!origins.isEmpty()) {
             headers.add(text(DeadLetterHeaders.ORIGINS, String.join(",", origins)));
+        }
+        if (mayBeAborted) {
+            headers.add(text(DeadLetterHeaders.TRANSACTIONAL, true));
         }
         // Redrive tells the record from a later one at the same offset by its timestamp.
         if (record != null && (!copied || (record.keyLength() < 0 && record.valueLength() < 0))) {

@@ -50,7 +50,7 @@ public final class QueueRedrive implements Callable<Integer> {
     @Option(
             names = "--skip-missing",
             description =
-                    "Pass over letters whose record is gone or is refused as too large or invalid, or whose topic the queue does not read. By default the run stops there.")
+                    "Pass over letters whose record is gone, was aborted, or is refused as too large or invalid, or whose topic the queue does not read. By default the run stops there.")
     private boolean skipMissing;
 
     @Option(

@@ -19,6 +19,7 @@ import io.lograft.proto.batch.BatchSizes;
 import io.lograft.proto.batch.DeadLetterHeaders;
 import io.lograft.proto.batch.DeliveryDelay;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,7 @@ final class Redrive implements AutoCloseable {
     private final java.util.function.Consumer<String> warnings;
     private final Consumer letters;
     private final Consumer originals;
+    private final Consumer committed;
     private final Producer producer;
     private final Producer compressing;
     private long returned;
@@ -62,6 +64,7 @@ final class Redrive implements AutoCloseable {
                 config.with(ConsumerConfig.GROUP_ID, DeadLetterHeaders.REDRIVE_GROUP_PREFIX + this.queue)
                         .with(ConsumerConfig.ENABLE_AUTO_COMMIT, false));
         this.originals = client.consumer(config);
+        this.committed = client.consumer(config.with(ConsumerConfig.ISOLATION_LEVEL, "read_committed"));
         ProducerConfig sending = ProducerConfig.defaults()
                 .with(ProducerConfig.LINGER_MS, 0)
                 .with(ProducerConfig.MAX_REQUEST_SIZE, BatchSizes.BYTES_MAX)
@@ -156,10 +159,21 @@ final class Redrive implements AutoCloseable {
         if (source == null || !offset.matches("[0-9]{1,18}")) {
             return skip(letter, "it names no partition that the queue reads");
         }
-        ConsumerRecord content =
-                letter.key() != null || letter.value() != null ? letter : original(source, Long.parseLong(offset));
-        if (content == null || !isNamedBy(content, letter)) {
-            return skip(letter, "it holds no copy, and the record is no longer in " + source);
+        boolean copied = letter.key() != null || letter.value() != null;
+        // Without a timestamp header, the broker may not have seen whether the record is transactional.
+        boolean mayBeAborted = !header(letter, DeadLetterHeaders.TRANSACTIONAL).isEmpty()
+                || (!copied && header(letter, DeadLetterHeaders.TIMESTAMP).isEmpty());
+        ConsumerRecord content = letter;
+        if (mayBeAborted) {
+            content = committedOriginal(source, Long.parseLong(offset));
+        } else if (!copied) {
+            content = original(originals, source, Long.parseLong(offset));
+        }
+        if (content == null || !(copied ? isCopiedBy(content, letter) : isNamedBy(content, letter))) {
+            return skip(
+                    letter,
+                    (mayBeAborted ? "the record was aborted, or" : "it holds no copy, and the record")
+                            + " is no longer in " + source);
         }
         return Optional.of(new ProducerRecord(
                 source.topic(),
@@ -171,6 +185,10 @@ final class Redrive implements AutoCloseable {
                         .filter(header -> !header.key().startsWith(DeadLetterHeaders.PREFIX)
                                 && !header.key().equals(DeliveryDelay.HEADER))
                         .toList()));
+    }
+
+    private static boolean isCopiedBy(ConsumerRecord record, ConsumerRecord letter) {
+        return Arrays.equals(record.key(), letter.key()) && Arrays.equals(record.value(), letter.value());
     }
 
     /** Offsets can be reused. A letter has no timestamp header if it came from Kafka, or if the broker could not read the record. */
@@ -187,14 +205,29 @@ final class Redrive implements AutoCloseable {
         return Optional.empty();
     }
 
-    private @Nullable ConsumerRecord original(TopicPartition source, long offset) {
-        if (offset >= originals.endOffsets(List.of(source)).getOrDefault(source, 0L)) {
+    /** A returned record is outside any transaction, so an aborted one would become visible to read_committed consumers. */
+    private @Nullable ConsumerRecord committedOriginal(TopicPartition source, long offset) {
+        if (offset >= endOffset(committed, source) && offset < endOffset(originals, source)) {
+            throw new LograftException(
+                    ErrorCode.NOT_READY,
+                    "an open transaction holds back offset " + offset + " of " + source
+                            + "; run the command again once it has ended");
+        }
+        return original(committed, source, offset);
+    }
+
+    private static long endOffset(Consumer reader, TopicPartition source) {
+        return reader.endOffsets(List.of(source)).getOrDefault(source, 0L);
+    }
+
+    private static @Nullable ConsumerRecord original(Consumer reader, TopicPartition source, long offset) {
+        if (offset >= endOffset(reader, source)) {
             return null;
         }
-        originals.assign(List.of(source));
-        originals.seek(source, offset);
-        for (int polls = 0; originals.position(source) <= offset; polls = waited(polls + 1, source.topic())) {
-            List<ConsumerRecord> found = originals.poll(POLL);
+        reader.assign(List.of(source));
+        reader.seek(source, offset);
+        for (int polls = 0; reader.position(source) <= offset; polls = waited(polls + 1, source.topic())) {
+            List<ConsumerRecord> found = reader.poll(POLL);
             if (!found.isEmpty()) {
                 return found.get(0).offset() == offset ? found.get(0) : null;
             }
@@ -223,6 +256,7 @@ final class Redrive implements AutoCloseable {
         producer.close();
         compressing.close();
         originals.close();
+        committed.close();
         letters.close();
     }
 }

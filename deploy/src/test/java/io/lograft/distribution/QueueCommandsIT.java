@@ -201,6 +201,55 @@ final class QueueCommandsIT {
     }
 
     @Test
+    void onlyRecordsOfCommittedTransactionsReturn() throws IOException, InterruptedException {
+        run("queue config paid --dead-letter-topic paid-dead", 0);
+        client.admin().createTopic(new NewTopic("paid", 1, 1)).join();
+        try (Producer producer = client.producer(ProducerConfig.of(Map.of("transactional.id", "paying")));
+                QueueWorker worker = client.worker(WorkerConfig.of("paid", "paid"))) {
+            producer.initTransactions();
+            for (String value : List.of("aborted", "committed")) {
+                producer.beginTransaction();
+                producer.send(new ProducerRecord("paid", bytes(value))).join();
+                worker.poll(LIMIT).orElseThrow().reject().join();
+                await().atMost(LIMIT).until(() -> firstPartition("paid").getDeadPending() == 0);
+                assertContains(
+                        "open transaction",
+                        run("queue redrive paid --skip-missing", 1).err());
+                if (value.equals("aborted")) {
+                    producer.abortTransaction();
+                    await().atMost(LIMIT)
+                            .until(() -> !client.admin()
+                                    .describeTransaction("paying")
+                                    .join()
+                                    .state()
+                                    .isOpen());
+                    assertContains("was aborted", run("queue redrive paid", 1).err());
+                } else {
+                    producer.commitTransaction();
+                }
+            }
+            await().atMost(LIMIT)
+                    .until(() -> !client.admin()
+                            .describeTransaction("paying")
+                            .join()
+                            .state()
+                            .isOpen());
+        }
+
+        run("queue redrive paid", 0);
+        assertEquals(
+                "committed\n", run("consume paid --queue paid --exit-at-end", 0).out());
+    }
+
+    @Test
+    void anInvalidSettingIsRefusedBeforeTheDeadLetterTopicIsCreated() throws IOException, InterruptedException {
+        String command = "queue config typo --dead-letter-topic typo-dead share.retry.backoff.ms=abc";
+        assertContains("abc", run(command + " --dry-run", 1).err());
+        assertContains("abc", run(command, 1).err());
+        run("topic describe typo-dead", 5);
+    }
+
+    @Test
     void anExportNamesTheQueuesWhoseSettingsItOmits() throws IOException, InterruptedException {
         run("queue config audit --dead-letter-topic audit-dead", 0);
         reject(new ProducerRecord("audit", bytes("v")));

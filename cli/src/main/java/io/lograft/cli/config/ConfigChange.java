@@ -47,14 +47,21 @@ final class ConfigChange {
     void run(ConnectionOptions target, DryRunOption dryRun) throws Exception {
         Terminal terminal = Terminal.standard();
         try (Connection connection = Connection.open(target.resolved(), terminal)) {
-            Admin admin = connection.admin();
-            connection.about(
-                    owner.name(),
-                    () -> owner.settings()
-                            .alter(admin, set, removed, dryRun.isSet())
-                            .join());
+            send(connection, dryRun.isSet());
             terminal.say(dryRun.told(owner + ": " + done("set ", "now at its default: "), would()));
         }
+    }
+
+    /** Fails if the change would be refused. */
+    void check(Connection connection) throws Exception {
+        send(connection, true);
+    }
+
+    private void send(Connection connection, boolean validateOnly) throws Exception {
+        Admin admin = connection.admin();
+        connection.about(
+                owner.name(),
+                () -> owner.settings().alter(admin, set, removed, validateOnly).join());
     }
 
     private String done(String setWord, String removedWord) {

@@ -14,7 +14,6 @@ import io.lograft.metadata.image.QueueSettings;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.ExitCode;
 import io.lograft.service.command.Terminal;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +92,7 @@ public final class QueueConfig implements Callable<Integer> {
             ConfigChange.removal(owner, deleted).run(target, dryRun);
         } else if (!words.isEmpty()) {
             ConfigChange change = ConfigChange.setting(spec, owner, words);
-            if (deadLetterTopic == null || prepare(deadLetterTopic)) {
+            if (deadLetterTopic == null || prepare(deadLetterTopic, change)) {
                 change.run(target, dryRun);
             }
         } else {
@@ -107,7 +106,7 @@ public final class QueueConfig implements Callable<Integer> {
     }
 
     /** Returns whether the topic exists now. One that was there keeps its settings. */
-    private boolean prepare(String topic) throws IOException, CommandFailure {
+    private boolean prepare(String topic, ConfigChange change) throws Exception {
         Terminal terminal = Terminal.standard();
         try (Connection connection = Connection.open(target.resolved(), terminal)) {
             Admin admin = connection.admin();
@@ -116,6 +115,7 @@ public final class QueueConfig implements Callable<Integer> {
                 requireConsent(admin, topic);
                 return true;
             }
+            change.check(connection);
             NewTopic wanted = new NewTopic(topic, NewTopic.DEFAULT, NewTopic.DEFAULT, DEAD_LETTER_SETTINGS);
             (dryRun.isSet() ? admin.validateTopic(wanted) : admin.createTopic(wanted)).join();
             terminal.say(dryRun.told(

@@ -9,9 +9,11 @@ import io.lograft.dataplane.api.OffsetReply;
 import io.lograft.dataplane.api.transaction.TransactionResponses;
 import io.lograft.metadata.image.QueueSettings;
 import io.lograft.proto.group.v1.ShareClaim;
+import io.lograft.proto.group.v1.ShareEpoch;
 import io.lograft.proto.group.v1.ShareWindow;
 import io.lograft.proto.internal.v1.ShareState;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
@@ -19,6 +21,10 @@ import java.util.function.LongConsumer;
 final class WindowLoad {
     private static final long RETRY_MS = 20;
     private static final long REFUSED_RETRY_MS = 100;
+
+    private interface Found {
+        void onOffset(long offset, int leaderEpoch);
+    }
 
     private final Leadership led;
     private final String reset;
@@ -41,7 +47,7 @@ final class WindowLoad {
     void start() {
         lookUp(
                 OffsetQuery.LATEST,
-                end -> claim(
+                (end, epoch) -> claim(
                         reset.equals("earliest") ? 0 : reset.startsWith(QueueSettings.BY_DURATION) ? -1 : end, end));
     }
 
@@ -62,7 +68,7 @@ final class WindowLoad {
                                 .toMillis();
                         lookUp(
                                 OffsetQuery.atTimestamp(Math.max(0, led.nowMs() - ageMs)),
-                                found -> claim(found < 0 ? logEndOffset : found, logEndOffset));
+                                (found, epoch) -> claim(found < 0 ? logEndOffset : found, logEndOffset));
                     }
                 });
     }
@@ -80,23 +86,45 @@ final class WindowLoad {
                         validEnd,
                         QueueSettings.of(led.node().image(), led.group)),
                 claimed.getClaim());
-        lookUp(OffsetQuery.LATEST, end -> {
+        lookUp(OffsetQuery.LATEST, (end, endEpoch) -> {
             if (stored.hasEndEpoch()) {
-                lookUp(
-                        OffsetQuery.endOfEpoch(stored.getEndEpoch()),
-                        epochEnd -> open.accept(epochEnd < 0 ? end : Math.min(end, epochEnd)));
+                findDivergence(stored.getEpochsList(), stored.getEndEpoch(), end, open);
             } else {
                 open.accept(end);
             }
         });
     }
 
-    private void lookUp(OffsetQuery query, LongConsumer then) {
+    /** As a follower does (KIP-279): goes back to the newest epoch that both the window and the log have, and gives its earlier end. */
+    private void findDivergence(List<ShareEpoch> read, int epoch, long boundOffset, LongConsumer then) {
+        lookUp(OffsetQuery.endOfEpoch(epoch), (epochEnd, logEpoch) -> {
+            if (epochEnd < 0) {
+                then.accept(boundOffset);
+                return;
+            }
+            long validEnd = Math.min(boundOffset, epochEnd);
+            int olderEpoch = -1;
+            for (ShareEpoch each : read) {
+                if (each.getLeaderEpoch() > logEpoch) {
+                    validEnd = Math.min(validEnd, each.getStartOffset());
+                } else {
+                    olderEpoch = each.getLeaderEpoch();
+                }
+            }
+            if (logEpoch >= epoch || olderEpoch < 0 || olderEpoch == logEpoch) {
+                then.accept(validEnd);
+            } else {
+                findDivergence(read, olderEpoch, validEnd, then);
+            }
+        });
+    }
+
+    private void lookUp(OffsetQuery query, Found then) {
         led.node().dataPlane().listOffset(led.id, led.leaderEpoch, query, new OffsetReply() {
             @Override
             public void onOffset(long offset, long timestampMs, int leaderEpoch) {
                 if (!led.isOver()) {
-                    then.accept(offset);
+                    then.onOffset(offset, leaderEpoch);
                 }
             }
 

@@ -29,6 +29,9 @@ final class Slot {
     /** The end of its delay or lock, or when its dead letter is tried again; 0 for none. */
     long dueMs;
 
+    /** The lock duration that its holder was told, and renews by. */
+    int lockMs;
+
     Place place = Place.UNKNOWN;
 
     /** A hash of its key; 0 for none. */

@@ -8,10 +8,7 @@ import io.lograft.proto.group.v1.ShareWindow;
 import io.lograft.proto.v1.QueuePartition;
 import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Writes and reads the stored form of windows. Pure. */
@@ -95,19 +92,26 @@ public final class StoredWindows {
         };
     }
 
-    static void addHotKey(ShareWindow.Builder stored, List<Slot> slots) {
-        Map<Integer, List<Slot>> byKey =
-                slots.stream().filter(slot -> slot.key != 0).collect(Collectors.groupingBy(slot -> slot.key));
-        byKey.values().stream()
-                .max(Comparator.comparingInt(List::size))
-                .ifPresent(hot -> stored.setHotKeyRecords(hot.size() - 1).setHotKeyOffset(hot.get(0).offset));
+    /** {@code lastOfKeys} holds each key's last unfinished record. */
+    static void addHotKey(ShareWindow.Builder stored, Collection<Slot> lastOfKeys) {
+        for (Slot last : lastOfKeys) {
+            int behind = 0;
+            long firstOffset = last.offset;
+            for (Slot slot = last.predecessor(); slot != null; slot = slot.predecessor()) {
+                behind++;
+                firstOffset = slot.offset;
+            }
+            if (behind > stored.getHotKeyRecords()) {
+                stored.setHotKeyRecords(behind).setHotKeyOffset(firstOffset);
+            }
+        }
     }
 
     /**
      * The figures of a stored window.
      *
      * @param logEndOffset -1 if it is not known
-     * @param hasWorkers if not, locks are left over from a failed leader
+     * @param hasWorkers if not, locks are left over from a failed leader, and the window may have room by now
      */
     public static QueuePartition.Builder describe(
             long startOffset,
@@ -136,7 +140,8 @@ public final class StoredWindows {
                 figures.setDeadPending(figures.getDeadPending() + run.getLength());
             }
         }
-        return figures.setWaiting(logEndOffset < 0 ? -1 : waiting).setWindowFull(stored.getFull() && unread > 0);
+        return figures.setWaiting(logEndOffset < 0 ? -1 : waiting)
+                .setWindowFull(stored.getFull() && hasWorkers && unread > 0);
     }
 
     public static Oldest oldest(long startOffset, ShareWindow stored, boolean hasWorkers, long nowMs) {

@@ -39,6 +39,7 @@ public final class Window {
     private final ArrayDeque<Slot> unread;
 
     private final Map<Integer, Slot> lastOfKey = new HashMap<>();
+    private final ReadEpochs epochs;
     private QueueSettings settings;
     private Slot.Place place = Slot.Place.UNKNOWN;
     private long placeEndOffset = -1;
@@ -62,6 +63,7 @@ public final class Window {
         this.settings = settings;
         this.endOffset = Math.min(logEndOffset, startOffset + stored.getLength());
         this.endEpoch = stored.hasEndEpoch() ? stored.getEndEpoch() : -1;
+        this.epochs = new ReadEpochs(stored.getEpochsList(), endOffset);
         this.deadLettered = stored.getDeadLettered();
         this.discarded = stored.getDiscarded();
         this.unread = StoredWindows.slots(startOffset, stored, endOffset);
@@ -189,6 +191,7 @@ public final class Window {
     public void endBatch(int leaderEpoch) {
         if (endOffset > place.baseOffset() && endOffset <= placeEndOffset) {
             endEpoch = leaderEpoch;
+            epochs.onBatch(leaderEpoch, place.baseOffset());
         }
     }
 
@@ -257,6 +260,7 @@ public final class Window {
             slot.holder = holder;
             slot.deliveries++;
             slot.dueMs = UNSENT;
+            slot.lockMs = settings.lockMs();
             taken.add(new Taken.Delivery(slot.offset, slot.deliveries, false));
             changes++;
         }
@@ -338,7 +342,7 @@ public final class Window {
             case QUEUE_OUTCOME_ACCEPT -> finish(slot);
             case QUEUE_OUTCOME_RELEASE -> fail(slot, nowMs);
             case QUEUE_OUTCOME_REJECT -> kill(slot, State.REJECTED);
-            case QUEUE_OUTCOME_RENEW -> setDue(slot, nowMs + settings.lockMs());
+            case QUEUE_OUTCOME_RENEW -> setDue(slot, nowMs + Math.max(slot.lockMs, settings.lockMs()));
             case QUEUE_OUTCOME_RETURN -> {
                 slot.deliveries--;
                 offer(slot, 0);
@@ -553,14 +557,13 @@ public final class Window {
                 .setLength(endOffset - startOffset)
                 .setDeadLettered(deadLettered)
                 .setDiscarded(discarded)
+                .addAllEpochs(epochs.all())
                 .setFull(unfinished >= capacity && !hasUnread() && !hasDeliverable());
         if (endEpoch >= 0) {
             stored.setEndEpoch(endEpoch);
         }
         StoredWindows.addRuns(stored, startOffset, List.of(slots, unread));
-        if (stored.getFull() && settings.keyOrder()) {
-            StoredWindows.addHotKey(stored, slots);
-        }
+        StoredWindows.addHotKey(stored, lastOfKey.values());
         return stored;
     }
 }

@@ -194,6 +194,28 @@ class WindowTest {
     }
 
     @Test
+    void aRenewalLastsAsLongAsTheWorkerWasToldAlsoIfTheSettingIsLowered() {
+        take("a");
+        window.configure(QueueSettings.of(Map.of(QueueSettings.LOCK, "5000")));
+        decide("a", 0, 1, QUEUE_OUTCOME_RENEW);
+        window.advance(29_999);
+        assertEquals(List.of(), take("b"));
+        window.advance(30_000);
+        assertEquals(List.of(0L, 1L, 2L, 3L), take("b"));
+    }
+
+    @Test
+    void theOldestWaitingRecordIsNeitherHeldNorDelayed() {
+        take("a");
+        decide("a", 1, 1, QUEUE_OUTCOME_RELEASE);
+        window.delay(List.of(new Taken.Delivery(1, 1, false)), 60_000);
+        ShareWindow stored = window.store(CAPACITY).build();
+        assertEquals(new StoredWindows.Oldest(4, 0), StoredWindows.oldest(0, stored, true, 59_999));
+        assertEquals(new StoredWindows.Oldest(1, 60_000), StoredWindows.oldest(0, stored, true, 60_000));
+        assertEquals(new StoredWindows.Oldest(0, 0), StoredWindows.oldest(0, stored, false, 59_999));
+    }
+
+    @Test
     void aLastAttemptIsDeliveredAlone() {
         take("a");
         window.release("a", 0);

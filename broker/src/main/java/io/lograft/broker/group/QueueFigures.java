@@ -30,8 +30,7 @@ record QueueFigures(Supplier<ClusterImage> image, Net net) {
                             .filter(offset -> topics.topic(offset.id().topicId()) != null)
                             .map(offset -> StoredWindows.describe(
                                             offset.offset(),
-                                            StoredWindows.parse(group.claims()
-                                                    .getOrDefault(offset.id(), ShareClaim.getDefaultInstance())),
+                                            StoredWindows.parse(claim(group, offset)),
                                             starts.getOrDefault(offset.id(), 0L),
                                             ends.getOrDefault(offset.id(), -1L),
                                             !group.members().isEmpty(),
@@ -39,10 +38,15 @@ record QueueFigures(Supplier<ClusterImage> image, Net net) {
                                     .setTopic(
                                             topics.topic(offset.id().topicId()).name())
                                     .setPartition(offset.id().partition())
+                                    .setLeaderEpoch(claim(group, offset).getLeaderEpoch())
                                     .build())
                             .sorted(Comparator.comparing(QueuePartition::getTopic)
                                     .thenComparing(QueuePartition::getPartition))
                             .toList());
                 })));
+    }
+
+    private static ShareClaim claim(GroupDescription group, GroupOffset offset) {
+        return group.claims().getOrDefault(offset.id(), ShareClaim.getDefaultInstance());
     }
 }

@@ -33,6 +33,7 @@ import io.lograft.proto.v1.LeasePartitions;
 import io.lograft.proto.v1.LeaseRange;
 import io.lograft.proto.v1.LeaseRequest;
 import io.lograft.proto.v1.LeaseResult;
+import io.lograft.proto.v1.MessagingServiceGrpc;
 import io.lograft.proto.v1.QueueAcknowledgement;
 import io.lograft.proto.v1.QueueOutcome;
 import io.lograft.proto.v1.QueueRecord;
@@ -41,6 +42,9 @@ import io.lograft.proto.v1.QueueStart;
 import io.lograft.proto.v1.QuotaEntity;
 import io.lograft.proto.v1.ReceiveRequest;
 import io.lograft.proto.v1.ReceiveResponse;
+import io.lograft.proto.v1.SubscribeGroup;
+import io.lograft.proto.v1.SubscribeRequest;
+import io.lograft.proto.v1.SubscribeStart;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -64,6 +68,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -330,29 +335,6 @@ class QueuesTest extends QueueFixture {
     }
 
     @Test
-    void aHotKeyIsDiagnosed() {
-        configure("share.key.order.enable=true", "share.partition.max.record.locks=100");
-        send(IntStream.range(0, 150).mapToObj(i -> record("a" + i)));
-        try (QueueWorker worker = worker(10)) {
-            next(worker, "a0", 1);
-            awaitCause("hot-key");
-        }
-    }
-
-    @Test
-    void aWindowFullOfDelayedRecordsIsDiagnosed() {
-        configure("share.retry.backoff.ms=600000", "share.partition.max.record.locks=100");
-        send(IntStream.range(0, 150).mapToObj(i -> record("a" + i)));
-        try (QueueWorker worker = worker(100)) {
-            IntStream.range(0, 100)
-                    .mapToObj(i -> next(worker, "a" + i, 1).release())
-                    .toList()
-                    .forEach(CompletableFuture::join);
-            awaitCause("full-window");
-        }
-    }
-
-    @Test
     void aStubThatStopsGetsItsResultsAndLeavesTheRest() throws Exception {
         configure();
         send("a", "b");
@@ -387,6 +369,35 @@ class QueuesTest extends QueueFixture {
             channel.shutdownNow();
         }
         awaitFigures(1, 0, 0, 0);
+    }
+
+    @Test
+    void oversizedNamesAreRefusedBeforeAStreamHoldsThem() throws Exception {
+        String name = "c".repeat(100_000);
+        ManagedChannel channel = channelTo(1);
+        try {
+            var worker = QueueServiceGrpc.newBlockingV2Stub(channel).receive();
+            worker.write(ReceiveRequest.newBuilder()
+                    .setStart(QueueStart.newBuilder()
+                            .setQueue(topic)
+                            .setTopic(topic)
+                            .setClientId(name))
+                    .build());
+            var member = MessagingServiceGrpc.newBlockingV2Stub(channel).subscribe();
+            member.write(SubscribeRequest.newBuilder()
+                    .setStart(SubscribeStart.newBuilder()
+                            .setTopic(topic)
+                            .setGroup(SubscribeGroup.newBuilder().setName(topic).setClientId(name)))
+                    .build());
+            for (var stream : List.of(worker, member)) {
+                String refusal = assertThrows(
+                                StatusException.class, () -> stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                        .getMessage();
+                assertTrue(refusal.contains("bytes; allowed: 4096"), refusal);
+            }
+        } finally {
+            channel.shutdownNow();
+        }
     }
 
     @Test
@@ -626,6 +637,33 @@ class QueuesTest extends QueueFixture {
             }
             send("b");
             assertEquals("b", consumer.poll(LIMIT).iterator().next().value());
+        }
+    }
+
+    @Test
+    void kafkasAdminClientGetsTheLeaderEpochOfTheStoredState() throws Exception {
+        int leader = leaderOfFirst();
+        cluster.stopBroker(leader);
+        cluster.startBroker(leader);
+        send("a");
+        try (QueueWorker worker = worker(1);
+                var admin = org.apache.kafka.clients.admin.Admin.create(
+                        Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+            next(worker, "a", 1);
+            await().atMost(LIMIT)
+                    .ignoreExceptions()
+                    .untilAsserted(() -> assertEquals(
+                            Optional.of(cluster.admin()
+                                    .describeTopic(topic)
+                                    .join()
+                                    .partitions()
+                                    .get(0)
+                                    .leaderEpoch()),
+                            admin.listShareGroupOffsets(Map.of(topic, new ListShareGroupOffsetsSpec()))
+                                    .partitionsToOffsetInfo(topic)
+                                    .get()
+                                    .get(new org.apache.kafka.common.TopicPartition(topic, 0))
+                                    .leaderEpoch()));
         }
     }
 

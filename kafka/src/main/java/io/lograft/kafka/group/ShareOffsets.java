@@ -114,6 +114,7 @@ final class ShareOffsets {
                 entry.setErrorCode(request.error(Errors.TOPIC_AUTHORIZATION_FAILED));
             } else if (found != null) {
                 entry.setStartOffset(found.getStartOffset())
+                        .setLeaderEpoch(found.getLeaderEpoch())
                         .setLag(
                                 request.version() < 1 || found.getWaiting() < 0
                                         ? -1

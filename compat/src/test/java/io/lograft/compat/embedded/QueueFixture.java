@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.lograft.base.real.SystemClock;
 import io.lograft.client.ConfigTarget;
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerRecord;
@@ -12,6 +13,7 @@ import io.lograft.client.QueueDelivery;
 import io.lograft.client.QueueDescription;
 import io.lograft.client.QueueWorker;
 import io.lograft.client.WorkerConfig;
+import io.lograft.diagnostics.lag.LagCheck;
 import io.lograft.diagnostics.lag.QueueCauses;
 import java.util.HashMap;
 import java.util.List;
@@ -60,6 +62,17 @@ abstract class QueueFixture extends TransactionFixture {
             QueueDescription queue = cluster.admin().queues().describe(topic).join();
             assertArrayEquals(expected, new long[] {queue.waiting(), queue.inFlight(), queue.delayed(), queue.dead()});
         });
+    }
+
+    /** The causes that two samples in quick succession show. */
+    void awaitDiagnosis(String... names) {
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertEquals(
+                        List.of(names),
+                        new LagCheck(cluster.admin(), new SystemClock())
+                                .run(topic, Runnable::run).join().causes().stream()
+                                        .map(cause -> cause.cause())
+                                        .toList()));
     }
 
     void awaitCause(String name) {

@@ -4,6 +4,7 @@ import io.lograft.base.Clock;
 import io.lograft.base.TopicPartition;
 import io.lograft.client.Admin;
 import io.lograft.client.BrokerStorage;
+import io.lograft.client.ConfigTarget;
 import io.lograft.client.GroupDescription;
 import io.lograft.client.GroupType;
 import io.lograft.client.ProducerDescription;
@@ -54,15 +55,37 @@ public final class LagCheck {
     }
 
     private CompletableFuture<Diagnosis> queue(String name, Executor afterWindow) {
-        return admin.queues().describe(name).thenCompose(before -> {
+        return queueSample(name).thenCompose(before -> {
             long beganMs = clock.monotonicMs();
-            return before.group().members().isEmpty()
-                    ? CompletableFuture.completedFuture(QueueCauses.between(before, before, 0))
+            return before.queue().group().members().isEmpty()
+                    ? CompletableFuture.completedFuture(QueueCauses.between(before, before, 0, List.of()))
                     : CompletableFuture.completedFuture(name)
-                            .thenComposeAsync(admin.queues()::describe, afterWindow)
+                            .thenComposeAsync(this::queueSample, afterWindow)
                             .thenApply(after -> QueueCauses.between(
-                                    before, after, Math.round((double) (clock.monotonicMs() - beganMs) / 1e3)));
+                                    before,
+                                    after,
+                                    Math.round((double) (clock.monotonicMs() - beganMs) / 1e3),
+                                    List.copyOf(unchecked.values())));
         });
+    }
+
+    private CompletableFuture<QueueSample> queueSample(String name) {
+        return admin.queues()
+                .describe(name)
+                .thenCompose(queue -> readsCommitted(name)
+                        .thenCompose(waits ->
+                                waits ? transactionStarts(queue.group()) : CompletableFuture.completedFuture(Map.of()))
+                        .thenApply(starts -> new QueueSample(queue, starts)));
+    }
+
+    private CompletableFuture<Boolean> readsCommitted(String queue) {
+        return optional(
+                        "open-transaction",
+                        admin.within(EXTRA_LIMIT).describeConfig(ConfigTarget.group(queue)),
+                        List.of())
+                .thenApply(settings -> settings.stream()
+                        .anyMatch(setting -> setting.name().equals("share.isolation.level")
+                                && setting.value().equals("read_committed")));
     }
 
     private CompletableFuture<GroupSample> sample(String name) {

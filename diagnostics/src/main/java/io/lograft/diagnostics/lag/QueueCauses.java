@@ -6,7 +6,9 @@ import io.lograft.diagnostics.lag.Diagnosis.Cause;
 import io.lograft.proto.v1.QueuePartition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Why records wait in a queue. Pure. */
 public final class QueueCauses {
@@ -22,6 +24,16 @@ public final class QueueCauses {
                     "no-members",
                     "the queue has no workers, and " + records(queue.waiting()) + " to deliver; start its workers"));
         }
+        long unwritten = queue.partitions().stream()
+                .mapToLong(QueuePartition::getDeadPending)
+                .sum();
+        if (causes.isEmpty() && queue.group().members().isEmpty() && unwritten > 0) {
+            causes.add(
+                    new Cause(
+                            "no-members",
+                            "the queue has no workers, and " + records(unwritten)
+                                    + " to write to the dead-letter topic; start a worker, or a new leader will not write them"));
+        }
         queue.partitions().stream()
                 .flatMap(each -> of(each).stream())
                 .limit(CAUSES_MAX)
@@ -30,7 +42,7 @@ public final class QueueCauses {
     }
 
     private static Optional<Cause> of(QueuePartition each) {
-        String name = new TopicPartition(each.getTopic(), each.getPartition()).toString();
+        TopicPartition name = QueueSample.name(each);
         if (!each.getProblem().isEmpty() && each.getDeadPending() == 0) {
             return Optional.of(new Cause("unreadable-records", name + " holds back records: " + each.getProblem()));
         }
@@ -43,12 +55,8 @@ public final class QueueCauses {
         if (!each.getWindowFull()) {
             return Optional.empty();
         }
-        if (each.getHotKeyRecords() > each.getInFlight() + each.getDelayed()) {
-            return Optional.of(new Cause(
-                    "hot-key",
-                    "the window of " + name + " is full, with " + records(each.getHotKeyRecords())
-                            + " behind the key of offset " + each.getHotKeyOffset()
-                            + "; more workers will not help, so spread the keys or handle that one faster"));
+        if (hasHotKey(each)) {
+            return Optional.of(hotKey("the window of " + name + " is full, with ", each));
         }
         return Optional.of(new Cause(
                 "full-window",
@@ -57,8 +65,59 @@ public final class QueueCauses {
                         + " delayed; raise share.partition.max.record.locks, add partitions or shorten the delays"));
     }
 
-    static Diagnosis between(QueueDescription before, QueueDescription after, long seconds) {
+    private static boolean hasHotKey(QueuePartition each) {
+        return each.getHotKeyRecords() > each.getInFlight() + each.getDelayed();
+    }
+
+    private static Cause hotKey(String lead, QueuePartition each) {
+        return new Cause(
+                "hot-key",
+                lead + records(each.getHotKeyRecords()) + " behind the key of offset " + each.getHotKeyOffset()
+                        + "; more workers will not help, so spread the keys or handle that one faster");
+    }
+
+    /** What held a partition back in both samples. A single one would name every short transaction, and every key that occurs thrice. */
+    private static Optional<Cause> lasting(QueueSample before, QueueSample after, QueuePartition each) {
+        TopicPartition name = QueueSample.name(each);
+        if (isHeldByTransaction(before, name)
+                && isHeldByTransaction(after, name)
+                && Objects.equals(
+                        before.transactionStarts().get(name),
+                        after.transactionStarts().get(name))) {
+            return Optional.of(new Cause(
+                    "open-transaction",
+                    "a transaction that starts at offset "
+                            + after.transactionStarts().get(name)
+                            + " stayed open, and holds back " + records(each.getWaiting()) + " in " + name
+                            + "; see `lograft transaction list --open`"));
+        }
+        return isHeldByKey(each) && isHeldByKey(before.partitions().get(name))
+                ? Optional.of(hotKey(name + " has ", each))
+                : Optional.empty();
+    }
+
+    private static boolean isHeldByTransaction(QueueSample sample, TopicPartition name) {
+        Long start = sample.transactionStarts().get(name);
+        QueuePartition each = sample.partitions().get(name);
+        // The start offset may precede the previous transaction's marker.
+        return start != null && each != null && each.getWaiting() > 0 && each.getStartOffset() >= start - 1;
+    }
+
+    private static boolean isHeldByKey(@Nullable QueuePartition each) {
+        return each != null && hasHotKey(each) && 2L * each.getHotKeyRecords() > each.getWaiting();
+    }
+
+    static Diagnosis between(QueueSample first, QueueSample last, long seconds, List<String> skipped) {
+        QueueDescription before = first.queue();
+        QueueDescription after = last.queue();
         List<Cause> causes = of(after);
+        if (!after.group().members().isEmpty()) {
+            after.partitions().stream()
+                    .filter(each -> of(each).isEmpty())
+                    .flatMap(each -> lasting(first, last, each).stream())
+                    .limit(CAUSES_MAX)
+                    .forEach(causes::add);
+        }
         boolean behind = !causes.isEmpty() || (before.waiting() > 0 && after.waiting() > 0);
         if (causes.isEmpty() && behind && after.waiting() >= before.waiting()) {
             causes.add(new Cause(
@@ -67,12 +126,12 @@ public final class QueueCauses {
                             + Evidence.number((double) after.waiting()) + " in " + seconds
                             + " s; add workers, or make them faster"));
         }
-        List<String> unchecked = after.partitions().stream()
+        List<String> unchecked = new ArrayList<>(skipped);
+        after.partitions().stream()
                 .filter(each -> each.getWaiting() < 0)
                 .limit(1)
-                .map(each -> "partitions without a leader, such as "
-                        + new TopicPartition(each.getTopic(), each.getPartition()))
-                .toList();
+                .map(each -> "partitions without a leader, such as " + QueueSample.name(each))
+                .forEach(unchecked::add);
         return new Diagnosis(
                 after.group().group(),
                 after.waiting(),

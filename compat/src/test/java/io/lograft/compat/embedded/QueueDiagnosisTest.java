@@ -1,0 +1,95 @@
+package io.lograft.compat.embedded;
+
+import io.lograft.client.Producer;
+import io.lograft.client.ProducerConfig;
+import io.lograft.client.QueueWorker;
+import io.lograft.junit.LograftCluster;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Makes a queue wait for each reason. */
+class QueueDiagnosisTest extends QueueFixture {
+    @Override
+    LograftCluster newCluster() throws IOException {
+        return LograftCluster.start(1, Map.of());
+    }
+
+    @Test
+    void aHotKeyIsDiagnosed() {
+        configure("share.key.order.enable=true", "share.partition.max.record.locks=100");
+        send(IntStream.range(0, 150).mapToObj(i -> record("a" + i)));
+        try (QueueWorker worker = worker(10)) {
+            next(worker, "a0", 1);
+            awaitCause("hot-key");
+        }
+    }
+
+    @Test
+    void aWindowFullOfDelayedRecordsIsDiagnosed() {
+        configure("share.retry.backoff.ms=600000", "share.partition.max.record.locks=100");
+        send(IntStream.range(0, 150).mapToObj(i -> record("a" + i)));
+        try (QueueWorker worker = worker(100)) {
+            IntStream.range(0, 100)
+                    .mapToObj(i -> next(worker, "a" + i, 1).release())
+                    .toList()
+                    .forEach(CompletableFuture::join);
+            awaitCause("full-window");
+        }
+        awaitDiagnosis("no-members");
+    }
+
+    @Test
+    void soIsAHotKeyInAWindowWithRoom() {
+        configure("share.key.order.enable=true");
+        send(IntStream.range(0, 150).mapToObj(i -> record("a" + i)));
+        try (QueueWorker worker = worker(10)) {
+            next(worker, "a0", 1);
+            awaitFigures(149, 1, 0, 0);
+            awaitDiagnosis("hot-key");
+        }
+    }
+
+    @Test
+    void keysThatAreSpreadNeedMoreWorkers() {
+        configure("share.key.order.enable=true");
+        send(IntStream.range(0, 150).mapToObj(i -> record(i % 10 + "")));
+        try (QueueWorker worker = worker(1)) {
+            next(worker, "0", 1);
+            awaitFigures(149, 1, 0, 0);
+            awaitDiagnosis("slow-consumers");
+        }
+    }
+
+    @Test
+    void anOpenTransactionHoldsBackOnlyAQueueThatReadsCommittedRecords() {
+        configure("share.isolation.level=read_committed");
+        try (Producer producer = cluster.client().producer(ProducerConfig.of(Map.of("transactional.id", topic)));
+                QueueWorker worker = worker(1)) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(record("open")).join();
+            send("behind");
+            awaitFigures(2, 0, 0, 0);
+            awaitDiagnosis("open-transaction");
+
+            configure("share.isolation.level=read_uncommitted");
+            next(worker, "open", 1);
+            awaitFigures(1, 1, 0, 0);
+            awaitDiagnosis("slow-consumers");
+        }
+    }
+
+    @Test
+    void unwrittenDeadLettersAskForAWorker() {
+        configure("errors.deadletterqueue.topic.name=absent");
+        send("a");
+        try (QueueWorker worker = worker(1)) {
+            next(worker, "a", 1).reject().join();
+            awaitDiagnosis("dead-letters-blocked");
+        }
+        awaitDiagnosis("no-members", "dead-letters-blocked");
+    }
+}

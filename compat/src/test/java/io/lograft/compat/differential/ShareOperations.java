@@ -1,5 +1,6 @@
 package io.lograft.compat.differential;
 
+import static java.util.function.UnaryOperator.identity;
 import static org.awaitility.Awaitility.await;
 
 import io.lograft.compat.Requests;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -77,14 +79,19 @@ final class ShareOperations implements Operations {
         }
     }
 
-    /** Five records, and a queue that begins at the first. */
-    private void prepare(Side side) throws IOException {
+    /** Five records in one batch. */
+    private void produce(Side side) throws IOException {
         MemoryRecords records = MemoryRecords.withRecords(
                 Compression.NONE,
                 IntStream.range(0, 5)
                         .mapToObj(i -> new SimpleRecord(startMs, new byte[] {(byte) i}))
                         .toArray(SimpleRecord[]::new));
         side.client.call(Requests.produce(topic, side.topicId(topic), 0, records), 12, ApiMessage.class);
+    }
+
+    /** Records, and a queue that begins at the first. */
+    private void prepare(Side side) throws IOException {
+        produce(side);
         await().atMost(LIMIT).until(() -> {
             var altered = side.client.call(alter(0), 0, AlterShareGroupOffsetsResponseData.class);
             return altered.errorCode() == 0
@@ -122,7 +129,7 @@ final class ShareOperations implements Operations {
         pair.same(version, side -> acknowledge(side, 0, 0, 0, ACCEPT));
         pair.same(ApiKeys.SHARE_FETCH, version, "first", side -> {
             sessionEpochs.put(side, 0);
-            return receive(side, version);
+            return receive(side, version, identity());
         });
         pair.same(version, side -> fetch(side, 99));
         acknowledge(version, 0, 0, ACCEPT);
@@ -134,17 +141,46 @@ final class ShareOperations implements Operations {
         acknowledge(version, 4, 4, ACCEPT, ACCEPT);
         acknowledge(version, 7, 7, ACCEPT);
         acknowledge(version, 4, 4, RENEW);
-        pair.same(ApiKeys.SHARE_FETCH, version, "again", side -> receive(side, version));
-        acceptInFetch(version, 1);
-        acceptInFetch(version, 7);
+        pair.same(ApiKeys.SHARE_FETCH, version, "again", side -> receive(side, version, identity()));
+        decideInFetch(version, 1, ACCEPT, identity());
+        decideInFetch(version, 7, ACCEPT, identity());
+        if (version > 1) {
+            limitAndRenew(version);
+        }
         pair.same(version, side -> acknowledge(side, -1, 4, 4, ACCEPT));
         pair.same(version, side -> acknowledge(side, 1, 4, 4, ACCEPT));
     }
 
-    private ShareFetchResponseData receive(Side side, int version) {
+    /** What version 2 adds: a strict record limit, and renewal in a fetch. */
+    private void limitAndRenew(int version) throws Exception {
+        for (Side side : List.of(pair.kafka, pair.lograft)) {
+            produce(side);
+        }
+        pair.same(
+                ApiKeys.SHARE_FETCH,
+                version,
+                "record limit",
+                side -> receive(
+                        side,
+                        version,
+                        request -> request.setShareAcquireMode((byte) 1)
+                                .setMaxRecords(2)
+                                .setBatchSize(2)));
+        UnaryOperator<ShareFetchRequestData> renewing = request -> request.setIsRenewAck(true)
+                .setMaxWaitMs(0)
+                .setMinBytes(0)
+                .setMaxBytes(0)
+                .setMaxRecords(0);
+        decideInFetch(version, 5, RENEW, renewing);
+        decideInFetch(version, 0, RENEW, renewing);
+        decideInFetch(version, 5, ACCEPT, renewing);
+    }
+
+    private ShareFetchResponseData receive(Side side, int version, UnaryOperator<ShareFetchRequestData> change) {
         return await().atMost(LIMIT)
                 .until(
-                        () -> side.client.call(fetch(side, nextEpoch(side)), version, ShareFetchResponseData.class),
+                        () -> side.client.call(
+                                change.apply(fetch(side, nextEpoch(side))), version, ShareFetchResponseData.class),
                         response -> response.errorCode() != 0
                                 || response.responses().stream()
                                         .anyMatch(found -> !found.partitions()
@@ -153,13 +189,14 @@ final class ShareOperations implements Operations {
                                                 .isEmpty()));
     }
 
-    private void acceptInFetch(int version, long offset) throws Exception {
+    private void decideInFetch(int version, long offset, byte type, UnaryOperator<ShareFetchRequestData> change)
+            throws Exception {
         pair.same(
                 ApiKeys.SHARE_FETCH,
                 version,
-                "accept " + offset,
+                "type " + type + " of " + offset,
                 side -> {
-                    ShareFetchRequestData request = fetch(side, nextEpoch(side));
+                    ShareFetchRequestData request = change.apply(fetch(side, nextEpoch(side)));
                     request.topics()
                             .iterator()
                             .next()
@@ -170,7 +207,7 @@ final class ShareOperations implements Operations {
                             .add(new ShareFetchRequestData.AcknowledgementBatch()
                                     .setFirstOffset(offset)
                                     .setLastOffset(offset)
-                                    .setAcknowledgeTypes(List.of(ACCEPT)));
+                                    .setAcknowledgeTypes(List.of(type)));
                     return side.client.call(request, version, ApiMessage.class);
                 },
                 "acknowledgeErrorMessage");

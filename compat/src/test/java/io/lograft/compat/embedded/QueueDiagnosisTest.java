@@ -1,5 +1,7 @@
 package io.lograft.compat.embedded;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerConfig;
 import io.lograft.client.QueueWorker;
@@ -8,6 +10,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Makes a queue wait for each reason. */
@@ -53,6 +56,17 @@ class QueueDiagnosisTest extends QueueFixture {
     }
 
     @Test
+    void aFewRecordsOfOneKeyAreNoHotKey() {
+        configure("share.key.order.enable=true");
+        send("a0", "a1", "a2");
+        try (QueueWorker worker = worker(10)) {
+            next(worker, "a0", 1);
+            awaitFigures(2, 1, 0, 0);
+            awaitDiagnosis("slow-consumers");
+        }
+    }
+
+    @Test
     void keysThatAreSpreadNeedMoreWorkers() {
         configure("share.key.order.enable=true");
         send(IntStream.range(0, 150).mapToObj(i -> record(i % 10 + "")));
@@ -66,18 +80,19 @@ class QueueDiagnosisTest extends QueueFixture {
     @Test
     void anOpenTransactionHoldsBackOnlyAQueueThatReadsCommittedRecords() {
         configure("share.isolation.level=read_committed");
+        send(Stream.of(record("later").withHeader("lograft-delay-ms", "3600000".getBytes(UTF_8))));
         try (Producer producer = cluster.client().producer(ProducerConfig.of(Map.of("transactional.id", topic)));
                 QueueWorker worker = worker(1)) {
             producer.initTransactions();
             producer.beginTransaction();
             producer.send(record("open")).join();
             send("behind");
-            awaitFigures(2, 0, 0, 0);
+            awaitFigures(2, 0, 1, 0);
             awaitDiagnosis("open-transaction");
 
             configure("share.isolation.level=read_uncommitted");
             next(worker, "open", 1);
-            awaitFigures(1, 1, 0, 0);
+            awaitFigures(1, 1, 1, 0);
             awaitDiagnosis("slow-consumers");
         }
     }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Why records wait in a queue. Pure. */
 public final class QueueCauses {
     private static final int CAUSES_MAX = 10;
+    private static final int HOT_KEY_RECORDS_MIN = 20;
 
     private QueueCauses() {}
 
@@ -76,7 +77,7 @@ public final class QueueCauses {
                         + "; more workers will not help, so spread the keys or handle that one faster");
     }
 
-    /** What held a partition back in both samples. A single one would name every short transaction, and every key that occurs thrice. */
+    /** What held a partition back in both samples. A single one would name every short transaction, and every burst of one key. */
     private static Optional<Cause> lasting(QueueSample before, QueueSample after, QueuePartition each) {
         TopicPartition name = QueueSample.name(each);
         if (isHeldByTransaction(before, name)
@@ -99,12 +100,18 @@ public final class QueueCauses {
     private static boolean isHeldByTransaction(QueueSample sample, TopicPartition name) {
         Long start = sample.transactionStarts().get(name);
         QueuePartition each = sample.partitions().get(name);
-        // The start offset may precede the previous transaction's marker.
-        return start != null && each != null && each.getWaiting() > 0 && each.getStartOffset() >= start - 1;
+        return start != null
+                && each != null
+                && each.getWaiting() > 0
+                && each.getInFlight() == 0
+                && each.getReadEndOffset() >= start;
     }
 
     private static boolean isHeldByKey(@Nullable QueuePartition each) {
-        return each != null && hasHotKey(each) && 2L * each.getHotKeyRecords() > each.getWaiting();
+        return each != null
+                && hasHotKey(each)
+                && each.getHotKeyRecords() >= HOT_KEY_RECORDS_MIN
+                && 2L * each.getHotKeyRecords() > each.getWaiting();
     }
 
     static Diagnosis between(QueueSample first, QueueSample last, long seconds, List<String> skipped) {

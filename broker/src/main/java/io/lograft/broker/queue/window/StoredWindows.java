@@ -122,6 +122,7 @@ public final class StoredWindows {
             long nowMs) {
         QueuePartition.Builder figures = QueuePartition.newBuilder()
                 .setStartOffset(startOffset)
+                .setReadEndOffset(startOffset + stored.getLength())
                 .setDeadLettered(stored.getDeadLettered())
                 .setDiscarded(stored.getDiscarded())
                 .setHotKeyRecords(stored.getHotKeyRecords())

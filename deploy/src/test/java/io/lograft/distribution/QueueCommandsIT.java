@@ -223,7 +223,9 @@ final class QueueCommandsIT {
                                     .join()
                                     .state()
                                     .isOpen());
-                    assertContains("was aborted", run("queue redrive paid", 1).err());
+                    assertContains(
+                            "was aborted",
+                            run("queue redrive paid --allow-unverified", 1).err());
                 } else {
                     producer.commitTransaction();
                 }
@@ -239,6 +241,26 @@ final class QueueCommandsIT {
         run("queue redrive paid", 0);
         assertEquals(
                 "committed\n", run("consume paid --queue paid --exit-at-end", 0).out());
+    }
+
+    @Test
+    void theCopyOfADeletedTransactionalRecordReturnsOnlyOnRequest() throws IOException, InterruptedException {
+        run("queue config aged --dead-letter-topic aged-dead share.isolation.level=read_committed", 0);
+        client.admin().createTopic(new NewTopic("aged", 1, 1)).join();
+        try (Producer producer = client.producer(ProducerConfig.of(Map.of("transactional.id", "aging")));
+                QueueWorker worker = client.worker(WorkerConfig.of("aged", "aged"))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord("aged", bytes("v"))).join();
+            producer.commitTransaction();
+            worker.poll(LIMIT).orElseThrow().reject().join();
+            await().atMost(LIMIT).until(() -> firstPartition("aged").getDeadLettered() == 1);
+        }
+        client.admin().deleteRecords(new TopicPartition("aged", 0), 1).join();
+
+        assertContains("--allow-unverified", run("queue redrive aged", 1).err());
+        run("queue redrive aged --allow-unverified", 0);
+        assertEquals("v\n", run("consume aged --queue aged --exit-at-end", 0).out());
     }
 
     @Test

@@ -99,7 +99,8 @@ final class DeadLetters {
                 return;
             }
             target().ifPresent(target -> {
-                LetterBatch letters = new LetterBatch(led, source.name(), target, window.settings());
+                LetterBatch letters = new LetterBatch(
+                        led, source.name(), target, window.settings().copiesDeadLetters());
                 absent.forEach(letters::onAbsent);
                 if (!read.failed()) {
                     QueueRecords.decode(led.here.cursor(), read.batches(), read.found(), letters);

@@ -3,7 +3,6 @@ package io.lograft.broker.queue;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lograft.broker.queue.window.Taken;
-import io.lograft.metadata.image.QueueSettings;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.TopicSettings;
 import io.lograft.proto.batch.BatchBuilder;
@@ -38,7 +37,6 @@ final class LetterBatch implements QueueRecords.Visitor {
     private final String source;
     private final TopicImage target;
     private final boolean copies;
-    private final boolean readCommitted;
     private final BatchBuilder builder;
     private final List<Taken.Delivery> included = new ArrayList<>();
     private final List<Taken.Delivery> circular = new ArrayList<>();
@@ -46,12 +44,11 @@ final class LetterBatch implements QueueRecords.Visitor {
     private boolean closed;
     private String problem = "";
 
-    LetterBatch(Leadership led, String source, TopicImage target, QueueSettings settings) {
+    LetterBatch(Leadership led, String source, TopicImage target, boolean copies) {
         this.led = led;
         this.source = source;
         this.target = target;
-        this.copies = settings.copiesDeadLetters();
-        this.readCommitted = settings.readCommitted();
+        this.copies = copies;
         this.letterBytesMax = TopicSettings.of(target.configs()).maxMessageBytes();
         this.builder = new BatchBuilder(1 << 10, Math.min(BYTES_MAX, letterBytesMax));
     }
@@ -86,10 +83,10 @@ final class LetterBatch implements QueueRecords.Visitor {
 
     @Override
     public boolean onRecord(Taken.Delivery dead, RecordBatch batch, RecordCursor record, long bytes) {
-        return add(dead, record, bytes, batch.isTransactional() && !readCommitted);
+        return add(dead, record, bytes, batch.isTransactional());
     }
 
-    private boolean add(Taken.Delivery dead, @Nullable RecordCursor record, long bytes, boolean mayBeAborted) {
+    private boolean add(Taken.Delivery dead, @Nullable RecordCursor record, long bytes, boolean transactional) {
         List<RecordHeader> own = record == null ? List.of() : record.headers();
 
         long growth = 2L
@@ -131,7 +128,8 @@ final class LetterBatch implements QueueRecords.Visitor {
         if (!origins.isEmpty()) {
             headers.add(text(DeadLetterHeaders.ORIGINS, String.join(",", origins)));
         }
-        if (mayBeAborted) {
+        // Also with read_committed, which may have been set after the record was read.
+        if (transactional) {
             headers.add(text(DeadLetterHeaders.TRANSACTIONAL, true));
         }
         // Redrive tells the record from a later one at the same offset by its timestamp.

@@ -58,6 +58,12 @@ public final class QueueRedrive implements Callable<Integer> {
             description = "Also return letters to a compacted topic, where each replaces any newer value of its key.")
     private boolean allowCompacted;
 
+    @Option(
+            names = "--allow-unverified",
+            description =
+                    "Also return copies of transactional records that are no longer in their topic, and so may have been aborted.")
+    private boolean allowUnverified;
+
     @Override
     public Integer call() throws Exception {
         if (maxMessages < 0) {
@@ -86,7 +92,8 @@ public final class QueueRedrive implements Callable<Integer> {
                     requireUncompacted(admin, source);
                 }
             }
-            try (Redrive redrive = new Redrive(connection.client(), queue, dryRun.isSet(), terminal::say)) {
+            try (Redrive redrive =
+                    new Redrive(connection.client(), queue, dryRun.isSet(), allowUnverified, terminal::say)) {
                 redrive.run(topic, maxMessages, skipMissing);
                 String what = redrive.returned() + " dead letters from topic " + topic;
                 terminal.say(dryRun.told("returned " + what, "return " + what));

@@ -41,6 +41,7 @@ final class Redrive implements AutoCloseable {
     private final String queue;
     private final Set<TopicPartition> sources;
     private final boolean dryRun;
+    private final boolean allowsUnverified;
     private final java.util.function.Consumer<String> warnings;
     private final Consumer letters;
     private final Consumer originals;
@@ -54,11 +55,13 @@ final class Redrive implements AutoCloseable {
             LograftClient client,
             QueueDescription queue,
             boolean dryRun,
+            boolean allowsUnverified,
             java.util.function.Consumer<String> warnings) {
         ConsumerConfig config = ConsumerConfig.defaults().with(ConsumerConfig.AUTO_OFFSET_RESET, "earliest");
         this.queue = queue.group().group();
         this.sources = queue.group().offsets().keySet();
         this.dryRun = dryRun;
+        this.allowsUnverified = allowsUnverified;
         this.warnings = warnings;
         this.letters = client.consumer(
                 config.with(ConsumerConfig.GROUP_ID, DeadLetterHeaders.REDRIVE_GROUP_PREFIX + this.queue)
@@ -159,32 +162,43 @@ final class Redrive implements AutoCloseable {
         if (source == null || !offset.matches("[0-9]{1,18}")) {
             return skip(letter, "it names no partition that the queue reads");
         }
+        return content(letter, source, Long.parseLong(offset))
+                .map(content -> new ProducerRecord(
+                        source.topic(),
+                        source.partition(),
+                        ProducerRecord.NOW,
+                        content.key(),
+                        content.value(),
+                        content.headers().stream()
+                                .filter(header -> !header.key().startsWith(DeadLetterHeaders.PREFIX)
+                                        && !header.key().equals(DeliveryDelay.HEADER))
+                                .toList()));
+    }
+
+    /** The letter's copy, or else its original. */
+    private Optional<ConsumerRecord> content(ConsumerRecord letter, TopicPartition source, long offset) {
         boolean copied = letter.key() != null || letter.value() != null;
         // Without a timestamp header, the broker may not have seen whether the record is transactional.
         boolean mayBeAborted = !header(letter, DeadLetterHeaders.TRANSACTIONAL).isEmpty()
                 || (!copied && header(letter, DeadLetterHeaders.TIMESTAMP).isEmpty());
-        ConsumerRecord content = letter;
-        if (mayBeAborted) {
-            content = committedOriginal(source, Long.parseLong(offset));
-        } else if (!copied) {
-            content = original(originals, source, Long.parseLong(offset));
+        if (copied && !mayBeAborted) {
+            return Optional.of(letter);
         }
-        if (content == null || !(copied ? isCopiedBy(content, letter) : isNamedBy(content, letter))) {
-            return skip(
-                    letter,
-                    (mayBeAborted ? "the record was aborted, or" : "it holds no copy, and the record")
-                            + " is no longer in " + source);
+        ConsumerRecord record = original(originals, source, offset);
+        if (record != null && (copied ? isCopiedBy(record, letter) : isNamedBy(record, letter))) {
+            return mayBeAborted && !isCommitted(source, offset)
+                    ? skip(letter, "its transaction was aborted")
+                    : Optional.of(record);
         }
-        return Optional.of(new ProducerRecord(
-                source.topic(),
-                source.partition(),
-                ProducerRecord.NOW,
-                content.key(),
-                content.value(),
-                content.headers().stream()
-                        .filter(header -> !header.key().startsWith(DeadLetterHeaders.PREFIX)
-                                && !header.key().equals(DeliveryDelay.HEADER))
-                        .toList()));
+        if (!copied) {
+            return skip(letter, "it holds no copy, and the record is no longer in " + source);
+        }
+        return allowsUnverified
+                ? Optional.of(letter)
+                : skip(
+                        letter,
+                        "the record is no longer in " + source
+                                + ", so its transaction may have been aborted; add --allow-unverified to return the copy");
     }
 
     private static boolean isCopiedBy(ConsumerRecord record, ConsumerRecord letter) {
@@ -199,21 +213,21 @@ final class Redrive implements AutoCloseable {
                 : timestamp.equals(Long.toString(record.timestampMs()));
     }
 
-    private Optional<ProducerRecord> skip(ConsumerRecord letter, String why) {
+    private <T> Optional<T> skip(ConsumerRecord letter, String why) {
         skipped++;
         warnings.accept("cannot return offset " + letter.offset() + " of " + letter.partition() + ": " + why);
         return Optional.empty();
     }
 
     /** A returned record is outside any transaction, so an aborted one would become visible to read_committed consumers. */
-    private @Nullable ConsumerRecord committedOriginal(TopicPartition source, long offset) {
-        if (offset >= endOffset(committed, source) && offset < endOffset(originals, source)) {
+    private boolean isCommitted(TopicPartition source, long offset) {
+        if (offset >= endOffset(committed, source)) {
             throw new LograftException(
                     ErrorCode.NOT_READY,
                     "an open transaction holds back offset " + offset + " of " + source
                             + "; run the command again once it has ended");
         }
-        return original(committed, source, offset);
+        return original(committed, source, offset) != null;
     }
 
     private static long endOffset(Consumer reader, TopicPartition source) {

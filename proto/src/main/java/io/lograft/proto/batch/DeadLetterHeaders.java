@@ -19,7 +19,7 @@ public final class DeadLetterHeaders {
     /** Only if the letter has neither key nor value, and the dead record could be read: its timestamp. Kafka lacks this header. */
     public static final String TIMESTAMP = PREFIX + "timestamp";
 
-    /** Only if the dead record is part of a transaction that may not have committed: {@code true}. Kafka lacks this header. */
+    /** Only if the dead record is part of a transaction: {@code true}. Kafka lacks this header. */
     public static final String TRANSACTIONAL = PREFIX + "transactional";
 
     /** With a queue's name, the group that remembers which of its letters were redriven. It does not expire. */

@@ -9,6 +9,7 @@ import io.lograft.base.sim.SimNode;
 import io.lograft.base.sim.SimScheduler;
 import io.lograft.broker.memory.NodeMemory;
 import io.lograft.broker.metadata.MetadataView;
+import io.lograft.broker.queue.window.StoredWindows;
 import io.lograft.broker.queue.window.Window;
 import io.lograft.broker.transaction.StepsOnly;
 import io.lograft.dataplane.DataPlane;
@@ -22,13 +23,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Where a new leader resumes a queue that has finished another log. A log is written as the leader epoch of each record. */
 class WindowLoadTest {
-    private static final int LEADER_EPOCH = 9;
+    private static final int LEADER_EPOCH = 99;
 
     private final SimScheduler scheduler = new SimScheduler(1);
     private final EventLoop loop = new SimNode(scheduler, "node").newLoop("data");
@@ -55,6 +58,17 @@ class WindowLoadTest {
         finish("33555");
         finish("3333");
         assertEquals(4, load("333366").startOffset());
+    }
+
+    @Test
+    void theLastSixteenEpochsAreStored() {
+        String twenty = IntStream.range(0, 20)
+                .mapToObj(epoch -> Character.toString('0' + epoch))
+                .collect(Collectors.joining());
+        finish(twenty);
+        assertEquals(16, StoredWindows.parse(stored.getClaim()).getEpochsCount());
+        assertEquals(20, load(twenty).startOffset());
+        assertEquals(4, load("01233333").startOffset());
     }
 
     private void finish(String log) {

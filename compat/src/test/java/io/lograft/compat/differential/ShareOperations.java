@@ -172,7 +172,7 @@ final class ShareOperations implements Operations {
                 .setMaxBytes(0)
                 .setMaxRecords(0);
         decideInFetch(version, 5, RENEW, renewing);
-        decideInFetch(version, 0, RENEW, renewing);
+        decideInFetch(version, 8, RENEW, renewing);
         decideInFetch(version, 5, ACCEPT, renewing);
     }
 

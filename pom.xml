@@ -4,7 +4,7 @@
 
   <groupId>io.lograft</groupId>
   <artifactId>lograft-parent</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Lograft</name>
   <description>A distributed streaming broker on Apache Ratis and gRPC.</description>

@@ -8,7 +8,7 @@
 
   <groupId>io.lograft</groupId>
   <artifactId>lograft-bench-kafka</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Lograft :: bench :: kafka</name>
   <description>The libraries of a real Apache Kafka.</description>

@@ -1,5 +1,5 @@
 # The image of Lograft's nodes, Connect, SQL and commands. Built from an unpacked distribution:
-#   docker build -f docker/Dockerfile -t lograft:0.2.0 -t lograft .
+#   docker build -f docker/Dockerfile -t lograft:0.3.0 -t lograft .
 #   docker run -p 9092:9092 lograft dev
 # Runs without root and with a read-only file system; data go to the volume, and /tmp must allow programs (native libraries are
 # unpacked there).

@@ -3,7 +3,7 @@
 # To add a plugin, run `/opt/lograft/bin/lograft connect plugin install PLUGIN` in the container and restart it.
 services:
   connect:
-    image: lograft:0.2.0
+    image: lograft:0.3.0
     pull_policy: never
     command:
       - connect

@@ -3,7 +3,7 @@
 #   bin/lograft sql --url localhost:8088
 services:
   sql:
-    image: lograft:0.2.0
+    image: lograft:0.3.0
     pull_policy: never
     command:
       - sql

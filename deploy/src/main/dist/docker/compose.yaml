@@ -4,7 +4,7 @@
 name: lograft
 
 x-node: &node
-  image: lograft:0.2.0
+  image: lograft:0.3.0
   # Also after the machine was started anew.
   restart: unless-stopped
   read_only: true

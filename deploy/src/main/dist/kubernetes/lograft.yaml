@@ -108,7 +108,7 @@ spec:
             matchLabels: {app.kubernetes.io/name: lograft}
       containers:
         - name: lograft
-          image: "lograft:0.2.0"
+          image: "lograft:0.3.0"
           imagePullPolicy: IfNotPresent
           terminationMessagePolicy: FallbackToLogsOnError
           securityContext:
@@ -284,7 +284,7 @@ spec:
       serviceAccountName: lograft-admin
       containers:
         - name: admin
-          image: "lograft:0.2.0"
+          image: "lograft:0.3.0"
           imagePullPolicy: IfNotPresent
           terminationMessagePolicy: FallbackToLogsOnError
           securityContext:

@@ -57,7 +57,7 @@ spec:
       terminationGracePeriodSeconds: 60
       containers:
         - name: sql
-          image: "lograft:0.2.0"
+          image: "lograft:0.3.0"
           imagePullPolicy: IfNotPresent
           terminationMessagePolicy: FallbackToLogsOnError
           securityContext:

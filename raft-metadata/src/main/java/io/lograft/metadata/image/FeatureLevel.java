@@ -15,7 +15,7 @@ public record FeatureLevel(int number, String release) {
     public static final FeatureLevel OLDEST = new FeatureLevel(1, "0.1.0");
 
     /** The newest level that this release reads and writes. New clusters begin with it. */
-    public static final FeatureLevel NEWEST = new FeatureLevel(9, "0.2.0");
+    public static final FeatureLevel NEWEST = new FeatureLevel(10, "0.3.0");
 
     /** From here on every node learns from the controller who votes, so that the quorum may change. */
     public static final int QUORUM_CHANGES = 2;
@@ -70,6 +70,12 @@ public record FeatureLevel(int number, String release) {
 
     /** From here on every broker knows share groups. */
     public static final int QUEUES = 9;
+
+    /** From here on every broker knows a queue's stored start, and deliveries that cost no attempt. */
+    public static final int QUEUE_RETRIES = 10;
+
+    /** From here on every node knows partitions that wait for an operator to accept a loss. */
+    public static final int ACCEPTED_LOSS = 10;
 
     /** Whether every node of a cluster at this level can read the message; its definition says since when it exists. */
     public boolean allows(Message message) {

@@ -111,7 +111,7 @@ class FeaturesTest {
         Outcome refused = register(
                 older.toBuilder().setIncarnation(TestCluster.bytes16(1, 99)).build());
         assertEquals(ErrorCode.UNSUPPORTED_VERSION, refused.code());
-        assertTrue(refused.message().contains("start Lograft 0.2.0 or newer on it"), refused.message());
+        assertTrue(refused.message().contains("start Lograft 0.3.0 or newer on it"), refused.message());
     }
 
     @Test

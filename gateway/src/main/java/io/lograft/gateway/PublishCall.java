@@ -7,10 +7,10 @@ import io.lograft.base.Timer;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.TopicPartition;
 import io.lograft.broker.request.RequestKind;
+import io.lograft.client.core.Failures;
 import io.lograft.client.core.SequencedBatches;
 import io.lograft.client.core.TopicView;
 import io.lograft.metadata.op.SchemaConfigs;
-import io.lograft.proto.batch.DeliveryDelay;
 import io.lograft.proto.v1.PublishRequest;
 import io.lograft.proto.v1.PublishResponse;
 import java.util.List;
@@ -18,6 +18,7 @@ import java.util.List;
 /** One publish, from its arrival to its answer. Owned by its caller's loop. */
 final class PublishCall implements TopicDirectory.Found {
     private final Gateway gateway;
+    private final SchemaCheck schemas;
     private final LoopGateway here;
     private final PublishRequest request;
     private final CallReply<PublishResponse> reply;
@@ -28,8 +29,14 @@ final class PublishCall implements TopicDirectory.Found {
     private Timer deadline;
     private SequencedPlan plan;
 
-    PublishCall(Gateway gateway, LoopGateway here, PublishRequest request, CallReply<PublishResponse> reply) {
+    PublishCall(
+            Gateway gateway,
+            SchemaCheck schemas,
+            LoopGateway here,
+            PublishRequest request,
+            CallReply<PublishResponse> reply) {
         this.gateway = gateway;
+        this.schemas = schemas;
         this.here = here;
         this.request = request;
         this.reply = reply;
@@ -69,15 +76,9 @@ final class PublishCall implements TopicDirectory.Found {
         if (request.hasProducer()) {
             publishSequenced(topic);
         } else {
-            // The leader refuses a whole batch for one record, and that must not fail another caller.
-            boolean delayed = request.getRecordsList().stream()
-                    .flatMap(record -> record.getHeadersList().stream())
-                    .anyMatch(header -> header.getName().equals(DeliveryDelay.HEADER));
-            if (delayed) {
-                here.shared().accumulator().endBatches(topic);
-            }
             new RecordSender(here.shared(), topic, here.loop().clock()).send(request.getRecordsList(), statuses);
-            if (delayed || SchemaConfigs.isValidated(topic.configs())) {
+            // The leader refuses a whole batch for one record, and that must not fail another caller.
+            if (SchemaConfigs.isValidated(topic.configs())) {
                 here.shared().accumulator().endBatches(topic);
             }
         }
@@ -102,16 +103,56 @@ final class PublishCall implements TopicDirectory.Found {
             refuse();
             return;
         }
-        deadline.cancel(); // From here on the batches keep it, and know better what became of them.
-        for (SequencedPlan.Batch batch : plan.batches()) {
-            here.sequenced()
-                    .send(
-                            new TopicIdPartition(topic.id(), batch.partition()),
-                            new TopicPartition(topic.name(), batch.partition()),
-                            batch.bytes(),
-                            leftMs(),
-                            new BatchOutcome(batch));
+        List<SequencedPlan.Batch> batches = plan.batches();
+        if (batches.size() == 1) {
+            send(topic, batches);
+            return;
         }
+        BatchScreening.firstInvalid(batches, topic, schemas, here.loop()).whenComplete((invalid, failed) -> {
+            if (failed != null) {
+                statuses.failRest(Failures.of(failed));
+            } else if (invalid.isPresent()) {
+                sendAfter(invalid.get(), topic, batches);
+            } else {
+                send(topic, batches);
+            }
+        });
+    }
+
+    /** The leader decides about the invalid batch, because it confirms one that an earlier attempt wrote under other rules. */
+    private void sendAfter(SequencedPlan.Batch invalid, TopicView topic, List<SequencedPlan.Batch> all) {
+        send(topic, invalid, new BatchOutcome(invalid) {
+            @Override
+            public void onWritten(long baseOffset) {
+                super.onWritten(baseOffset);
+                send(
+                        topic,
+                        all.stream()
+                                .filter(batch -> batch.partition() != invalid.partition())
+                                .toList());
+            }
+
+            @Override
+            public void onFailed(LograftException why) {
+                super.onFailed(why);
+                failOthers(invalid.records().get(0), why.code().retriable());
+            }
+        });
+    }
+
+    private void send(TopicView topic, List<SequencedPlan.Batch> batches) {
+        batches.forEach(batch -> send(topic, batch, new BatchOutcome(batch)));
+    }
+
+    private void send(TopicView topic, SequencedPlan.Batch batch, BatchOutcome outcome) {
+        deadline.cancel(); // From here on the batches keep it, and know better what became of them.
+        here.sequenced()
+                .send(
+                        new TopicIdPartition(topic.id(), batch.partition()),
+                        new TopicPartition(topic.name(), batch.partition()),
+                        batch.bytes(),
+                        leftMs(),
+                        outcome);
     }
 
     private long leftMs() {
@@ -124,9 +165,12 @@ final class PublishCall implements TopicDirectory.Found {
      */
     private void refuse() {
         plan.problems().forEach(statuses::failed);
-        int first = plan.problems().keySet().iterator().next();
-        boolean later =
-                plan.problems().values().stream().anyMatch(why -> why.code().retriable());
+        failOthers(
+                plan.problems().keySet().iterator().next(),
+                plan.problems().values().stream().anyMatch(why -> why.code().retriable()));
+    }
+
+    private void failOthers(int first, boolean later) {
         String why = "this attempt wrote no records, because record " + first + " was refused; ";
         statuses.failRest(
                 later
@@ -164,7 +208,7 @@ final class PublishCall implements TopicDirectory.Found {
         gateway.listener().onAnswered(RequestKind.PUBLISH, here.loop().clock().monotonicNs() - arrivedNs, first);
     }
 
-    private final class BatchOutcome implements SequencedBatches.Outcome {
+    private class BatchOutcome implements SequencedBatches.Outcome {
         private final int partition;
         private final List<Integer> records;
 

@@ -11,8 +11,10 @@ import io.lograft.proto.v1.PublishResponse;
 /** Accepts publishes. Thread-safe. */
 final class PublishService implements CallAcceptor<PublishRequest, PublishResponse> {
     private final Gateway gateway;
+    private final SchemaCheck schemas;
 
-    PublishService(Gateway gateway) {
+    PublishService(Gateway gateway, SchemaCheck schemas) {
+        this.schemas = schemas;
         this.gateway = gateway;
     }
 
@@ -23,7 +25,7 @@ final class PublishService implements CallAcceptor<PublishRequest, PublishRespon
             reply.fail(ErrorCode.INVALID_REQUEST, malformed);
             return;
         }
-        new PublishCall(gateway, gateway.of(loop, peer), request, reply).start();
+        new PublishCall(gateway, schemas, gateway.of(loop, peer), request, reply).start();
     }
 
     private static String malformed(PublishRequest request) {

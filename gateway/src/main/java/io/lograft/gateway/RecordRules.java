@@ -7,7 +7,10 @@ import io.lograft.dataplane.log.LogConfig;
 import io.lograft.metadata.op.TopicSettings;
 import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.batch.BatchSizes;
+import io.lograft.proto.batch.DeliveryDelay;
+import io.lograft.proto.batch.RecordHeader;
 import io.lograft.proto.v1.PublishRecord;
+import java.nio.ByteBuffer;
 
 /** What is checked of a record before anything of its request is written. Pure. */
 final class RecordRules {
@@ -66,7 +69,19 @@ final class RecordRules {
                                 settings.timestampBeforeMaxMs(),
                                 settings.timestampAfterMaxMs())
                         .problem(record.timestampMs(), nowMs);
+        if (problem == null) {
+            problem = delayProblem(record, settings.delete() ? settings.retentionMs() : -1);
+        }
         return problem == null ? null : new LograftException(ErrorCode.INVALID_BATCH, problem);
+    }
+
+    /** Of several headers with that name, the last one counts. */
+    private static String delayProblem(OutgoingRecord record, long retentionMs) {
+        byte[] delay = null;
+        for (RecordHeader header : record.headers()) {
+            delay = header.key().equals(DeliveryDelay.HEADER) ? header.value() : delay;
+        }
+        return delay == null ? null : DeliveryDelay.problem(ByteBuffer.wrap(delay), retentionMs);
     }
 
     private static LograftException refused(String why) {

@@ -5,6 +5,7 @@ import io.lograft.base.LograftException;
 import io.lograft.base.Murmur2;
 import io.lograft.base.TopicId;
 import io.lograft.client.core.TopicView;
+import io.lograft.metadata.op.TopicSettings;
 import io.lograft.proto.batch.BatchBuilder;
 import io.lograft.proto.batch.RecordBatch;
 import io.lograft.proto.v1.PartitionSequence;
@@ -29,12 +30,15 @@ final class SequencedPlan {
      * A batch for one partition.
      *
      * @param records their places in the request, in order
+     * @param breaksTopicRule whether its leader will refuse it, unless an earlier attempt has written it
      */
-    record Batch(int partition, List<Integer> records, ByteBuffer bytes) {}
+    record Batch(int partition, List<Integer> records, ByteBuffer bytes, boolean breaksTopicRule) {}
 
     private static final class Filling {
         private final List<Integer> records = new ArrayList<>();
         private final BatchBuilder builder;
+        private boolean breaksTopicRule;
+        private boolean hasOwnTimestamps = true;
 
         private Filling(int bytesMax) {
             this.builder = new BatchBuilder(FIRST_BYTES, bytesMax);
@@ -46,6 +50,7 @@ final class SequencedPlan {
 
     private final PublishRequest request;
     private final TopicView topic;
+    private final TopicSettings settings;
     private final long wallMs;
     private final Map<Integer, Integer> sequences = new TreeMap<>();
     private final Map<Integer, Filling> fillings = new TreeMap<>();
@@ -55,6 +60,7 @@ final class SequencedPlan {
     SequencedPlan(PublishRequest request, TopicView topic, long wallMs) {
         this.request = request;
         this.topic = topic;
+        this.settings = TopicSettings.of(topic.configs());
         this.wallMs = wallMs;
         this.chosen = new int[request.getRecordsCount()];
         request.getProducer()
@@ -141,6 +147,8 @@ final class SequencedPlan {
     private boolean append(int i, OutgoingRecord record) {
         Filling filling = fillings.computeIfAbsent(chosen[i], unknown -> new Filling(RecordRules.batchBytesMax(topic)));
         filling.records.add(i);
+        filling.breaksTopicRule |= RecordRules.topicRuleProblem(record, settings, wallMs) != null;
+        filling.hasOwnTimestamps &= request.getRecords(i).hasTimestampMs();
         return filling.builder.tryAppend(record.timestampMs(), record.key(), record.value(), record.headers());
     }
 
@@ -183,18 +191,21 @@ final class SequencedPlan {
 
     /** By partition. To be called once. */
     List<Batch> batches() {
-        ProducerState state = request.getProducer();
         List<Batch> batches = new ArrayList<>(fillings.size());
-        fillings.forEach((partition, filling) -> batches.add(new Batch(
-                partition,
-                filling.records,
-                filling.builder.build(
-                        state.getProducerId(),
-                        (short) state.getProducerEpoch(),
-                        sequences.getOrDefault(partition, 0)))));
-        // A caller only gets a state after everything before it was written.
-        batches.forEach(batch -> RecordBatch.of(batch.bytes()).markResuming());
+        fillings.forEach((partition, filling) -> batches.add(batch(partition, filling)));
         return batches;
+    }
+
+    private Batch batch(int partition, Filling filling) {
+        ProducerState state = request.getProducer();
+        ByteBuffer bytes = filling.builder.build(
+                state.getProducerId(), (short) state.getProducerEpoch(), sequences.getOrDefault(partition, 0));
+        // A caller only gets a state after everything before it was written.
+        RecordBatch.of(bytes).markResuming();
+        if (filling.hasOwnTimestamps) {
+            RecordBatch.of(bytes).markOwnTimestamps();
+        }
+        return new Batch(partition, filling.records, bytes, filling.breaksTopicRule);
     }
 
     /** The state once all is written. */

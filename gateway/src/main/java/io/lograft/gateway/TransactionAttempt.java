@@ -19,7 +19,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * One attempt at a PublishTransaction request. Owned by its caller's loop.
  *
- * <p>Attempts on several nodes may overlap. They write identical batches, which the logs deduplicate, and only the coordinator
+ * <p>The coordinator first reserves the producer's epoch for this request, so all attempts that write are attempts of the same one.
+ * Attempts on several nodes may overlap. They write identical batches, which the logs deduplicate, and only the coordinator
  * decides the outcome. A rejected write may mean that another attempt has committed, so it leads to an abort: that either
  * succeeds for all attempts or reveals the commit.
  */
@@ -40,6 +41,14 @@ final class TransactionAttempt {
 
     /** Completes if the transaction is known to be committed or aborted, and fails otherwise. */
     CompletableFuture<PublishTransactionResponse> run() {
+        // Any other refusal concerns the producer's epoch, and the attempt to end the transaction reports it.
+        return calls.reserve(plan.producer(), plan.digest(), leftMs())
+                .thenCompose(refusal -> Failures.code(refusal) == ErrorCode.OUT_OF_ORDER_SEQUENCE
+                        ? CompletableFuture.failedFuture(Failures.of(refusal))
+                        : writeAndEnd());
+    }
+
+    private CompletableFuture<PublishTransactionResponse> writeAndEnd() {
         return here.topics()
                 .findAll(plan.topicNames())
                 .thenCompose(this::write)

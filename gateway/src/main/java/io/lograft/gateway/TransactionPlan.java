@@ -17,7 +17,12 @@ import io.lograft.proto.v1.PublishTransactionRequest;
 import io.lograft.proto.v1.TopicRecords;
 import io.lograft.proto.v1.TransactionalProducer;
 import io.lograft.proto.v1.TransactionalProducerState;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +41,7 @@ final class TransactionPlan {
     static final long CALL_BYTES = 1 << 10;
 
     private static final int ID_CHARS_MAX = 1_024;
+    private static final int DIGEST_BYTES = 16;
 
     /** The transaction's only batch for a partition. */
     record Batch(TopicIdPartition id, TopicPartition name, ByteBuffer bytes) {}
@@ -93,6 +99,20 @@ final class TransactionPlan {
                 .setProducerId(state.getProducerId())
                 .setProducerEpoch(state.getProducerEpoch())
                 .build();
+    }
+
+    /** The same for all attempts of a request, whatever their timeouts. */
+    ByteString digest() {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            request.toBuilder()
+                    .clearTimeoutMs()
+                    .build()
+                    .writeTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+            return ByteString.copyFrom(digest.digest(), 0, DIGEST_BYTES);
+        } catch (IOException | NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException(impossible);
+        }
     }
 
     List<String> topicNames() {

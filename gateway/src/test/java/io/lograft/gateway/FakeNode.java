@@ -14,6 +14,7 @@ import io.lograft.base.sim.SimNode;
 import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.RequestListener;
+import io.lograft.broker.schema.SchemaValidation;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.batch.RecordDecompressor;
 import io.lograft.proto.v1.Error;
@@ -96,7 +97,8 @@ final class FakeNode implements RequestListener {
                 outside,
                 (request, peer, on, reply) -> reply.reply(InitProducerResponse.newBuilder()
                         .setProducerId(bench.nextProducerId())
-                        .build()));
+                        .build()),
+                (topic, batch, on, then) -> then.accept(SchemaValidation.ACCEPTED));
         outside.start();
     }
 

@@ -61,7 +61,12 @@ final class ClientServices {
     private void serveApi(NetServer port, Listener listener) {
         GrpcFrontEnd frontEnd = new GrpcFrontEnd(broker, listener);
         frontEnd.serveClients(port);
-        parts.gateway().orElseThrow().serve(frontEnd.withQuotas(port), frontEnd.acceptor(Rpc.INIT_PRODUCER));
+        parts.gateway()
+                .orElseThrow()
+                .serve(
+                        frontEnd.withQuotas(port),
+                        frontEnd.acceptor(Rpc.INIT_PRODUCER),
+                        broker.partitions().schemas()::check);
     }
 
     Backend forConsole() {

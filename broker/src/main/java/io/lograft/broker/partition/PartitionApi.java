@@ -87,6 +87,10 @@ public final class PartitionApi {
         return new ProduceQueue(chain, dataPlane, hints, peers, schemas, loop, onDrained);
     }
 
+    public SchemaValidation schemas() {
+        return schemas;
+    }
+
     /** Starts a fetch. The front end reports to it the bytes that it sends, and the outcome. */
     public Request admitFetch(Caller caller, EventLoop loop) {
         return chain.admit(caller, RequestKind.FETCH, List.of(), 0, loop);

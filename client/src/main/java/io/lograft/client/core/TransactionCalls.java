@@ -1,5 +1,6 @@
 package io.lograft.client.core;
 
+import com.google.protobuf.ByteString;
 import io.lograft.base.Address;
 import io.lograft.base.CallHandler;
 import io.lograft.base.CallType;
@@ -13,6 +14,8 @@ import io.lograft.client.core.AdminCalls.Answer;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.AddOffsetsToTransactionRequest;
 import io.lograft.proto.v1.AddOffsetsToTransactionResponse;
+import io.lograft.proto.v1.AddToTransactionRequest;
+import io.lograft.proto.v1.AddToTransactionResponse;
 import io.lograft.proto.v1.EndTransactionRequest;
 import io.lograft.proto.v1.EndTransactionResponse;
 import io.lograft.proto.v1.Error;
@@ -39,6 +42,7 @@ public final class TransactionCalls {
     private final EventLoop loop;
     private final MetadataWatch metadata;
     private final Rng rng;
+    private final OffsetEpochs epochs;
     private int coordinator = -1;
     private boolean closed;
 
@@ -47,6 +51,8 @@ public final class TransactionCalls {
         this.loop = loop;
         this.metadata = metadata;
         this.rng = rng;
+        this.epochs =
+                new OffsetEpochs(new OffsetLookup(net, loop, metadata, BACKOFF, rng, WaitListener.NONE), metadata);
     }
 
     /** Fences earlier producers with this ID, and returns the new one. Fails instead if {@code current} was itself fenced. */
@@ -70,8 +76,34 @@ public final class TransactionCalls {
                 });
     }
 
-    /** Returns whether an abandoned attempt may still arrive. */
+    /** Reserves the producer's epoch for the request with this digest. Returns the coordinator's refusal, if any. */
+    public CompletableFuture<Error> reserve(TransactionalProducer producer, ByteString digest, long timeoutMs) {
+        return new Call<>(
+                        Rpc.ADD_TO_TRANSACTION,
+                        AddToTransactionRequest.newBuilder()
+                                .setProducer(producer)
+                                .setRequestDigest(digest)
+                                .build(),
+                        AddToTransactionResponse::getError,
+                        AddToTransactionResponse::getCoordinator,
+                        timeoutMs)
+                .start(FIRST_ATTEMPT_MS)
+                .thenApply(answer -> answer.reply().getError());
+    }
+
+    /** Offsets without a leader epoch get their partition's. Returns whether an abandoned attempt may still arrive. */
     public CompletableFuture<Boolean> addOffsets(AddOffsetsToTransactionRequest request, long timeoutMs) {
+        long deadlineMs = loop.clock().monotonicMs() + timeoutMs;
+        return epochs.complete(request.getOffsetsList(), timeoutMs / 2)
+                .thenCompose(offsets -> sendOffsets(
+                        request.toBuilder()
+                                .clearOffsets()
+                                .addAllOffsets(offsets)
+                                .build(),
+                        Math.max(1, deadlineMs - loop.clock().monotonicMs())));
+    }
+
+    private CompletableFuture<Boolean> sendOffsets(AddOffsetsToTransactionRequest request, long timeoutMs) {
         return new Call<>(
                         Rpc.ADD_OFFSETS_TO_TRANSACTION,
                         request,

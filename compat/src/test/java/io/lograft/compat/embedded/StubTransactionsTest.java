@@ -82,6 +82,60 @@ class StubTransactionsTest extends TransactionFixture {
     }
 
     @Test
+    void aUsedStateRefusesAnotherRequest() {
+        TransactionalProducerState state = open(topic);
+        PublishTransactionResponse committed = publish(0, request(state, "a").build());
+        assertFalse(committed.hasError());
+        for (PublishTransactionRequest.Builder other :
+                List.of(request(state, "b"), request(state, "a").addAcknowledge(consumed("", 0)))) {
+            PublishTransactionResponse refused = publish(1, other.build());
+            assertEquals(
+                    ErrorCode.ERROR_CODE_OUT_OF_ORDER_SEQUENCE,
+                    refused.getError().getCode());
+            assertFalse(refused.hasProducer());
+        }
+        assertEquals(
+                committed, publish(2, request(state, "a").setTimeoutMs(20_000).build()));
+        assertFalse(publish(0, request(committed.getProducer(), "b").build()).hasError());
+        assertEquals(List.of("a", "b"), committed(topic));
+    }
+
+    @Test
+    void ofTwoRequestsThatRaceWithOneStateOnlyOneIsWritten() throws Exception {
+        TransactionalProducerState state = open(topic);
+        List<String> confirmed = new ArrayList<>();
+        for (int i = 10; i < 20; i++) {
+            List<Future<PublishTransactionResponse>> racing = new ArrayList<>();
+            for (int partition = 0; partition < 2; partition++) {
+                PublishTransactionRequest.Builder request = request(state, i + "-" + partition);
+                request.getPublishBuilder(0).getRecordsBuilder(0).setPartition(partition);
+                racing.add(start(partition, request.build()));
+            }
+            int winner = racing.get(0).get().hasError() ? 1 : 0;
+            assertTrue(racing.get(1 - winner).get().hasError());
+            assertFalse(racing.get(winner).get().hasError());
+            confirmed.add(i + "-" + winner);
+            state = racing.get(winner).get().getProducer();
+        }
+        assertEquals(confirmed, committed(topic));
+    }
+
+    @Test
+    void anAcknowledgementIsStoredWithALeaderEpoch() {
+        PublishTransactionRequest.Builder input = request(open(topic), "input");
+        input.getPublishBuilder(0).getRecordsBuilder(0).setPartition(0);
+        TransactionalProducerState state = publish(0, input.build()).getProducer();
+        assertFalse(publish(
+                        1,
+                        request(state, "output").addAcknowledge(consumed("", 0)).build())
+                .hasError());
+        awaitMarkers();
+        assertEquals(
+                cluster.admin().describeTopic(topic).join().partitions().get(0).leaderEpoch(),
+                cluster.admin().listGroupOffsets(topic).join().get(first).leaderEpoch());
+    }
+
+    @Test
     void aRejectedAcknowledgementAbortsEveryAttempt() {
         PublishTransactionRequest request = request(open(topic), "aborted")
                 .addAcknowledge(consumed("stranger", 0))

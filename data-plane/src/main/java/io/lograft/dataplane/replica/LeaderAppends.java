@@ -37,6 +37,7 @@ final class LeaderAppends {
     private final AdmissionQueue queue;
     private final TransactionGate gate;
     private final EvictionGate evicted;
+    private final RepeatCheck repeats;
     private final Waiters forPosition = new Waiters();
     private final Waiters forHighWatermark = new Waiters();
     private long highWatermark;
@@ -65,6 +66,7 @@ final class LeaderAppends {
         this.asLeader = batch -> log.appendAsLeader(batch, leaderEpoch);
         this.queue = new AdmissionQueue(context.admissionBudget());
         this.evicted = new EvictionGate(context, log, this::answer);
+        this.repeats = new RepeatCheck(log, context.admissionBudget(), this::conclude);
         this.gate = new TransactionGate(
                 context.loop(), log, leaderEpoch, produce -> evicted.admit(produce, this::append), this::answer);
     }
@@ -73,6 +75,7 @@ final class LeaderAppends {
         return !queue.isEmpty()
                 || !gate.isEmpty()
                 || !evicted.isEmpty()
+                || !repeats.isEmpty()
                 || !forPosition.isEmpty()
                 || !forHighWatermark.isEmpty();
     }
@@ -242,6 +245,7 @@ final class LeaderAppends {
         queue.drain().forEach(produce -> produce.reply().onError(code, message, hint));
         gate.drain().forEach(produce -> produce.reply().onError(code, message, hint));
         evicted.drain().forEach(produce -> produce.reply().onError(code, message, hint));
+        repeats.drain().forEach(produce -> produce.reply().onError(code, message, hint));
         forPosition.failAll(code, message, hint);
         forHighWatermark.failAll(code, message, hint);
     }
@@ -262,6 +266,14 @@ final class LeaderAppends {
     }
 
     private void answer(PendingProduce produce, AppendResult result) {
+        if (result.duplicate() && RecordBatch.of(produce.batch()).isResuming()) {
+            repeats.check(produce, result);
+        } else {
+            conclude(produce, result);
+        }
+    }
+
+    private void conclude(PendingProduce produce, AppendResult result) {
         if (result.error() == ErrorCode.NONE) {
             await(produce, result);
         } else {

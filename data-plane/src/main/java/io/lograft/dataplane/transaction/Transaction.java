@@ -52,7 +52,7 @@ record Transaction(String id, TransactionRecord record, long updatedMs) {
         return record.hasPrevious() && matches(record.getPrevious(), producer);
     }
 
-    private static boolean matches(ProducerEpoch known, TransactionalProducer producer) {
+    static boolean matches(ProducerEpoch known, TransactionalProducer producer) {
         return known.getId() == producer.getProducerId() && known.getEpoch() == producer.getProducerEpoch();
     }
 

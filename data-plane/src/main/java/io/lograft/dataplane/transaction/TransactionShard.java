@@ -113,6 +113,10 @@ final class TransactionShard implements ShardHost.Tenant {
         if (known == null) {
             return Transition.unknown(id);
         }
+        if (!step.getAdd().getRequestDigest().isEmpty()) {
+            return ReserveEpoch.decide(
+                    known, step.getAdd().getProducer(), step.getAdd().getRequestDigest());
+        }
         return switch (step.getStepCase()) {
             case ADD ->
                 EpochHistories.afterAdd(

@@ -15,6 +15,7 @@ public final class RecordBatch {
     private static final long RESUMING_BASE_OFFSET = -2;
     private static final long STARTING_BASE_OFFSET = -3;
     private static final long SEARCHABLE_BASE_OFFSET = -4;
+    private static final int OWN_TIMESTAMPS_EPOCH = -2;
 
     private final CRC32C crc = new CRC32C();
     private ByteBuffer buffer;
@@ -208,7 +209,8 @@ public final class RecordBatch {
 
     /**
      * Declares that all earlier batches of this producer in the partition were acknowledged, so a leader whose state of
-     * the producer has expired may accept any sequence. Uses the base offset, which the leader overwrites.
+     * the producer has expired may accept any sequence. The application chose the sequence, so a leader that knows it
+     * compares the records with the stored ones. Uses the base offset, which the leader overwrites.
      */
     public void markResuming() {
         buffer.putLong(start + BatchLayout.BASE_OFFSET, RESUMING_BASE_OFFSET);
@@ -235,6 +237,16 @@ public final class RecordBatch {
     /** Whether {@link #markStarting} was called. */
     public boolean isStarting() {
         return baseOffset() == STARTING_BASE_OFFSET;
+    }
+
+    /** Declares that a retry has the same timestamps, so that they are compared too. Uses the leader epoch, which the leader overwrites. */
+    public void markOwnTimestamps() {
+        buffer.putInt(start + BatchLayout.LEADER_EPOCH, OWN_TIMESTAMPS_EPOCH);
+    }
+
+    /** Whether the sender called {@link #markOwnTimestamps}. */
+    public boolean hasOwnTimestamps() {
+        return leaderEpoch() == OWN_TIMESTAMPS_EPOCH;
     }
 
     /** Whether the sender called {@link #markResuming}. */

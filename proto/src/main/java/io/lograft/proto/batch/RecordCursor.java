@@ -167,6 +167,16 @@ public final class RecordCursor implements KeyedRecords {
         return headers;
     }
 
+    /** Whether this record has the same key, value and headers as the other cursor's. */
+    public boolean hasSameContent(RecordCursor other) {
+        return content().equals(other.content());
+    }
+
+    private ByteBuffer content() {
+        // The offset delta comes first, and is the same for records at the same place of two batches.
+        return buffer.slice(restPosition, recordEnd - restPosition);
+    }
+
     /** The size of the encoded record. */
     public int recordBytes() {
         return recordEnd - recordStart;

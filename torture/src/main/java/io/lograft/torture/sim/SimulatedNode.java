@@ -313,7 +313,10 @@ final class SimulatedNode {
             GatewaySettings settings = new GatewaySettings(
                     List.of(nodeAddress()), IN_FLIGHT_BYTES, memory.subscriberResponses(), (int) IN_FLIGHT_BYTES);
             new Gateway(settings, (principal, subject, host) -> net, false, node.rng("gateway"), new Uncounted())
-                    .serve(clientPort, frontEnd.acceptor(Rpc.INIT_PRODUCER));
+                    .serve(
+                            clientPort,
+                            frontEnd.acceptor(Rpc.INIT_PRODUCER),
+                            broker.partitions().schemas()::check);
         }
         AcceptedConnection.serve(
                 clientPort, new KafkaFrontEnd(broker, id, Listener.DEFAULT, (api, latencyNs, error) -> {}));

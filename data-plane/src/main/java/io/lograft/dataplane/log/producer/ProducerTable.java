@@ -248,7 +248,7 @@ public final class ProducerTable implements ProducerStates {
                     ErrorCode.DUPLICATE_SEQUENCE,
                     "producer " + batch.producerId() + " sent sequence " + batch.baseSequence() + ", the next is "
                             + entry.nextSequence() + " and only the last " + ProducerEntry.BATCHES
-                            + " batches are remembered; the batch was written before");
+                            + " batches are remembered; if this batch is a retry, it was written before, and otherwise it was not");
         }
         return outOfOrder(batch, entry.nextSequence());
     }

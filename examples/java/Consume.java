@@ -21,7 +21,7 @@ public class Consume {
                     producer.send(new ProducerRecord(
                             "example-consume", ("key " + i % 7).getBytes(UTF_8), ("value " + i).getBytes(UTF_8)));
                 }
-            } // Closing waits until all is acknowledged.
+            } // Closing waits for every record, and logs those that failed. Produce.java checks each result.
 
             try (Consumer consumer = client.consumer()) {
                 List<TopicPartition> partitions = consumer.partitionsOf("example-consume");

@@ -8,13 +8,15 @@ import io.lograft.client.Producer;
 import io.lograft.client.ProducerRecord;
 import io.lograft.client.RecordMetadata;
 import io.lograft.client.SendCallback;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Sends records: with a future, with a callback, with key, headers and a time of their own. */
 public class Produce {
     public static void main(String[] args) {
         try (LograftClient client = LograftClient.connect(args[0])) {
-            client.admin().createTopic(new NewTopic("example-produce", 3, NewTopic.DEFAULT)).join();
+            // Retention goes by the records' timestamps, and these are old.
+            client.admin().createTopic(new NewTopic("example-produce", 3, NewTopic.DEFAULT, Map.of("retention.ms", "-1"))).join();
 
             try (Producer producer = client.producer()) {
                 // A future: for a single record, or where you want to wait for one.

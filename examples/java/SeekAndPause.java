@@ -15,7 +15,8 @@ import java.util.Map;
 public class SeekAndPause {
     public static void main(String[] args) {
         try (LograftClient client = LograftClient.connect(args[0])) {
-            client.admin().createTopic(new NewTopic("example-seek", 2, NewTopic.DEFAULT)).join();
+            // Retention goes by the records' timestamps, and these are old.
+            client.admin().createTopic(new NewTopic("example-seek", 2, NewTopic.DEFAULT, Map.of("retention.ms", "-1"))).join();
             TopicPartition first = new TopicPartition("example-seek", 0);
             TopicPartition second = new TopicPartition("example-seek", 1);
             try (Producer producer = client.producer()) {

@@ -38,7 +38,10 @@ public class ShareTopic {
                     read += one.poll(SHORTLY).size() + other.poll(SHORTLY).size();
                 }
                 System.out.println("read together: " + read);
-            } // Closing commits what was polled, and leaves the group.
+                // Closing cannot know whether the last poll was processed, so it would leave those records to the next member.
+                one.commitSync();
+                other.commitSync();
+            }
 
             send(client, 5);
             try (Consumer next = client.consumer(config)) {
@@ -49,6 +52,7 @@ public class ShareTopic {
                         break;
                     }
                 }
+                next.commitSync();
                 System.out.println("the next one goes on where they stopped: " + read);
             }
         }

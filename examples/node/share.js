@@ -27,6 +27,9 @@ async function* share(nodes, topic, group, patienceMs) {
     try {
       for await (const response of stream) {
         deadline = Date.now() + patienceMs;
+        if (response.gone) {
+          console.error(`partition ${response.gone.partition}: ${response.gone.count} records were deleted unread`);
+        }
         // Partitions come and go; whoever only works on records need not look.
         const { partition, records } = response.records ?? { records: [] };
         for (const record of records) {

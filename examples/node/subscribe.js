@@ -13,9 +13,10 @@ const CREDIT = 500;
 
 /** Every partition from the first record on, or those given from where reading was, to their end or stop offset. */
 function start(topic, positions, toEnd) {
-  const partitions = [...positions].map(([partition, { next, stop }]) => ({
+  const partitions = [...positions].map(([partition, { next, stop, epoch }]) => ({
     partition,
     start: { offset: next },
+    leader_epoch: epoch,
     ...(stop >= 0 && { stop: { offset: stop } }),
   }));
   return {
@@ -42,10 +43,10 @@ async function* read(nodes, topic, toEnd, patienceMs) {
             positions.set(partition, { next: offset, stop: stop_offset });
           }
         } else if (response.records) {
-          const { partition, records } = response.records;
+          const { partition, records, leader_epoch } = response.records;
           for (const record of records) {
             yield { partition, record };
-            positions.get(partition).next = record.offset + 1;
+            Object.assign(positions.get(partition), { next: record.offset + 1, epoch: leader_epoch });
           }
           stream.write({ credit: { records: records.length } });
         } else if (response.ended) {
@@ -53,6 +54,9 @@ async function* read(nodes, topic, toEnd, patienceMs) {
             throw Object.assign(new Error(response.ended.error.message), { final: true });
           }
           positions.delete(response.ended.partition);
+          if (positions.size === 0) {
+            return;
+          }
         }
       }
       return;

@@ -41,6 +41,9 @@ def share(nodes, topic, group, patience_s):
         try:
             for response in nodes.messaging.Subscribe(iter(requests.get, None)):
                 deadline = time.monotonic() + patience_s
+                if response.HasField("gone"):
+                    gone = response.gone
+                    print(f"partition {gone.partition}: {gone.count} records were deleted unread", file=sys.stderr)
                 # Partitions come and go; whoever only works on records need not look.
                 got = response.records
                 for record in got.records:

@@ -32,8 +32,9 @@ def start(topic, positions, to_end):
             partition=partition,
             start=Position(offset=offset),
             stop=Position(offset=stop) if stop >= 0 else None,
+            leader_epoch=epoch,
         )
-        for partition, (offset, stop) in positions.items()
+        for partition, (offset, stop, epoch) in positions.items()
     ]
     return SubscribeRequest(
         start=SubscribeStart(
@@ -58,18 +59,21 @@ def read(nodes, topic, to_end, patience_s):
                 deadline = time.monotonic() + patience_s
                 kind = response.WhichOneof("response")
                 if kind == "started" and not positions:
-                    positions = {each.partition: (each.offset, each.stop_offset) for each in response.started.partitions}
+                    started = response.started.partitions
+                    positions = {each.partition: (each.offset, each.stop_offset, None) for each in started}
                 elif kind == "records":
                     got = response.records
                     for record in got.records:
                         yield got.partition, record
-                        positions[got.partition] = (record.offset + 1, positions[got.partition][1])
+                        positions[got.partition] = (record.offset + 1, positions[got.partition][1], got.leader_epoch)
                     credit = SubscribeCredit(records=len(got.records))
                     requests.put(SubscribeRequest(credit=credit))
                 elif kind == "ended":
                     if response.ended.HasField("error"):
                         sys.exit(f"subscribe.py: {response.ended.error.message}")
                     del positions[response.ended.partition]
+                    if not positions:
+                        return
             return
         except grpc.RpcError as failed:
             if time.monotonic() > deadline:

@@ -17,6 +17,7 @@ final class AssignedPartition {
     private long readInPoll = UNKNOWN;
     private long positionBefore;
     private int epochBefore;
+    private int groupEpoch = UNKNOWN;
     private boolean sought;
     private boolean paused;
 
@@ -78,6 +79,19 @@ final class AssignedPartition {
         return generation;
     }
 
+    /** The last poll read from this record on, but does not return it. What it returns is still not known to be processed. */
+    void takeBack(long offset, int leaderEpoch) {
+        position = offset;
+        lastEpoch = leaderEpoch;
+    }
+
+    /** Goes back to what is known to be processed, given the last poll. */
+    void forget(long poll) {
+        if (readInPoll == poll) {
+            takeBack(positionBefore, epochBefore);
+        }
+    }
+
     /** Fetches anew from where the application is. Returns the new generation. */
     long refetch(long newGeneration) {
         generation = newGeneration;
@@ -118,6 +132,11 @@ final class AssignedPartition {
     void committed(OffsetAndMetadata offset) {
         committed = offset.offset();
         committedEpoch = offset.leaderEpoch();
+        if (committed > positionBefore) {
+            // The application has processed some of the last poll, and a later commit must not take that back.
+            positionBefore = committed;
+            epochBefore = committedEpoch;
+        }
     }
 
     boolean hasCommit() {
@@ -127,6 +146,15 @@ final class AssignedPartition {
     boolean isCommitted(OffsetAndMetadata offset) {
         // After a truncation, the same offset can be reached again in a later epoch.
         return committed == offset.offset() && (committedEpoch == UNKNOWN || committedEpoch >= offset.leaderEpoch());
+    }
+
+    /** The epoch in which the group gave this partition; -1 if it was assigned by hand. */
+    int groupEpoch() {
+        return groupEpoch;
+    }
+
+    void givenIn(int epoch) {
+        groupEpoch = epoch;
     }
 
     void heard(long newHighWatermark) {

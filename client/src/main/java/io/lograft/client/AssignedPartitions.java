@@ -43,6 +43,7 @@ final class AssignedPartitions {
     private final EventLoop loop;
     private final ClientCounters counters;
     private final RecordReader reader;
+    private final List<ConsumerInterceptor> interceptors;
     private final Map<TopicPartition, AssignedPartition> assigned = new LinkedHashMap<>();
     private final List<Fetched> aside = new ArrayList<>();
 
@@ -64,6 +65,7 @@ final class AssignedPartitions {
         this.queue = core.queue();
         this.loop = loop;
         this.counters = counters;
+        this.interceptors = config.interceptors();
         this.reader = new RecordReader(config.checkCrcs(), config.decompressedBatchBytesMax());
     }
 
@@ -110,10 +112,11 @@ final class AssignedPartitions {
     }
 
     /** These as well, which a group gave under the ids of their topics. */
-    void add(Map<TopicPartition, TopicIdPartition> partitions) {
+    void add(Map<TopicPartition, TopicIdPartition> partitions, int groupEpoch) {
         List<TopicPartition> all = new ArrayList<>(assigned.keySet());
         all.addAll(partitions.keySet());
         assign(all);
+        partitions.keySet().forEach(partition -> find(partition).givenIn(groupEpoch));
         loop.run(() -> core.identify(partitions));
     }
 
@@ -185,9 +188,16 @@ final class AssignedPartitions {
         Set<TopicPartition> done = new HashSet<>();
         for (ConsumerRecord record : records) {
             if (assigned.containsKey(record.partition()) && done.add(record.partition())) {
-                seek(record.partition(), record.offset(), record.leaderEpoch());
+                AssignedPartition into = find(record.partition());
+                into.takeBack(record.offset(), record.leaderEpoch());
+                refetch(into);
             }
         }
+    }
+
+    /** Reading ends. Only a later poll or a commit shows that a poll's records were processed, so positions go back before the others. */
+    void forgetLastPoll() {
+        assigned.values().forEach(partition -> partition.forget(polls));
     }
 
     /** Waits for it. */
@@ -236,15 +246,14 @@ final class AssignedPartitions {
     }
 
     /**
-     * How far the application has come, where that is known.
+     * The positions, where they are known.
      *
-     * @param lastPollToo whether it is done with what the last poll returned
      * @param changedOnly leaves out what was committed last
      */
-    Map<TopicPartition, OffsetAndMetadata> done(boolean lastPollToo, boolean changedOnly) {
+    Map<TopicPartition, OffsetAndMetadata> done(boolean changedOnly) {
         Map<TopicPartition, OffsetAndMetadata> done = new LinkedHashMap<>();
         for (AssignedPartition partition : assigned.values()) {
-            OffsetAndMetadata offset = partition.doneBefore(lastPollToo ? polls + 1 : polls);
+            OffsetAndMetadata offset = partition.doneBefore(polls + 1);
             if (offset != null && !(changedOnly && partition.isCommitted(offset))) {
                 done.put(partition.partition(), offset);
             }
@@ -448,9 +457,33 @@ final class AssignedPartitions {
         } else if (next.batches() != null) {
             reader.begin(next);
         } else {
-            into.relocate(next.position());
+            relocate(into, next.position());
         }
         return true;
+    }
+
+    /** A known position moves only if the log no longer has it. */
+    private void relocate(AssignedPartition into, long offset) {
+        long before = into.position();
+        into.relocate(offset);
+        if (before < 0 || before == offset) {
+            return;
+        }
+        if (offset > before) {
+            counters.missed(offset - before);
+            LOG.warn(
+                    "{} records of {} were deleted before this consumer read them; it resumes at offset {}, where the log starts.",
+                    offset - before,
+                    into.partition(),
+                    offset);
+        } else {
+            LOG.warn(
+                    "The position {} of {} is beyond the log, which may have been truncated; this consumer resumes at offset {}.",
+                    before,
+                    into.partition(),
+                    offset);
+        }
+        interceptors.forEach(interceptor -> interceptor.onPositionLost(into.partition(), before, offset));
     }
 
     /** The partition that the news is for; null if it was moved or taken away since. */

@@ -50,7 +50,7 @@ final class AutoCommit {
         commitStarts(into);
         long leftMs = nextMs - loop.clock().monotonicMs();
         if (leftMs <= 0) {
-            commit(into, partitions.done(true, !failedSinceLast.getAndSet(false)));
+            commit(into, partitions.done(!failedSinceLast.getAndSet(false)));
         } else if (reminded) {
             // A poll may wait for longer than that.
             reminded = false;
@@ -77,21 +77,17 @@ final class AutoCommit {
     void onRevoked(OffsetCommitter into, Collection<TopicPartition> revoked) {
         if (enabled) {
             partitions.awaitStarts();
-            Map<TopicPartition, OffsetAndMetadata> done = partitions.done(true, !failedSinceLast.get());
+            Map<TopicPartition, OffsetAndMetadata> done = partitions.done(!failedSinceLast.get());
             done.keySet().retainAll(revoked);
             commit(into, done);
         }
     }
 
-    /**
-     * The consumer is closed.
-     *
-     * @param lastPollToo whether the application is done with what the last poll returned
-     */
-    void onClose(OffsetCommitter into, boolean lastPollToo) {
+    /** The consumer is closed. */
+    void onClose(OffsetCommitter into) {
         if (enabled) {
             partitions.awaitStarts();
-            commit(into, partitions.done(lastPollToo, !failedSinceLast.get()));
+            commit(into, partitions.done(!failedSinceLast.get()));
         }
     }
 

@@ -48,6 +48,11 @@ final class ClientFigures {
                         "Records that polls and loops returned, before interceptors.",
                         counters::recordsRead),
                 new ClientFigure(
+                        "lograft.client.consume.missed.records",
+                        true,
+                        "Records that were deleted before a consumer reached them.",
+                        counters::recordsMissed),
+                new ClientFigure(
                         "lograft.client.consume.bytes", true, "Bytes of batches fetched.", counters::bytesFetched),
                 new ClientFigure(
                         "lograft.client.consume.buffered.bytes",

@@ -50,7 +50,6 @@ public final class Consumer implements AutoCloseable {
     private final List<ConsumerInterceptor> interceptors;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final AtomicReference<Thread> closer = new AtomicReference<>();
-    private Thread poller;
     private volatile boolean closed;
 
     Consumer(
@@ -125,11 +124,11 @@ public final class Consumer implements AutoCloseable {
     }
 
     /**
-     * Reads nothing any more. A member commits what polls returned, if that is automatic, gives up its partitions and
-     * leaves its group.
+     * Reads nothing any more. A member commits as for {@link #close}, gives up its partitions and leaves its
+     * group.
      */
     public void unsubscribe() {
-        run("unsubscribe", () -> group.leave(true));
+        run("unsubscribe", group::leave);
     }
 
     /** The next poll returns records from this offset on. */
@@ -190,10 +189,7 @@ public final class Consumer implements AutoCloseable {
      *     partitions go on at the next poll
      */
     public List<ConsumerRecord> poll(Duration timeout) {
-        return call("poll", () -> {
-            poller = Thread.currentThread();
-            return intercepted(partitions.poll(timeout, maxPollRecords));
-        });
+        return call("poll", () -> intercepted(partitions.poll(timeout, maxPollRecords)));
     }
 
     /**
@@ -270,7 +266,7 @@ public final class Consumer implements AutoCloseable {
     public void commitSync() {
         run("commitSync", () -> {
             partitions.awaitStarts();
-            await(group.commit(partitions.done(true, false)));
+            await(group.commit(partitions.done(false)));
         });
     }
 
@@ -289,7 +285,7 @@ public final class Consumer implements AutoCloseable {
 
     /** As {@link #commitSync()}, without waiting; completes on the client's thread, which must not be kept. */
     public CompletableFuture<Void> commitAsync() {
-        return call("commitAsync", () -> group.commit(partitions.done(true, false)));
+        return call("commitAsync", () -> group.commit(partitions.done(false)));
     }
 
     /** As {@link #commitSync(Map)}, without waiting; completes on the client's thread, which must not be kept. */
@@ -330,8 +326,9 @@ public final class Consumer implements AutoCloseable {
 
     /**
      * Ends the consumer and its streams; a poll that waits ends too, with what it has. A member of a group first commits
-     * what polls returned, if that is automatic, gives up its partitions and leaves; with a {@code group.instance.id} it
-     * keeps its place. From any thread; from one that does not poll, what the last poll returned counts as not done. On the
+     * what earlier polls returned, if that is automatic, gives up its partitions and leaves; with a {@code group.instance.id} it
+     * keeps its place. The records of the last poll are not known to be processed, and are delivered again unless
+     * {@link #commitSync()} comes first. From any thread. On the
      * client's own thread it leaves without commits. Connections belong to the client.
      */
     @Override
@@ -356,6 +353,11 @@ public final class Consumer implements AutoCloseable {
         }
     }
 
+    /** The next poll begins with these records, which the last one read and the application did not get. */
+    void takeBack(List<ConsumerRecord> records) {
+        run("poll", () -> partitions.goBackTo(records));
+    }
+
     /** On the loop. */
     void closeNow() {
         if (!closed) {
@@ -370,7 +372,7 @@ public final class Consumer implements AutoCloseable {
 
     private void leaveGroup() {
         if (!closed) {
-            group.leave(poller == null || poller == Thread.currentThread());
+            group.leave();
         }
     }
 
@@ -413,7 +415,6 @@ public final class Consumer implements AutoCloseable {
 
     /** One record that the interceptors leave; nothing if none comes in time, or the loop is to end. */
     private List<ConsumerRecord> pollOne(Duration idle) {
-        poller = Thread.currentThread();
         while (!partitions.takeWakeUp() && !Thread.currentThread().isInterrupted()) {
             List<ConsumerRecord> polled = partitions.poll(idle, 1);
             List<ConsumerRecord> left = intercepted(polled);

@@ -20,8 +20,9 @@ import java.util.Map;
  * <caption>Options</caption>
  * <tr><th>name</th><th>default</th><th>range</th><th>meaning</th></tr>
  * <tr><td>{@code auto.offset.reset}</td><td>latest</td><td>earliest, latest, none,
- * by_duration:PERIOD</td><td>where to read without a position, and when the position is not in the log any more; with
- * none that is an error, with by_duration:PT1H (ISO 8601) it is the first record of the last hour</td></tr>
+ * by_duration:PERIOD</td><td>where to read without a position; with by_duration:PT1H (ISO 8601) that is the first record of the last
+ * hour. A position below the log start resumes there, and one in a truncated log where it was truncated. Any other position beyond the
+ * end follows this option if it is set, and otherwise resumes at the log start. With none, all of these are errors</td></tr>
  * <tr><td>{@code auto.offset.start}</td><td>as {@code auto.offset.reset}</td><td>the same</td><td>where to read without a
  *       position; if set, {@code auto.offset.reset} applies only to positions that are no longer in the log</td></tr>
  *   <tr><td>{@code group.id}</td><td>none</td><td>1 to 249 characters, no control characters</td><td>the group that shares
@@ -38,7 +39,7 @@ import java.util.Map;
  * <tr><td>{@code max.poll.interval.ms}</td><td>300,000 ms</td><td>1,000 to 2^31-1</td><td>a consumer that does not poll for so
  * long leaves its group, so that others read on; also how long it may take to give up partitions, up to an hour</td></tr>
  * <tr><td>{@code enable.auto.commit}</td><td>true</td><td>true, false</td><td>whether what polls returned is committed by
- * later polls, when partitions go to others, and by close; only with a group</td></tr>
+ * later polls and when partitions go to others; close commits all but the last poll; only with a group</td></tr>
  * <tr><td>{@code auto.commit.interval.ms}</td><td>5,000 ms</td><td>1 to 2^31-1</td><td>how often polls do that</td></tr>
  * <tr><td>{@code fetch.max.bytes}</td><td>16,777,216 bytes</td><td>1,048,576 to 2^40</td><td>what records that were
  * received and not yet polled may take, over all brokers; at least 1 MiB for each broker, and one message more</td></tr>
@@ -51,7 +52,7 @@ import java.util.Map;
  * <tr><td>{@code retry.backoff.ms}</td><td>20 ms</td><td>1 to 60,000</td><td>first pause before a retry; doubles up to
  * {@code retry.backoff.max.ms}</td></tr>
  * <tr><td>{@code retry.backoff.max.ms}</td><td>1,000 ms</td><td>1 to 60,000</td><td>longest pause before a retry</td></tr>
- * <tr><td>{@code isolation.level}</td><td>read_uncommitted</td><td>read_uncommitted, read_committed</td><td>read_committed skips
+ * <tr><td>{@code isolation.level}</td><td>read_committed</td><td>read_committed, read_uncommitted</td><td>read_committed skips
  * aborted records and stops before the oldest open transaction; end offsets, high watermark and lag then refer to that last
  * stable offset</td></tr>
  * </table>
@@ -178,7 +179,7 @@ public final class ConsumerConfig {
     ConsumerSettings settings() {
         return new ConsumerSettings(
                 number(FETCH_MAX_BYTES),
-                reset(get(AUTO_OFFSET_RESET)),
+                given.containsKey(AUTO_OFFSET_RESET) ? reset(get(AUTO_OFFSET_RESET)) : ConsumerSettings.Reset.EARLIEST,
                 backoff(),
                 get(ISOLATION_LEVEL).equals("read_committed"),
                 get(CLIENT_RACK));
@@ -245,7 +246,7 @@ public final class ConsumerConfig {
                 .number(AUTO_COMMIT_INTERVAL_MS, 5_000, 1, Integer.MAX_VALUE)
                 .number(FETCH_MAX_BYTES, 16 << 20, 1 << 20, 1L << 40)
                 .number(MAX_POLL_RECORDS, 500, 1, 1_000_000)
-                .word(ISOLATION_LEVEL, "read_uncommitted", "read_uncommitted", "read_committed")
+                .word(ISOLATION_LEVEL, "read_committed", "read_uncommitted", "read_committed")
                 .word(CHECK_CRCS, "true", "true", "false")
                 .number(
                         MAX_DECOMPRESSED_BATCH_BYTES,

@@ -134,16 +134,16 @@ final class ConsumerGroup {
 
     /**
      * Reads nothing any more. Commits what is done, as far as that is automatic, gives up all partitions and leaves; waits
-     * for that for a few seconds at most.
-     *
-     * @param lastPollToo whether the application is done with what the last poll returned
+     * for that for a few seconds at most. An exception may have ended the processing of the last poll, so neither this nor a
+     * listener's commit includes it.
      */
-    void leave(boolean lastPollToo) {
+    void leave() {
+        partitions.forgetLastPoll();
         OffsetCommitter committer = committer();
         subscription = null;
         try {
             if (committer != null) {
-                autoCommit.onClose(committer, lastPollToo);
+                autoCommit.onClose(committer);
                 await(committer.end());
             }
         } finally {

@@ -1,5 +1,6 @@
 package io.lograft.client;
 
+import io.lograft.base.TopicPartition;
 import java.util.List;
 
 /**
@@ -16,4 +17,10 @@ public interface ConsumerInterceptor {
      *     throws, and the next poll begins with the same records
      */
     List<ConsumerRecord> onPoll(List<ConsumerRecord> records);
+
+    /**
+     * The log no longer has the consumer's position, and the consumer resumes at another offset. If that is higher, the records
+     * in between were deleted before they were read. If it is lower, the log was truncated. Called inside a poll; must not throw.
+     */
+    default void onPositionLost(TopicPartition partition, long position, long resumesAt) {}
 }

@@ -203,7 +203,7 @@ final class Membership implements OffsetCommitter {
 
     private RuntimeException take(Map<TopicPartition, TopicIdPartition> added, GroupAssignment from) {
         assigned.putAll(added);
-        partitions.add(added);
+        partitions.add(added, from.groupEpoch());
         added.forEach((partition, id) -> {
             GroupOffset committed = from.offsets().get(id);
             if (committed != null) {

@@ -39,7 +39,6 @@ import org.apache.logging.log4j.Logger;
  */
 public final class Producer implements AutoCloseable {
     private static final Logger LOG = LogManager.getLogger(Producer.class);
-    private static final long CLOSE_TIMEOUT_S = 30;
     private static final long ENDING_TIMEOUT_S = 5;
     private static final int HEADER_SLACK_BYTES = 256;
 
@@ -178,6 +177,7 @@ public final class Producer implements AutoCloseable {
 
     /** Keeps the open transaction, if any, from committing without a write that was rejected. */
     void onRejected(LograftException why) {
+        core.failures().add(1, why);
         if (transactions != null) {
             transactions.onRejected(why);
         }
@@ -279,16 +279,17 @@ public final class Producer implements AutoCloseable {
         }
     }
 
-    /** As {@link #close(Duration)} with 30 s. */
+    /** As {@link #close(Duration)}, and waits until each record is acknowledged or has failed, which {@code delivery.timeout.ms} limits. */
     @Override
     public void close() {
-        close(Duration.ofSeconds(CLOSE_TIMEOUT_S));
+        close(Duration.ofMillis(settings.deliveryTimeoutMs()).plusSeconds(ENDING_TIMEOUT_S));
     }
 
     /** Ends without waiting. On the loop. */
     void closeNow() {
         closed = true;
         core.close();
+        core.failures().report();
         topics.keySet().forEach(metadata::release);
         topics.clear();
         onClosed.run();

@@ -89,7 +89,8 @@ final class RecordReader {
                         batch.leaderEpoch(),
                         cursor.key(),
                         cursor.value(),
-                        cursor.headers()));
+                        cursor.headers(),
+                        into.groupEpoch()));
                 advance(into, cursor.offset() + 1);
             }
         }

@@ -2,12 +2,9 @@ package io.lograft.client;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
-import io.lograft.base.TopicPartition;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * A {@link Consumer} of objects: polls bytes and deserializes them on the application's thread. What to read, and where
@@ -44,7 +41,7 @@ public final class TypedConsumer<K, V> implements AutoCloseable {
             } catch (DeserializationException bad) {
                 boolean first = records.isEmpty();
                 if (first && bad.getCause() instanceof LograftException lookup && isOfLookup(lookup.code())) {
-                    goBackTo(polled);
+                    consumer.takeBack(polled);
                     throw new LograftException(
                             lookup.code(),
                             "offset " + bad.record().offset() + " of "
@@ -53,7 +50,7 @@ public final class TypedConsumer<K, V> implements AutoCloseable {
                                     + lookup.getMessage(),
                             bad);
                 }
-                goBackTo(polled.subList(first ? i + 1 : i, polled.size()));
+                consumer.takeBack(polled.subList(first ? i + 1 : i, polled.size()));
                 if (first) {
                     throw bad;
                 }
@@ -82,16 +79,6 @@ public final class TypedConsumer<K, V> implements AutoCloseable {
         consumer.close();
     }
 
-    /** The next poll begins with these records: they were polled, and are not returned. */
-    private void goBackTo(List<ConsumerRecord> records) {
-        Set<TopicPartition> done = new HashSet<>();
-        for (ConsumerRecord record : records) {
-            if (done.add(record.partition())) {
-                consumer.seek(record.partition(), new OffsetAndMetadata(record.offset(), record.leaderEpoch(), ""));
-            }
-        }
-    }
-
     private TypedConsumerRecord<K, V> objects(ConsumerRecord record) {
         return new TypedConsumerRecord<>(
                 record.partition(),
@@ -100,7 +87,8 @@ public final class TypedConsumer<K, V> implements AutoCloseable {
                 record.leaderEpoch(),
                 object(record, "key", keys, record.key()),
                 object(record, "value", values, record.value()),
-                record.headers());
+                record.headers(),
+                record.groupEpoch());
     }
 
     private static <T> T object(

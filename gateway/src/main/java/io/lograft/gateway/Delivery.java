@@ -255,6 +255,7 @@ final class Delivery {
             gateway.listener().onBytes(RequestKind.SUBSCRIBE, payloadBytes);
             owner.onRecords(message.setTopic(reading.partition().topic())
                     .setPartition(reading.partition().partition())
+                    .setLeaderEpoch(reading.lastEpoch())
                     .setHighWatermark(piece.highWatermark())
                     .build());
         }

@@ -29,11 +29,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A subscriber's place in a consumer group: has delivered what the group gives it, and commits what it acknowledges. Of a
- * partition that is taken away nothing more is delivered; it is given up once all that was is acknowledged, or some time
- * later. Owned by its connection's loop.
+ * partition that is taken away nothing more is delivered; it is given up once all that was is acknowledged, or when the
+ * subscriber stops making progress. Owned by its connection's loop.
  */
 final class GroupPlace {
     /** The conversation. */
@@ -45,12 +46,12 @@ final class GroupPlace {
 
         void onTaken(Collection<Integer> partitions);
 
+        /** The offsets from {@code position} up to {@code logStart} were deleted before they were delivered. */
+        void onGone(TopicPartition partition, long position, long logStart);
+
         /** The place is lost for good. */
         void onFailed(ErrorCode code, String message);
     }
-
-    /** How long a subscriber may take to acknowledge what it has of a partition that goes to another. */
-    static final long RELEASE_MS = 10_000;
 
     /** A subscriber that has records and says nothing for so long is taken to be stuck. */
     static final long SILENCE_MS = 300_000;
@@ -61,12 +62,17 @@ final class GroupPlace {
     /** One partition that this subscriber reads, or has yet to give up. */
     private static final class Held {
         private final TopicIdPartition id;
+        private final int groupEpoch;
         private PartitionReading reading;
         private long delivered;
         private long acknowledged;
 
-        private Held(TopicIdPartition id) {
+        /** A subscriber works in the order of its stream, so acknowledgements up to here bring a handover closer. */
+        private long deliveredAtRevocation;
+
+        private Held(TopicIdPartition id, int groupEpoch) {
             this.id = id;
+            this.groupEpoch = groupEpoch;
         }
 
         private boolean isDone() {
@@ -85,11 +91,11 @@ final class GroupPlace {
     private final boolean transactional;
 
     private final GroupMember member;
+    private final Handover handover;
     private final Map<Integer, Held> held = new TreeMap<>();
     private final Map<Integer, Held> leaving = new HashMap<>();
     private GroupAssignment acting;
     private GroupAssignment newest;
-    private Timer release;
     private Timer silence;
     private long heardMs;
     private boolean closed;
@@ -100,6 +106,7 @@ final class GroupPlace {
         this.delivery = delivery;
         this.owner = owner;
         this.transactional = start.getGroup().getTransactional();
+        this.handover = new Handover(here.loop(), start.getGroup(), this::onHandoverTimeout);
         this.member =
                 here.newMember(start.getGroup(), owner.host(), () -> here.loop().execute(this::onNews));
     }
@@ -122,7 +129,7 @@ final class GroupPlace {
         }
         closed = true;
         silence.cancel();
-        endRelease();
+        handover.end();
         Timer late = here.loop().schedule(LEAVE_MS, member::close);
         member.leave()
                 .whenComplete((left, failed) -> here.loop().run(() -> {
@@ -138,10 +145,11 @@ final class GroupPlace {
         heardMs = here.loop().clock().monotonicMs();
     }
 
-    Records withMemberId(Records records) {
-        return transactional
-                ? records.toBuilder().setMemberId(member.inbox().memberId()).build()
-                : records;
+    /** Adds what identifies this subscriber as the partition's owner. */
+    Records withOwner(Records.Builder records) {
+        return records.setGroupEpoch(held.get(records.getPartition()).groupEpoch)
+                .setMemberId(transactional ? member.inbox().memberId() : "")
+                .build();
     }
 
     void delivered(int partition, long offset) {
@@ -151,17 +159,22 @@ final class GroupPlace {
     /** What the subscriber did not get since the partition was given to it is not its to acknowledge. */
     void acknowledge(SubscribeAcknowledge message) {
         List<GroupOffset> offsets = new ArrayList<>();
+        boolean progress = false;
         for (Acknowledgement acknowledged : message.getRecordsList()) {
             int partition = acknowledged.getPartition();
             Held of = held.getOrDefault(partition, leaving.get(partition));
             long next = acknowledged.getOffset() + 1;
             if (of != null && next > of.acknowledged && next <= of.delivered) {
+                progress |= of.acknowledged < of.deliveredAtRevocation;
                 of.acknowledged = next;
                 offsets.add(offset(of, next));
             }
         }
         if (!transactional) {
             commit(offsets);
+        }
+        if (progress && handover.isRunning()) {
+            handover.await();
         }
         leaving.values().removeIf(Held::isDone);
         settleIfDone();
@@ -198,10 +211,11 @@ final class GroupPlace {
     private void listen() {
         silence = here.loop().schedule(SILENCE_MS / 10, () -> {
             boolean waiting = held.values().stream().anyMatch(each -> !each.isDone());
-            if (waiting && here.loop().clock().monotonicMs() - heardMs >= SILENCE_MS) {
+            long limitMs = Math.max(SILENCE_MS, handover.timeoutMs());
+            if (waiting && here.loop().clock().monotonicMs() - heardMs >= limitMs) {
                 owner.onFailed(
                         ErrorCode.TIMED_OUT,
-                        "the subscriber has unacknowledged records and sent nothing for " + SILENCE_MS
+                        "the subscriber has unacknowledged records and sent nothing for " + limitMs
                                 + " ms, so its partitions are reassigned to other members; acknowledge"
                                 + " earlier, or request fewer at a time");
             } else {
@@ -222,7 +236,7 @@ final class GroupPlace {
             newest = null;
             takeAway(List.copyOf(held.keySet()));
             leaving.clear();
-            endRelease();
+            handover.end();
         }
         if (news != null && news.failure() != null) {
             owner.onFailed(news.failure().code(), news.failure().getMessage());
@@ -251,7 +265,7 @@ final class GroupPlace {
         List<Held> added = new ArrayList<>();
         for (TopicIdPartition id : new TreeSet<>(acting.partitions().keySet())) {
             if (!held.containsKey(id.partition())) {
-                Held one = new Held(id);
+                Held one = new Held(id, acting.groupEpoch());
                 held.put(id.partition(), one);
                 added.add(one);
             }
@@ -260,15 +274,20 @@ final class GroupPlace {
         if (leaving.isEmpty()) {
             member.settle(acting);
         } else {
-            release = here.loop().schedule(RELEASE_MS, () -> {
-                if (transactional) {
-                    expel("revoked partitions were not acknowledged within " + RELEASE_MS + " ms");
-                    return;
-                }
-                leaving.clear();
-                settleIfDone();
-            });
+            Stream.concat(held.values().stream(), leaving.values().stream())
+                    .forEach(each -> each.deliveredAtRevocation = each.delivered);
+            handover.await();
         }
+    }
+
+    private void onHandoverTimeout() {
+        if (transactional) {
+            expel("it had revoked partitions, and acknowledged nothing for handover_timeout_ms="
+                    + handover.timeoutMs());
+            return;
+        }
+        leaving.clear();
+        settleIfDone();
     }
 
     private void expel(String reason) {
@@ -278,17 +297,10 @@ final class GroupPlace {
     }
 
     private void settleIfDone() {
-        if (release != null && leaving.isEmpty()) {
-            endRelease();
+        if (handover.isRunning() && leaving.isEmpty()) {
+            handover.end();
             member.settle(acting);
             act();
-        }
-    }
-
-    private void endRelease() {
-        if (release != null) {
-            release.cancel();
-            release = null;
         }
     }
 
@@ -326,14 +338,17 @@ final class GroupPlace {
     }
 
     private void begin(List<Held> added, TopicView topic) {
-        SubscribeStart.Builder wanted = SubscribeStart.newBuilder()
-                .setTopic(start.getTopic())
-                .setReadCommitted(SubscriptionPlan.isReadCommitted(start));
+        SubscribeStart.Builder wanted =
+                SubscribeStart.newBuilder().setTopic(start.getTopic()).setReadUncommitted(start.getReadUncommitted());
         for (Held one : added) {
             PartitionStart.Builder from = wanted.addPartitionsBuilder().setPartition(one.id.partition());
             GroupOffset committed = acting.offsets().get(one.id);
             if (committed != null) {
                 from.setStart(Position.newBuilder().setOffset(committed.getOffset()));
+                // An omitted epoch would look like a truncation.
+                if (committed.getLeaderEpoch() != 0 || committed.getLeaderEpochKnown()) {
+                    from.setLeaderEpoch(committed.getLeaderEpoch());
+                }
             } else if (start.hasStart()) {
                 from.setStart(start.getStart());
             }
@@ -342,12 +357,12 @@ final class GroupPlace {
         plan.resolve(here.offsets())
                 .whenComplete((readings, failed) -> here.loop().run(() -> {
                     boolean known = failed == null && added.get(0).id.topicId().equals(topic.id());
-                    begun(added, known ? readings : List.of(), topic);
+                    begun(added, known ? readings : List.of());
                 }));
     }
 
     /** Partitions whose leaders did not tell, or of which this node has yet to hear, are tried again. */
-    private void begun(List<Held> added, List<PartitionReading> readings, TopicView topic) {
+    private void begun(List<Held> added, List<PartitionReading> readings) {
         Map<Integer, PartitionReading> found = new HashMap<>();
         readings.forEach(reading -> found.put(reading.partition().partition(), reading));
         List<Held> later = new ArrayList<>();
@@ -366,11 +381,8 @@ final class GroupPlace {
             one.delivered = reading.next();
             one.acknowledged = reading.next();
             given.add(reading);
-            GroupOffset committed = acting.offsets().get(one.id);
-            if (committed == null) {
+            if (!acting.offsets().containsKey(one.id)) {
                 first.add(offset(one, reading.next()));
-            } else if (hasUsableEpoch(committed, topic)) {
-                reading.setLastEpoch(committed.getLeaderEpoch());
             }
         }
         beginLater(later);
@@ -381,13 +393,6 @@ final class GroupPlace {
             commit(first);
             deliver(given);
         }
-    }
-
-    /** An omitted epoch would look like a truncation. A future one may be another cluster's, which no broker here would accept. */
-    private static boolean hasUsableEpoch(GroupOffset committed, TopicView topic) {
-        int epoch = committed.getLeaderEpoch();
-        return (epoch != 0 || committed.getLeaderEpochKnown())
-                && epoch <= topic.partitions().get(committed.getPartition()).leaderEpoch();
     }
 
     /** A commit of the start position that was still in flight could overwrite the offset of the first transaction. */
@@ -428,7 +433,7 @@ final class GroupPlace {
     }
 
     /**
-     * A partition stopped. Records that are gone from the log are skipped, a topic that was deleted will be taken away; with
+     * A partition stopped. Records that are gone from the log are reported, a topic that was deleted will be taken away; with
      * anything else nobody would read the partition, so the subscriber has to know.
      */
     void onStopped(TopicPartition partition, LograftException why) {
@@ -442,6 +447,9 @@ final class GroupPlace {
     /** After a truncation, new records reuse offsets that were delivered or acknowledged before. */
     private void resume(Held one, PositionLostException lost) {
         long valid = lost.validOffset();
+        if (valid > lost.position()) {
+            owner.onGone(lost.partition(), lost.position(), valid);
+        }
         boolean unacknowledged = !one.isDone() && one.delivered > valid;
         List<GroupOffset> lowered = new ArrayList<>();
         one.reading = new PartitionReading(lost.partition(), valid, PartitionReading.NEVER, PartitionReading.NEVER);

@@ -57,9 +57,6 @@ final class LoopGateway {
 
     private static final int SESSION_TIMEOUT_MS = 10_000;
 
-    /** Subscribers are given less time than that to release what goes to others. */
-    private static final int REBALANCE_TIMEOUT_MS = 60_000;
-
     /** Nothing is compressed here: what callers send travels on as it is. */
     private static final WorkerPool NO_WORKERS = task -> {
         throw new IllegalStateException("a gateway does not compress");
@@ -159,7 +156,7 @@ final class LoopGateway {
                 "",
                 "",
                 SESSION_TIMEOUT_MS,
-                REBALANCE_TIMEOUT_MS,
+                Handover.TOTAL_MAX_MS,
                 BACKOFF,
                 host);
         return new GroupMember(member, net, loop, metadata, rng, counters, onNews);

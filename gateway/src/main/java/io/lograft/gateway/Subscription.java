@@ -14,6 +14,7 @@ import io.lograft.proto.v1.PartitionStarted;
 import io.lograft.proto.v1.PartitionsGiven;
 import io.lograft.proto.v1.PartitionsTaken;
 import io.lograft.proto.v1.Records;
+import io.lograft.proto.v1.RecordsGone;
 import io.lograft.proto.v1.SubscribeCredit;
 import io.lograft.proto.v1.SubscribeRequest;
 import io.lograft.proto.v1.SubscribeResponse;
@@ -238,7 +239,7 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
     @Override
     public void onRecords(Records records) {
         link.send(SubscribeResponse.newBuilder()
-                .setRecords(group == null ? records : group.withMemberId(records))
+                .setRecords(group == null ? records : group.withOwner(records.toBuilder()))
                 .build());
         if (group != null) {
             group.delivered(
@@ -289,6 +290,17 @@ final class Subscription implements LinkHandler<SubscribeRequest>, GatewayStream
     public void onTaken(Collection<Integer> partitions) {
         link.send(SubscribeResponse.newBuilder()
                 .setTaken(PartitionsTaken.newBuilder().addAllPartitions(partitions))
+                .build());
+    }
+
+    @Override
+    public void onGone(TopicPartition partition, long position, long logStart) {
+        link.send(SubscribeResponse.newBuilder()
+                .setGone(RecordsGone.newBuilder()
+                        .setTopic(partition.topic())
+                        .setPartition(partition.partition())
+                        .setCount(logStart - position)
+                        .setNextOffset(logStart))
                 .build());
     }
 

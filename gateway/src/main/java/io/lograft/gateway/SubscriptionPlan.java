@@ -29,6 +29,7 @@ final class SubscriptionPlan {
     private final boolean readCommitted;
     private final Map<Integer, Position> starts = new TreeMap<>();
     private final Map<Integer, Position> stops = new HashMap<>();
+    private final Map<Integer, Integer> lastEpochs = new HashMap<>();
     private final Map<Integer, LograftException> problems = new TreeMap<>();
 
     /** A start that is not {@link #malformed}. */
@@ -49,11 +50,18 @@ final class SubscriptionPlan {
             }
             Position stop = wanted.hasStop() ? wanted.getStop() : start.hasStop() ? start.getStop() : null;
             add(partition, wanted.hasStart() ? wanted.getStart() : startOf(start), stop);
+            // A future epoch may be another cluster's, which no broker here would accept.
+            if (wanted.hasLeaderEpoch()
+                    && starts.get(partition).hasOffset()
+                    && wanted.getLeaderEpoch()
+                            <= topic.partitions().get(partition).leaderEpoch()) {
+                lastEpochs.put(partition, wanted.getLeaderEpoch());
+            }
         }
     }
 
     static boolean isReadCommitted(SubscribeStart start) {
-        return start.getReadCommitted() || start.getGroup().getTransactional();
+        return !start.getReadUncommitted();
     }
 
     /** Why a start is refused; null if it is not. */
@@ -64,6 +72,10 @@ final class SubscriptionPlan {
         }
         if (start.getClientRack().length() > RACK_CHARS_MAX) {
             return "client_rack has " + start.getClientRack().length() + " characters; allowed: " + RACK_CHARS_MAX;
+        }
+        if (start.getReadUncommitted()
+                && (start.getReadCommitted() || start.getGroup().getTransactional())) {
+            return "the start sets read_uncommitted, and also read_committed or a transactional group; choose one";
         }
         Map<Integer, PartitionStart> seen = new HashMap<>();
         String problem = positions(start.hasStart(), start.getStart(), start.hasStop(), start.getStop());
@@ -84,6 +96,11 @@ final class SubscriptionPlan {
         if (start.getPartitionsCount() > 0 || start.hasStop()) {
             return "the start names a group, and partitions or a stop position; a group assigns the partitions"
                     + " and has no stop position";
+        }
+        long handoverMs = Integer.toUnsignedLong(start.getGroup().getHandoverTimeoutMs());
+        if (handoverMs != 0 && (handoverMs < Handover.TIMEOUT_MIN_MS || handoverMs > Handover.TOTAL_MAX_MS)) {
+            return "handover_timeout_ms is " + handoverMs + "; allowed: " + Handover.TIMEOUT_MIN_MS + ".."
+                    + Handover.TOTAL_MAX_MS + ", or 0 for " + Handover.TIMEOUT_DEFAULT_MS;
         }
         return start.getStart().hasOffset()
                 ? "the start names a group and an offset; allowed: earliest, latest or a time, for partitions in which the"
@@ -190,11 +207,13 @@ final class SubscriptionPlan {
         if (stop.hasOffset() || stop.hasLatest()) {
             stopOffset = stop.hasOffset() ? stop.getOffset() : end.offset();
         }
-        return new PartitionReading(
+        PartitionReading reading = new PartitionReading(
                 new TopicPartition(topic.name(), partition),
                 next,
                 stopOffset,
                 stop.hasTimestampMs() ? stop.getTimestampMs() : PartitionReading.NEVER);
+        reading.setLastEpoch(lastEpochs.getOrDefault(partition, -1));
+        return reading;
     }
 
     private TopicIdPartition id(int partition) {

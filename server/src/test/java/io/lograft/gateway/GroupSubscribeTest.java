@@ -43,6 +43,7 @@ class GroupSubscribeTest {
     private final FakeCoordinator coordinator = groups.coordinator;
     private FakeCoordinator.Member joined;
     private long assignments;
+    private int groupEpoch = 1;
 
     @Test
     void whatTheGroupGivesIsDeliveredAndWhatIsAcknowledgedIsCommitted() {
@@ -83,15 +84,82 @@ class GroupSubscribeTest {
     }
 
     @Test
-    void whoDoesNotAcknowledgeHoldsAPartitionBackForTenSeconds() {
+    void whoDoesNotAcknowledgeHoldsAPartitionBackUntilTheHandoverTimesOut() {
         write(0, 10);
         subscribe();
         assign(List.of(0), offset(0, 0));
         assign(List.of());
-        bench.scheduler.runFor(GroupPlace.RELEASE_MS - 2_000);
+        bench.scheduler.runFor(Handover.TIMEOUT_DEFAULT_MS - 2_000);
         assertFalse(heard().contains("released 2"));
         bench.scheduler.runFor(3_000);
         assertTrue(heard().contains("released 2"));
+    }
+
+    @Test
+    void aHandoverWaitsWhileTheSubscriberWorksThroughItsEarlierRecords() {
+        write(0, 5);
+        write(1, 1);
+        var subscriber = subscribe(withHandoverTimeout(5_000));
+        assign(List.of(0, 1), offset(0, 0), offset(1, 0));
+        assign(List.of(0));
+        for (int offset = 0; offset < 5; offset++) {
+            bench.scheduler.runFor(3_000);
+            acknowledge(subscriber, 0, offset);
+        }
+        assertFalse(heard().contains("released 2"));
+        acknowledge(subscriber, 1, 0);
+        assertEquals("released 2", lastHeard());
+    }
+
+    @Test
+    void workOnLaterRecordsDoesNotHoldARevokedPartitionBack() {
+        write(1, 1);
+        var subscriber = subscribe(withHandoverTimeout(5_000));
+        assign(List.of(0, 1), offset(0, 0), offset(1, 0));
+        assign(List.of(0));
+        write(0, 3);
+        for (int offset = 0; offset < 3; offset++) {
+            bench.scheduler.runFor(2_000);
+            acknowledge(subscriber, 0, offset);
+        }
+        assertTrue(heard().contains("released 2"));
+    }
+
+    @Test
+    void recordsCarryTheEpochInWhichTheirPartitionWasGiven() {
+        write(0, 1);
+        var subscriber = subscribe();
+        groupEpoch = 3;
+        assign(List.of(0), offset(0, 0));
+        groupEpoch = 7;
+        assign(List.of(0, 1), offset(1, 0));
+        write(0, 1);
+        write(1, 1);
+        assertEquals(
+                List.of(3, 3, 7),
+                subscriber.heard.stream()
+                        .filter(SubscribeResponse::hasRecords)
+                        .map(response -> response.getRecords().getGroupEpoch())
+                        .toList());
+    }
+
+    @Test
+    void aSubscriberWithoutAGroupThatResumesWithItsEpochLearnsOfATruncation() {
+        write(0, 10);
+        truncateAndWrite(6, 10);
+        var resumed = bench.<SubscribeRequest, SubscribeResponse>open(1, Rpc.SUBSCRIBE);
+        resumed.say(SubscribeRequest.newBuilder()
+                .setStart(SubscribeStart.newBuilder()
+                        .setTopic("flights")
+                        .addPartitions(PartitionStart.newBuilder()
+                                .setStart(Position.newBuilder().setOffset(10))
+                                .setLeaderEpoch(0)))
+                .build());
+        bench.scheduler.runFor(2_000);
+        assertEquals(List.of(), delivered(resumed, 0));
+        assertEquals(
+                ErrorCode.DIVERGED.number(),
+                resumed.heard.get(1).getEnded().getError().getCodeValue());
     }
 
     @Test
@@ -243,6 +311,8 @@ class GroupSubscribeTest {
         assertRefused(start.clone().addPartitions(PartitionStart.newBuilder()));
         assertRefused(start.clone().setStop(Position.newBuilder().setLatest(true)));
         assertRefused(start.clone().setStart(Position.newBuilder().setOffset(3)));
+        assertRefused(withHandoverTimeout(999));
+        assertRefused(transactional().setReadUncommitted(true));
         var alone = bench.open(1, Rpc.SUBSCRIBE);
         alone.say(SubscribeRequest.newBuilder()
                 .setStart(SubscribeStart.newBuilder().setTopic("flights"))
@@ -270,7 +340,7 @@ class GroupSubscribeTest {
         var subscriber = subscribe(transactional());
         assign(List.of(0), offset(0, 0));
         assign(List.of());
-        bench.scheduler.runFor(GroupPlace.RELEASE_MS + 1_000);
+        bench.scheduler.runFor(Handover.TIMEOUT_DEFAULT_MS + 1_000);
         assertEquals(ErrorCode.UNKNOWN_MEMBER, subscriber.closed.code());
         assertEquals(List.of("released 1", "leave"), heard());
     }
@@ -304,6 +374,12 @@ class GroupSubscribeTest {
         return subscribe(start());
     }
 
+    private static SubscribeStart.Builder withHandoverTimeout(int timeoutMs) {
+        return start().mergeGroup(SubscribeGroup.newBuilder()
+                .setHandoverTimeoutMs(timeoutMs)
+                .build());
+    }
+
     private static SubscribeStart.Builder transactional() {
         return start().mergeGroup(
                         SubscribeGroup.newBuilder().setTransactional(true).build());
@@ -326,7 +402,7 @@ class GroupSubscribeTest {
             }
             member.listener.onAssignment(new MemberAssignment(
                     ++assignments,
-                    1,
+                    groupEpoch,
                     partitions.stream()
                             .map(index -> new TopicIdPartition(topic, index))
                             .toList(),

@@ -26,6 +26,7 @@ import io.lograft.proto.v1.Subscription;
 import io.lograft.proto.v1.TopicPartitions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 
 /** Between the values of the group coordinator and their messages, which name topics as well. Thread-safe. */
@@ -60,21 +61,36 @@ public final class GroupMessages {
         return new GroupSubscription(subscription.getTopicsList(), subscription.getPattern(), subscriber);
     }
 
-    /** As {@link #offsets}, but an omitted leader epoch is unknown. As epoch 0 it would make the next consumer detect a truncation and rewind. */
+    /** As {@link #offsets}. An offset without a leader epoch gets its partition's, which detects any truncation from now on. */
     public List<GroupOffset> offsetsToCommit(List<io.lograft.proto.v1.GroupOffset> offsets) {
-        requireAtMost(offsets.size(), "offsets");
-        return offsets(offsets.stream().map(this::withLeaderEpoch).toList());
+        return withEpochs(offsets, current -> current);
     }
 
-    private io.lograft.proto.v1.GroupOffset withLeaderEpoch(io.lograft.proto.v1.GroupOffset offset) {
-        if (offset.getLeaderEpoch() != 0 || offset.getLeaderEpochKnown()) {
+    /**
+     * As {@link #offsets}, for a transaction. This node's metadata may be behind, and too low an epoch would make the next consumer
+     * process committed input again, so an omitted one stays unknown; clients ask the partition's leader for it.
+     */
+    public List<GroupOffset> transactionalOffsets(List<io.lograft.proto.v1.GroupOffset> offsets) {
+        return withEpochs(offsets, current -> -1);
+    }
+
+    private List<GroupOffset> withEpochs(List<io.lograft.proto.v1.GroupOffset> offsets, IntUnaryOperator ifOmitted) {
+        requireAtMost(offsets.size(), "offsets");
+        return offsets(offsets.stream()
+                .map(offset -> withLeaderEpoch(offset, ifOmitted))
+                .toList());
+    }
+
+    private io.lograft.proto.v1.GroupOffset withLeaderEpoch(
+            io.lograft.proto.v1.GroupOffset offset, IntUnaryOperator ifOmitted) {
+        if (offset.getLeaderEpoch() > 0 || (offset.getLeaderEpoch() == 0 && offset.getLeaderEpochKnown())) {
             return offset;
         }
         PartitionImage partition =
                 image.get().partition(requireValid(Messages.partition(offset.getTopicId(), offset.getPartition())));
-        return partition != null && partition.leaderEpoch() == 0
-                ? offset
-                : offset.toBuilder().setLeaderEpoch(-1).build();
+        return offset.toBuilder()
+                .setLeaderEpoch(partition == null ? -1 : ifOmitted.applyAsInt(partition.leaderEpoch()))
+                .build();
     }
 
     /** @throws LograftException {@code INVALID_REQUEST}: too many, or a malformed id */

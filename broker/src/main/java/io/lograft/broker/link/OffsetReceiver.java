@@ -16,6 +16,7 @@ import io.lograft.dataplane.api.group.GroupType;
 import io.lograft.dataplane.api.group.OffsetCopy;
 import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.metadata.image.LinksImage;
+import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.RecordIds;
 import io.lograft.proto.internal.v1.MirrorOffsetsRequest;
 import java.util.List;
@@ -25,14 +26,8 @@ import java.util.function.Consumer;
 /** Stores copied offsets in the groups that this broker coordinates. */
 record OffsetReceiver(LocalCluster cluster, GroupCoordinator coordinator) {
     CompletableFuture<Void> store(MirrorOffsetsRequest request) {
-        List<GroupOffset> offsets = request.getOffsetsList().stream()
-                .map(offset -> new GroupOffset(
-                        new TopicIdPartition(RecordIds.topicId(offset.getTopicId()), offset.getPartition()),
-                        offset.getOffset(),
-                        -1,
-                        offset.getMetadata(),
-                        0))
-                .toList();
+        List<GroupOffset> offsets =
+                request.getOffsetsList().stream().map(this::local).toList();
         if (request.getRestored()) {
             return store(request.getGroup(), request.getQueue(), offsets, OffsetCopy.RESTORE);
         }
@@ -52,6 +47,15 @@ record OffsetReceiver(LocalCluster cluster, GroupCoordinator coordinator) {
                                 1,
                                 part -> store(
                                         group.group(), group.type() == GroupType.SHARE, part, OffsetCopy.LOWER))));
+    }
+
+    /** A backup's leader epoch still holds, unless the restored log ends before it. Any other offset gets its partition's. */
+    private GroupOffset local(io.lograft.proto.v1.GroupOffset offset) {
+        TopicIdPartition id = new TopicIdPartition(RecordIds.topicId(offset.getTopicId()), offset.getPartition());
+        PartitionImage partition = cluster.image().partition(id);
+        int current = partition == null ? -1 : partition.leaderEpoch();
+        int epoch = offset.getLeaderEpoch() < 0 ? current : Math.min(offset.getLeaderEpoch(), current);
+        return new GroupOffset(id, offset.getOffset(), epoch, offset.getMetadata(), 0);
     }
 
     /** A request that arrives after the promotion of its topic is dropped. */

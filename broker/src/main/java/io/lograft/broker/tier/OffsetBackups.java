@@ -92,7 +92,10 @@ final class OffsetBackups {
                                                     Messages.bytes(offset.id().topicId()))
                                             .setPartition(offset.id().partition())
                                             .setOffset(offset.offset())
-                                            .setLeaderEpoch(-1)
+                                            .setLeaderEpoch(
+                                                    offset.leaderEpoch() > 0 || offset.hasKnownEpochZero()
+                                                            ? offset.leaderEpoch()
+                                                            : -1)
                                             .setMetadata(offset.metadata()));
                                 }))
                 .thenCompose(read -> requireCoordinating(

@@ -69,7 +69,7 @@ record LocalSteps(DataPlane dataPlane, MetadataView view) {
                             .addPendingOffsets(
                                     target.key(),
                                     request.getMemberId(),
-                                    new GroupMessages(view::image).offsetsToCommit(request.getOffsetsList()),
+                                    new GroupMessages(view::image).transactionalOffsets(request.getOffsetsList()),
                                     new TransactionRef(
                                             request.getProducer().getProducerId(),
                                             step.getOffsets().getTransactionNumber()),

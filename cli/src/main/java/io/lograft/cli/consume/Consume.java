@@ -19,8 +19,6 @@ import io.lograft.client.ConsumerConfig;
 import io.lograft.serde.RecordDecoder;
 import io.lograft.service.command.ExitCode;
 import io.lograft.service.command.Terminal;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -126,7 +124,7 @@ public final class Consume implements Callable<Integer> {
     @Option(
             names = "--exit-at-end",
             description =
-                    "Stop at the end offsets found at startup. With --group, stop when the group as a whole reaches them.")
+                    "Stop at the end offsets found at startup. With --group, stop when the group as a whole reaches them; partitions without a committed offset then start at their earliest record.")
     private boolean exitAtEnd;
 
     @Option(
@@ -140,8 +138,8 @@ public final class Consume implements Callable<Integer> {
             names = "--isolation-level",
             paramLabel = "LEVEL",
             description =
-                    "read_uncommitted (default), or read_committed, which skips aborted records and treats the oldest open transaction as the end of the log.")
-    private String isolationLevel = "read_uncommitted";
+                    "read_committed (default) skips aborted records, and treats the oldest open transaction as the end of the log. read_uncommitted prints every record.")
+    private String isolationLevel = "read_committed";
 
     private volatile GroupReading groupReading;
     private volatile QueueReading queueReading;
@@ -150,7 +148,7 @@ public final class Consume implements Callable<Integer> {
     public Integer call() throws Exception {
         Position start = start();
         Terminal terminal = Terminal.standard();
-        RecordOutput out = new RecordOutput(new FileOutputStream(FileDescriptor.out));
+        RecordOutput out = RecordOutput.standard();
         Progress progress = Terminal.isOutputWatched() ? null : new Progress(terminal, clock, "written");
         Writing writing = new Writing(format.writer(), format.filter(), out, progress);
         OnSignal onSignal = OnSignal.first(() -> {
@@ -172,7 +170,7 @@ public final class Consume implements Callable<Integer> {
             if (queue != null) {
                 readQueue(connection, writing, terminal);
             } else if (group == null) {
-                read(connection, writing, start);
+                read(connection, writing, start, terminal);
             } else {
                 readInGroup(connection, writing, terminal);
             }
@@ -181,11 +179,12 @@ public final class Consume implements Callable<Integer> {
             out.flush();
             onSignal.disarm();
         }
+        out.checkWritten();
         return ExitCode.DONE;
     }
 
-    private void read(Connection connection, Writing writing, Position start) throws Exception {
-        try (Consumer consumer = connection.client().consumer(isolated(config(start)))) {
+    private void read(Connection connection, Writing writing, Position start, Terminal terminal) throws Exception {
+        try (Consumer consumer = connection.client().consumer(isolated(config(start), terminal))) {
             Reading reading = new Reading(consumer, writing, clock, limits());
             List<TopicPartition> partitions = partitions(connection, consumer);
             if (exitAtEnd) {
@@ -197,11 +196,12 @@ public final class Consume implements Callable<Integer> {
     }
 
     private void readInGroup(Connection connection, Writing writing, Terminal terminal) throws Exception {
-        try (Consumer consumer = connection.client().consumer(isolated(GroupReading.config(group, fromBeginning)))) {
+        // A run that starts at the end and stops there would only skip records.
+        boolean earliest = fromBeginning || exitAtEnd;
+        ConsumerConfig config = isolated(GroupReading.config(group, earliest, writing.isToFile()), terminal);
+        try (Consumer consumer = connection.client().consumer(config)) {
             List<TopicPartition> partitions = partitions(connection, consumer);
-            GroupEnd end = exitAtEnd
-                    ? GroupEnd.now(connection.admin(), group, consumer.endOffsets(partitions), fromBeginning)
-                    : null;
+            GroupEnd end = exitAtEnd ? GroupEnd.now(connection.admin(), group, consumer.endOffsets(partitions)) : null;
             groupReading = new GroupReading(consumer, writing, clock, limits(), terminal, true);
             groupReading.read(topics, end);
         }
@@ -232,8 +232,9 @@ public final class Consume implements Callable<Integer> {
                 });
     }
 
-    private ConsumerConfig isolated(ConsumerConfig config) {
-        return config.with(ConsumerConfig.ISOLATION_LEVEL, isolationLevel.toLowerCase(Locale.ROOT));
+    private ConsumerConfig isolated(ConsumerConfig config, Terminal terminal) {
+        return config.with(ConsumerConfig.ISOLATION_LEVEL, isolationLevel.toLowerCase(Locale.ROOT))
+                .withInterceptor(new GapNotices(terminal::say));
     }
 
     private Reading.Limits limits() {
@@ -304,9 +305,8 @@ public final class Consume implements Callable<Integer> {
     /** Whatever takes long is waited for: a leader will come back. */
     private static ConsumerConfig config(Position start) {
         String reset = switch (start.kind()) {
-            case END -> "latest";
             case OFFSET -> "none";
-            case BEGINNING, LAST, TIME -> "earliest";
+            case BEGINNING, END, LAST, TIME -> "earliest";
         };
         return ConsumerConfig.defaults()
                 .with(ConsumerConfig.AUTO_OFFSET_RESET, reset)

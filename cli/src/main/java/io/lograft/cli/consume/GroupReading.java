@@ -29,6 +29,7 @@ public final class GroupReading {
     private static final Duration IDLE = Duration.ofMillis(200);
     private static final long COMMIT_INTERVAL_MS = 1_000;
     private static final long LEAVE_S = 5;
+    private static final int RECORDS_PER_SYNC = 10_000;
 
     private final Consumer consumer;
     private final Writing out;
@@ -54,13 +55,12 @@ public final class GroupReading {
     }
 
     /** A consumer's options for this. */
-    static ConsumerConfig config(String group, boolean fromBeginning) {
-        return ConsumerConfig.defaults()
+    static ConsumerConfig config(String group, boolean fromBeginning, boolean toFile) {
+        ConsumerConfig config = ConsumerConfig.defaults()
                 .with(ConsumerConfig.GROUP_ID, group)
-                // After retention overtook the group, it reads what is left.
-                .with(ConsumerConfig.AUTO_OFFSET_RESET, "earliest")
-                .with(ConsumerConfig.AUTO_OFFSET_START, fromBeginning ? "earliest" : "latest")
                 .with(ConsumerConfig.AUTO_COMMIT_INTERVAL_MS, COMMIT_INTERVAL_MS);
+        config = toFile ? config.with(ConsumerConfig.MAX_POLL_RECORDS, RECORDS_PER_SYNC) : config;
+        return fromBeginning ? config.with(ConsumerConfig.AUTO_OFFSET_RESET, "earliest") : config;
     }
 
     /**
@@ -142,7 +142,7 @@ public final class GroupReading {
                 }
             }
         }
-        out.flush();
+        out.sync();
         if (out.isClosed()) {
             // Nobody knows how much of this arrived.
             unwritten.clear();
@@ -151,6 +151,9 @@ public final class GroupReading {
         unwritten.forEach((partition, first) ->
                 consumer.seek(partition, new OffsetAndMetadata(first.offset(), first.leaderEpoch(), "")));
         if (failure != null) {
+            if (commits) {
+                consumer.commitSync();
+            }
             throw failure;
         }
         if (!records.isEmpty()) {

@@ -67,6 +67,15 @@ public final class Writing {
         out.flush();
     }
 
+    /** Flushes, and makes a file survive a power cut, as the offsets that are committed next will. */
+    void sync() {
+        out.sync();
+    }
+
+    boolean isToFile() {
+        return out.isFile();
+    }
+
     /** Whether nobody reads any more. */
     boolean isClosed() {
         return out.isClosed();

@@ -32,15 +32,13 @@ public final class GroupEnd {
     }
 
     /**
-     * The ends of now.
+     * The ends of now. Partitions without a committed offset are read from their beginning.
      *
      * @param ends the end offsets at the consumer's isolation level
-     * @param fromBeginning whether partitions without a committed offset are read from their beginning, not from their end
      */
-    public static GroupEnd now(Admin admin, String group, Map<TopicPartition, Long> ends, boolean fromBeginning) {
+    public static GroupEnd now(Admin admin, String group, Map<TopicPartition, Long> ends) {
         Set<TopicPartition> partitions = ends.keySet();
-        Map<TopicPartition, Long> starts =
-                fromBeginning ? admin.beginningOffsets(partitions).join() : ends;
+        Map<TopicPartition, Long> starts = admin.beginningOffsets(partitions).join();
         Map<TopicPartition, OffsetAndMetadata> committed =
                 admin.listGroupOffsets(group).join();
         Map<TopicPartition, Long> open = new HashMap<>(ends);

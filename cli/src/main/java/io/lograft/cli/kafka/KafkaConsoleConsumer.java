@@ -5,6 +5,7 @@ import io.lograft.base.TopicPartition;
 import io.lograft.base.real.SystemClock;
 import io.lograft.cli.common.Connection;
 import io.lograft.cli.common.OnSignal;
+import io.lograft.cli.consume.GapNotices;
 import io.lograft.cli.consume.GroupReading;
 import io.lograft.cli.consume.Reading;
 import io.lograft.cli.consume.Writing;
@@ -16,8 +17,6 @@ import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
 import io.lograft.client.TopicSummary;
 import io.lograft.service.command.Terminal;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,7 +58,7 @@ final class KafkaConsoleConsumer implements KafkaDoors.Door {
                 .value("formatter", "CLASS", "One of " + String.join(", ", FORMATTERS) + ".")
                 .value("key-deserializer", "CLASS", "Key deserializer, for example LongDeserializer.")
                 .value("value-deserializer", "CLASS", "Value deserializer.")
-                .value("isolation-level", "LEVEL", "read_uncommitted (default) or read_committed.")
+                .value("isolation-level", "LEVEL", "read_committed (default) or read_uncommitted.")
                 .flag("skip-message-on-error", "Ignored.");
     }
 
@@ -71,7 +70,7 @@ final class KafkaConsoleConsumer implements KafkaDoors.Door {
         Reading.Limits limits = new Reading.Limits(positive(flags, "max-messages"), positive(flags, "timeout-ms"));
         ClientProperties client = KafkaTarget.properties(flags);
         ConsumerConfig config = config(flags, client);
-        RecordOutput out = new RecordOutput(new FileOutputStream(FileDescriptor.out));
+        RecordOutput out = RecordOutput.standard();
         Writing writing = new Writing(writer(flags), record -> true, out, null);
         OnSignal onSignal = OnSignal.first(() -> stop(out, writing));
         try (Connection connection = KafkaTarget.connect(flags, client, terminal)) {
@@ -84,6 +83,7 @@ final class KafkaConsoleConsumer implements KafkaDoors.Door {
             out.flush();
             onSignal.disarm();
         }
+        out.checkWritten();
         tellCount(writing);
     }
 
@@ -176,15 +176,10 @@ final class KafkaConsoleConsumer implements KafkaDoors.Door {
             settings.put(ConsumerConfig.AUTO_OFFSET_RESET, "earliest");
             settings.remove(ConsumerConfig.AUTO_OFFSET_START);
         }
-        if (settings.putIfAbsent(ConsumerConfig.AUTO_OFFSET_RESET, flags.has("partition") ? "latest" : "earliest")
-                == null) {
-            // A new group starts at the end, but one that retention overtook reads what is left.
-            settings.putIfAbsent(ConsumerConfig.AUTO_OFFSET_START, "latest");
-        }
         if (flags.has("isolation-level")) {
             settings.put(ConsumerConfig.ISOLATION_LEVEL, flags.get("isolation-level"));
         }
-        return ConsumerConfig.of(settings);
+        return ConsumerConfig.of(settings).withInterceptor(new GapNotices(terminal::say));
     }
 
     private RecordWriter writer(Flags flags) throws IOException {

@@ -9,8 +9,6 @@ import io.lograft.service.command.JsonTrees;
 import io.lograft.service.command.Terminal;
 import io.lograft.service.sql.SqlClient;
 import java.io.ByteArrayOutputStream;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -30,7 +28,7 @@ final class ResultPrinter implements SqlClient.Listener {
 
     private final boolean json;
     private final Terminal terminal = Terminal.standard();
-    private final RecordOutput out = new RecordOutput(new FileOutputStream(FileDescriptor.out));
+    private final RecordOutput out = RecordOutput.standard();
     private final List<List<String>> pending = new ArrayList<>();
     private List<String> columns = List.of();
     private int[] widths = new int[0];
@@ -160,6 +158,7 @@ final class ResultPrinter implements SqlClient.Listener {
         pending.clear();
         pendingChars = 0;
         out.flush();
+        out.checkWritten();
     }
 
     private void print(String line) {

@@ -3,12 +3,17 @@ package io.lograft.cli.output;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 final class RecordOutputTest {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -47,6 +52,19 @@ final class RecordOutputTest {
         broken.flush();
         assertTrue(broken.isClosed());
         assertFalse(broken.isDirty());
+        broken.checkWritten();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFullDiskIsAFailure() throws IOException {
+        try (OutputStream disk = new FileOutputStream("/dev/full")) {
+            RecordOutput full = new RecordOutput(disk);
+            write(full, 'a');
+            full.sync();
+            assertTrue(full.isClosed());
+            assertThrows(UncheckedIOException.class, full::checkWritten);
+        }
     }
 
     private static void write(RecordOutput to, int... bytes) {

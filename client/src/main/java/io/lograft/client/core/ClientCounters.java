@@ -13,6 +13,7 @@ public final class ClientCounters {
     private final LongAdder bytesAcknowledged = new LongAdder();
     private final LongAdder batchMs = new LongAdder();
     private final LongAdder recordsRead = new LongAdder();
+    private final LongAdder recordsMissed = new LongAdder();
     private final LongAdder bytesFetched = new LongAdder();
     private final LongAdder streamsBroken = new LongAdder();
     private final LongAdder rebalances = new LongAdder();
@@ -44,6 +45,15 @@ public final class ClientCounters {
     /** The application got so many records. */
     public void read(long records) {
         recordsRead.add(records);
+    }
+
+    /** These were deleted before a consumer reached them. */
+    public void missed(long records) {
+        recordsMissed.add(records);
+    }
+
+    public long recordsMissed() {
+        return recordsMissed.sum();
     }
 
     /** A group gave a member other partitions than before. */

@@ -26,8 +26,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 
 /**
  * Keeps each assigned partition subscribed at its leader or a follower in the rack, from where it left off, and queues what comes. The application
@@ -35,7 +33,6 @@ import org.apache.logging.log4j.Logger;
  * about. Owned by the client's loop, but for {@link #queue}.
  */
 public final class ConsumerCore implements MetadataListener {
-    private static final Logger LOG = LogManager.getLogger(ConsumerCore.class);
     private static final long FOREVER_MS = Integer.MAX_VALUE;
     private static final long CREDIT_BYTES_MIN = 1 << 20;
     private static final long CREDIT_BYTES_MAX = 1 << 30;
@@ -478,10 +475,6 @@ public final class ConsumerCore implements MetadataListener {
         }
         fetch.setDenied(false);
         fetch.replica().onData();
-        if (settings.readCommitted() && !data.hasLastStableOffset()) {
-            onIsolationIgnored(connection, fetch, data.getBatches().size());
-            return;
-        }
         ByteBuffer batches = Payloads.arrayOf(data.getBatches());
         long size = batches.remaining();
         if (!advance(fetch, batches)) {
@@ -492,26 +485,13 @@ public final class ConsumerCore implements MetadataListener {
             connection.credit().release(size);
             return;
         }
-        long end = settings.readCommitted() ? data.getLastStableOffset() : data.getHighWatermark();
+        long end = data.hasLastStableOffset() ? data.getLastStableOffset() : data.getHighWatermark();
         counters.fetched(size);
         held.addAndGet(size);
         queue.add(Fetched.batches(fetch.partition(), fetch.generation(), batches, end, () -> {
             held.addAndGet(-size);
             release(connection, size);
         }));
-    }
-
-    private void onIsolationIgnored(FetchConnection connection, PartitionFetch fetch, int bytes) {
-        if (bytes > 0) {
-            endSubscription(fetch);
-            release(connection, bytes);
-            fail(
-                    fetch,
-                    new LograftException(
-                            ErrorCode.UNSUPPORTED_VERSION,
-                            "broker " + connection.broker() + ", which leads " + fetch.partition()
-                                    + ", does not support isolation.level=read_committed; upgrade it"));
-        }
     }
 
     /** These bytes are held no more; whatever connection to the broker there is by now gets the credit. Any thread. */
@@ -585,19 +565,13 @@ public final class ConsumerCore implements MetadataListener {
         long offset = fetch.offset();
         if (settings.reset().isNone()) {
             fail(fetch, PositionLostException.of(fetch.partition(), offset, data));
-        } else if (code == ErrorCode.DIVERGED) {
-            fetch.found(data.getDivergedEndOffset(), nowMs);
-            queue.add(Fetched.position(fetch.partition(), fetch.generation(), data.getDivergedEndOffset()));
+        } else if (code == ErrorCode.DIVERGED || offset < data.getLogStartOffset()) {
+            long valid = code == ErrorCode.DIVERGED ? data.getDivergedEndOffset() : data.getLogStartOffset();
+            fetch.found(valid, nowMs);
+            queue.add(Fetched.position(fetch.partition(), fetch.generation(), valid));
             pump(fetch);
         } else {
-            OffsetSpec spec = settings.reset().position(loop.clock().wallMs());
-            LOG.warn(
-                    "The position {} of {} is out of range: {} Resuming at {}, according to auto.offset.reset.",
-                    offset,
-                    fetch.partition(),
-                    data.getError().getMessage(),
-                    spec);
-            fetch.reset(spec, nowMs);
+            fetch.reset(settings.reset().position(loop.clock().wallMs()), nowMs);
             pump(fetch);
         }
     }

@@ -4,7 +4,7 @@ package io.lograft.client.core;
  * A consumer's options; the API documents and validates them.
  *
  * @param bufferBytes what records that were received and not yet polled may take, over all brokers
- * @param reset where to read when there is no position, or it is gone
+ * @param reset where to read when the position is beyond the log; unless it is none, one below the log resumes at its start
  * @param retryBackoff between attempts to subscribe
  * @param readCommitted whether to read only up to the last stable offset, without aborted records
  * @param rack where in-sync replicas are preferred to the leader; empty for nowhere

@@ -79,6 +79,7 @@ public final class ProducerCore implements MetadataListener {
     private long correlationIds;
     private boolean lingerTimer;
     private final ClientCounters counters;
+    private final FailedRecords failures = new FailedRecords();
     private final LongSupplier usedBytes;
     private boolean ticking;
     private boolean watching;
@@ -153,6 +154,10 @@ public final class ProducerCore implements MetadataListener {
     }
 
     /** Begins to follow the metadata. On the loop. */
+    public FailedRecords failures() {
+        return failures;
+    }
+
     public void start() {
         metadata.addListener(this);
         counters.producerBegins(usedBytes);
@@ -600,6 +605,7 @@ public final class ProducerCore implements MetadataListener {
                 transactions.onBatchDone(why);
             }
             counters.failed(batch);
+            failures.add(batch.recordCount(), why);
             tell(batch, () -> batch.fail(why));
         }
     }

@@ -28,10 +28,6 @@ public final class TopicDeletion {
                 .thenCompose(found -> {
                     Failures.check(found.reply().getError());
                     ByteString id = found.reply().getTopicId();
-                    if (id.isEmpty()) {
-                        // A node of an older release knows no ids here, and has deleted it.
-                        return CompletableFuture.completedFuture(null);
-                    }
                     return call(
                                     request.toBuilder().setTopicId(id).build(),
                                     true,

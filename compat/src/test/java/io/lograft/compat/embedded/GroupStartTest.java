@@ -2,18 +2,32 @@ package io.lograft.compat.embedded;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
 import io.lograft.base.TopicPartition;
 import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
+import io.lograft.client.ConsumerInterceptor;
+import io.lograft.client.ConsumerRecord;
+import io.lograft.client.Deserializer;
 import io.lograft.client.GroupSummary;
 import io.lograft.client.OffsetAndMetadata;
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerRecord;
+import io.lograft.client.RebalanceListener;
+import io.lograft.client.Serdes;
+import io.lograft.client.TypedConsumer;
 import io.lograft.junit.LograftCluster;
+import io.lograft.proto.v1.MessagingServiceGrpc;
+import io.lograft.proto.v1.SubscribeGroup;
+import io.lograft.proto.v1.SubscribeRequest;
+import io.lograft.proto.v1.SubscribeStart;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -22,6 +36,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -90,6 +105,144 @@ class GroupStartTest {
             });
         }
         assertEquals(List.of(2L, 3L), read);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"closed", "unsubscribed", "listened"})
+    void theEndOfAConsumerCommitsNothingOfItsLastPoll(String name) {
+        cluster.createTopic(name, 1);
+        set(name, name, 0);
+        send(name, 0, 2);
+        try (Consumer consumer = consumer(name)) {
+            consumer.subscribe(List.of(name), new RebalanceListener() {
+                @Override
+                public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+                    if (name.equals("listened")) {
+                        consumer.commitSync();
+                    }
+                }
+            });
+            take(consumer, 2);
+            send(name, 0, 3);
+            take(consumer, 1);
+            if (name.equals("unsubscribed")) {
+                consumer.unsubscribe();
+            }
+        }
+        assertEquals(List.of(2L), offsets(name));
+    }
+
+    @Test
+    void closingDoesNotTakeBackACommitOfTheLastPoll() {
+        cluster.createTopic("finished", 1);
+        set("finished", "finished", 0);
+        send("finished", 0, 3);
+        try (Consumer consumer = consumer("finished")) {
+            consumer.subscribe(List.of("finished"));
+            take(consumer, 3);
+            consumer.commitSync();
+        }
+        assertEquals(List.of(3L), offsets("finished"));
+    }
+
+    @Test
+    void closingAfterARecordThatCannotBeDeserializedCommitsNeitherItNorThoseBefore() {
+        cluster.createTopic("typed", 1);
+        set("typed", "typed", 0);
+        send("typed", 0, 3);
+        for (int good : List.of(0, 1)) {
+            AtomicInteger seen = new AtomicInteger();
+            Deserializer<byte[]> values = (topic, bytes) -> {
+                if (seen.getAndIncrement() == good) {
+                    throw new IllegalArgumentException("unreadable");
+                }
+                return bytes;
+            };
+            assertThrows(RuntimeException.class, () -> {
+                try (var typed = new TypedConsumer<>(consumer("typed"), Serdes.bytes(), values)) {
+                    typed.consumer().subscribe(List.of("typed"));
+                    pollUntil(() -> !typed.poll(POLL).isEmpty());
+                    throw new ArithmeticException("the handler fails");
+                }
+            });
+            assertTrue(seen.get() > good);
+            assertEquals(List.of(0L), offsets("typed"));
+        }
+    }
+
+    @Test
+    void aPositionBelowTheLogStartResumesThereAndReportsTheGap() throws Exception {
+        cluster.createTopic("overtaken", 1);
+        TopicPartition partition = new TopicPartition("overtaken", 0);
+        send("overtaken", 0, 6);
+        set("overtaken", "overtaken", 1);
+        set("overtaken-stub", "overtaken", 1);
+        cluster.admin().deleteRecords(partition, 4).join();
+
+        List<String> gaps = new ArrayList<>();
+        ConsumerConfig config = ConsumerConfig.defaults()
+                .with(ConsumerConfig.GROUP_ID, "overtaken")
+                .with(ConsumerConfig.AUTO_OFFSET_RESET, "latest")
+                .withInterceptor(new ConsumerInterceptor() {
+                    @Override
+                    public List<ConsumerRecord> onPoll(List<ConsumerRecord> records) {
+                        return records;
+                    }
+
+                    @Override
+                    public void onPositionLost(TopicPartition lost, long position, long resumesAt) {
+                        gaps.add(lost + " " + position + " " + resumesAt);
+                    }
+                });
+        try (Consumer consumer = cluster.client().consumer(config)) {
+            consumer.subscribe(List.of("overtaken"));
+            ConsumerRecord first = take(consumer, 2).get(0);
+            assertEquals(4, first.offset());
+            assertEquals(consumer.groupEpoch(), first.groupEpoch());
+        }
+        assertEquals(List.of("overtaken-0 1 4"), gaps);
+
+        ManagedChannel channel = ManagedChannelBuilder.forTarget(cluster.bootstrapServers())
+                .usePlaintext()
+                .build();
+        try {
+            var stream = MessagingServiceGrpc.newBlockingV2Stub(channel)
+                    .withDeadlineAfter(PATIENCE)
+                    .subscribe();
+            stream.write(SubscribeRequest.newBuilder()
+                    .setStart(SubscribeStart.newBuilder()
+                            .setTopic("overtaken")
+                            .setGroup(SubscribeGroup.newBuilder().setName("overtaken-stub")))
+                    .build());
+            assertTrue(stream.read().hasStarted() && stream.read().hasGiven());
+            assertEquals(3, stream.read().getGone().getCount());
+            assertEquals(4, stream.read().getRecords().getRecords(0).getOffset());
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    @Test
+    void anOffsetThatIsSetWithoutALeaderEpochIsStoredWithOne() {
+        cluster.createTopic("reset", 1);
+        set("reset", "reset", 0);
+        assertEquals(
+                0,
+                cluster.admin()
+                        .listGroupOffsets("reset")
+                        .join()
+                        .get(new TopicPartition("reset", 0))
+                        .leaderEpoch());
+    }
+
+    /** Polls until there are at least so many records, and no more often. */
+    private static List<ConsumerRecord> take(Consumer consumer, int count) {
+        List<ConsumerRecord> taken = new ArrayList<>();
+        pollUntil(() -> {
+            taken.addAll(consumer.poll(POLL));
+            return taken.size() >= count;
+        });
+        return taken;
     }
 
     @Test

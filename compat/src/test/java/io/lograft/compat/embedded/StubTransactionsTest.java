@@ -11,6 +11,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.lograft.client.ConsumerConfig;
 import io.lograft.proto.v1.Acknowledgement;
 import io.lograft.proto.v1.ConsumedRecords;
 import io.lograft.proto.v1.ErrorCode;
@@ -27,6 +28,7 @@ import io.lograft.proto.v1.TopicRecords;
 import io.lograft.proto.v1.TransactionalProducerState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -188,7 +190,7 @@ class StubTransactionsTest extends TransactionFixture {
     }
 
     @Test
-    void aReadCommittedSubscriptionSkipsAbortedRecordsAndEndsAfterAMarker() throws Exception {
+    void abortedRecordsAreReadOnlyOnRequest() throws Exception {
         TransactionalProducerState state =
                 publish(0, request(open(topic), "a").build()).getProducer();
         assertTrue(publish(
@@ -198,17 +200,24 @@ class StubTransactionsTest extends TransactionFixture {
                                 .build())
                 .hasError());
         awaitMarkers();
+        assertEquals(List.of("a"), subscribe(false));
+        assertEquals(List.of("a", "aborted"), subscribe(true));
+        assertEquals(List.of("a"), read(topic, ConsumerConfig.of(Map.of("auto.offset.reset", "earliest"))));
+    }
+
+    /** The values, sorted. */
+    private List<String> subscribe(boolean uncommitted) throws Exception {
         var stream = MessagingServiceGrpc.newBlockingV2Stub(channels.get(1))
                 .withDeadlineAfter(LIMIT)
                 .subscribe();
         stream.write(SubscribeRequest.newBuilder()
                 .setStart(SubscribeStart.newBuilder()
                         .setTopic(topic)
-                        .setReadCommitted(true)
+                        .setReadUncommitted(uncommitted)
                         .setStart(Position.newBuilder().setEarliest(true))
                         .setStop(Position.newBuilder().setLatest(true)))
                 .build());
-        assertTrue(stream.read().getStarted().getReadCommitted());
+        assertEquals(!uncommitted, stream.read().getStarted().getReadCommitted());
         List<String> values = new ArrayList<>();
         while (stream.hasNext()) {
             stream.read()
@@ -216,7 +225,7 @@ class StubTransactionsTest extends TransactionFixture {
                     .getRecordsList()
                     .forEach(record -> values.add(record.getValue().toStringUtf8()));
         }
-        assertEquals(List.of("a"), values);
+        return values.stream().sorted().toList();
     }
 
     private TransactionalProducerState open(String... topics) {

@@ -306,8 +306,8 @@ class GroupServicesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 0, false, -1", "3, 0, true, 0", "3, 1, false, 1", "2, 0, false, 0", "2, -1, false, -1"})
-    void anOmittedLeaderEpochIsUnknownAfterALeaderChange(int partition, int sent, boolean known, int stored) {
+    @CsvSource({"3, 0, false, 1", "3, -1, false, 1", "3, 0, true, 0", "3, 1, false, 1", "2, -1, false, 0"})
+    void anOmittedLeaderEpochIsThePartitionsCurrentOne(int partition, int sent, boolean known, int stored) {
         publish(TestImages.leader(FLIGHTS, 3, 2, 1, 2));
         bench.call(
                 Rpc.COMMIT_OFFSETS,

@@ -56,6 +56,37 @@ final class ReleasedVersionIT {
     private static final String READ_LINES =
             "$cli consume lines --from-beginning --exit-at-end --isolation-level read_committed --command-config ~/ann.properties";
 
+    /** The link's source is a cluster of its own. Uploads are due at once, so that the test need not wait for them. */
+    private static final String WRITE_FEATURES = """
+        cd ~
+        $cli up --nodes 1 --data ~/source --base-port $source_port
+        LOGRAFT_REMOTE_UPLOAD_INTERVAL_MS=1000 $cli up --tiered --nodes 1 --base-port $port
+        $cli topic create archive --partitions 1 --config segment.bytes=1048576 \\
+          --config remote.storage.enable=true --config local.retention.ms=1
+        seq -f '%0500g' 5000 | $cli produce archive
+        $cli topic create parcels --partitions 1 -b $source
+        seq 3 | $cli produce parcels -b $source
+        $cli link create from-source --from $source
+        echo '{"type": "record", "name": "Payment", "fields": [{"name": "id", "type": "long"}]}' >payment.avsc
+        $cli schema register payments-value payment.avsc
+        $cli topic create payments --partitions 1 --config value.schema.validation=content
+        echo '{"id": 7}' | $cli produce payments --schema payments-value
+        $cli topic create jobs --partitions 1
+        $cli queue config mailer --dead-letter-topic jobs-dead
+        seq 10 | $cli produce jobs
+        $cli consume jobs --queue mailer --max-messages 4
+        """;
+
+    private static final String READ_FEATURES = """
+        $cli consume archive --from-beginning --exit-at-end | cmp - <(seq -f '%0500g' 5000)
+        $cli consume payments --decode --from-beginning --exit-at-end | grep -q '"id": *7'
+        if echo plain | $cli produce payments; then exit 1; fi
+        $cli queue config mailer | grep -q jobs-dead
+        $cli consume jobs --queue mailer --max-messages 2
+        """;
+
+    private static final String READ_MIRROR = "$cli consume parcels --from-beginning --exit-at-end | paste -sd,";
+
     @TempDir
     private Path directory;
 
@@ -139,6 +170,37 @@ final class ReleasedVersionIT {
             }
         } finally {
             shell.wipe(local);
+        }
+    }
+
+    @Test
+    void schemasALinkAQueueAndATieredTopicSurviveACrashOfTheThirdRelease() throws Exception {
+        Shell shell = new Shell(directory);
+        int port = FreePorts.base(2);
+        String ports = "set -e -o pipefail; port=%d source_port=%d source=127.0.0.1:%2$d\n".formatted(port, port + 10);
+        String old = release(shell, 3) + ports;
+        String current = "cli=$LOGRAFT\n" + ports;
+        Path local = shell.home().resolve(".lograft/local");
+        try {
+            output(shell, old + WRITE_FEATURES);
+            awaitOutput(shell, old + READ_MIRROR, "1,2,3\n");
+            // From then on, the first records are only in the object store.
+            awaitOutput(shell, "ls ~/.lograft/local/node-1/data/archive-*/ | grep -c '^0*[.]log$' || true", "0\n");
+            shell.endNodes(local);
+
+            assertEquals("5\n6\n", output(shell, current + "$cli up >&2\n" + READ_FEATURES));
+            output(shell, current + "echo 4 | $cli produce parcels -b $source");
+            awaitOutput(shell, current + READ_MIRROR, "1,2,3,4\n");
+
+            assertEquals("7\n8\n", output(shell, current + "$cli down >&2\n" + old + "$cli up >&2\n" + READ_FEATURES));
+
+            String upgrade = old + "$cli down >&2\n" + current + "$cli up >&2\n$cli feature upgrade >&2\n";
+            assertEquals("9\n10\n", output(shell, upgrade + READ_FEATURES));
+            output(shell, current + "$cli link promote from-source; echo 5 | $cli produce parcels");
+            assertEquals("1,2,3,4,5\n", output(shell, old + READ_MIRROR));
+        } finally {
+            shell.wipe(local);
+            shell.wipe(shell.home().resolve("source"));
         }
     }
 

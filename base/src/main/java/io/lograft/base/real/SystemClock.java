@@ -2,11 +2,11 @@ package io.lograft.base.real;
 
 import io.lograft.base.Clock;
 
-/** The machine's clocks. The origin of the monotonic one is when this object was made. */
+/** The machine's clocks. All instances in a process share the origin of the monotonic one, so times may pass between threads. */
 public final class SystemClock implements Clock {
     private static final long NANOS_PER_MS = 1_000_000;
 
-    private final long originNs = System.nanoTime();
+    private static final long ORIGIN_NS = System.nanoTime();
 
     @Override
     public long monotonicMs() {
@@ -15,7 +15,7 @@ public final class SystemClock implements Clock {
 
     @Override
     public long monotonicNs() {
-        return System.nanoTime() - originNs;
+        return System.nanoTime() - ORIGIN_NS;
     }
 
     @Override

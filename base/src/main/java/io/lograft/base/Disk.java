@@ -37,6 +37,11 @@ public interface Disk {
         createDirectories(directory);
     }
 
+    /** Closes a directory that every local user can enter to all but its owner; false if that is not allowed. */
+    default boolean closeToOthers(Path directory) throws IOException {
+        return true;
+    }
+
     /** Names (not paths) of the directory's entries, sorted. */
     List<String> list(Path directory) throws IOException;
 

@@ -1,5 +1,6 @@
 package io.lograft.sql;
 
+import io.lograft.base.real.PrivateDirectories;
 import io.lograft.security.ClientSecurity;
 import io.lograft.security.tls.Tls;
 import io.lograft.service.access.Forwarders;
@@ -26,7 +27,6 @@ import io.lograft.sql.statement.TableCopies;
 import io.lograft.sql.syntax.SqlError;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -74,18 +74,22 @@ public final class FlinkSqlRuntime implements SqlRuntime {
     @Override
     public void runServer(Map<String, String> given) throws Exception {
         Settings settings = settings(given);
-        Path state = Files.createDirectories(settings.stateDirectory());
+        Path state = PrivateDirectories.create(settings.stateDirectory());
         try (FileChannel lock =
                 FileChannel.open(state.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             if (lock.tryLock() == null) {
                 throw new IOException("another SQL server uses " + state
                         + "; connect to it, or set another state.dir and service.id");
             }
+            if (settings.flinkUrl().isEmpty()) {
+                // They hold copies of records, and an earlier release left them open.
+                PrivateDirectories.close(PrivateDirectories.create(state.resolve("checkpoints")));
+            }
             // A killed server leaves its working files behind.
             FileUtils.deleteDirectory(state.resolve("tmp").toFile());
             System.setProperty(
                     "java.io.tmpdir",
-                    Files.createDirectories(state.resolve("tmp")).toString());
+                    PrivateDirectories.create(state.resolve("tmp")).toString());
             Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
             serve(settings);
         } finally {

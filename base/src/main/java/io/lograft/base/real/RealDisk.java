@@ -102,6 +102,11 @@ public final class RealDisk implements Disk {
     }
 
     @Override
+    public boolean closeToOthers(Path directory) throws IOException {
+        return PrivateDirectories.close(directory);
+    }
+
+    @Override
     public void createDirectory(Path directory) throws IOException {
         try {
             Files.createDirectory(directory);

@@ -16,6 +16,7 @@ import io.lograft.client.Admin;
 import io.lograft.client.BrokerDescription;
 import io.lograft.client.TopicDescription;
 import io.lograft.client.TopicSummary;
+import io.lograft.security.tls.PrivateFiles;
 import io.lograft.service.command.ExitCode;
 import io.lograft.service.command.Terminal;
 import java.io.ByteArrayOutputStream;
@@ -83,6 +84,10 @@ public final class DebugBundle implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Path to = file == null ? Path.of("lograft-debug-" + clock.wallMs() + ".zip") : file;
+        if (Files.notExists(to) && Files.isDirectory(to.toAbsolutePath().getParent())) {
+            // Logs and settings are not for other local users.
+            PrivateFiles.write(to, "");
+        }
         Bundle bundle;
         try (OutputStream out = Files.newOutputStream(to);
                 Bundle filled = new Bundle(out)) {

@@ -1,5 +1,6 @@
 package io.lograft.cli.local;
 
+import io.lograft.base.real.PrivateDirectories;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -34,7 +35,7 @@ public final class ClusterLock implements Closeable {
 
     /** Empty if another command holds it. */
     public static Optional<ClusterLock> tryTake(Path directory) throws IOException {
-        Files.createDirectories(directory);
+        PrivateDirectories.create(directory);
         Path file = directory.resolve("lock");
         FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock = channel.tryLock();

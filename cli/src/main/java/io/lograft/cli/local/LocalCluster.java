@@ -1,6 +1,7 @@
 package io.lograft.cli.local;
 
 import io.lograft.base.Address;
+import io.lograft.base.real.PrivateDirectories;
 import io.lograft.cli.credentials.CertificateDirectory;
 import java.io.IOException;
 import java.io.Reader;
@@ -142,7 +143,7 @@ public final class LocalCluster {
                         node.configFile(), "\nremote.storage.url=" + storeUrl() + "\n", StandardOpenOption.APPEND);
             }
         }
-        Files.createDirectories(directory.resolve(STORE));
+        PrivateDirectories.create(directory.resolve(STORE));
     }
 
     public boolean isSecure() {
@@ -156,12 +157,12 @@ public final class LocalCluster {
 
     /** Records the cluster in its directory and writes its nodes' configuration files. */
     public void record() throws IOException {
-        Files.createDirectories(directory);
+        PrivateDirectories.create(directory);
         if (isSecure) {
             security().create();
         }
         for (LocalNode node : nodes) {
-            Files.createDirectories(node.directory());
+            PrivateDirectories.create(node.directory());
             Files.writeString(node.configFile(), configuration(node));
         }
         if (isTiered) {

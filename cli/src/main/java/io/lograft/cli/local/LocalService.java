@@ -1,7 +1,10 @@
 package io.lograft.cli.local;
 
 import io.lograft.base.Address;
+import io.lograft.base.real.PrivateDirectories;
 import io.lograft.security.ClientSecurity;
+import io.lograft.security.Secrets;
+import io.lograft.security.tls.PrivateFiles;
 import io.lograft.service.access.ServiceTls;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +27,9 @@ public record LocalService(LocalCluster cluster, Service service) {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final int HEALTH_LIMIT_MS = 15_000;
     private static final int PORT_MAX = 65_535;
+
+    /** The user name that goes with {@link #passwordFile}. */
+    static final String OWNER = "owner";
 
     /** The services that were started and not stopped since, including those that crashed. */
     public static List<LocalService> enabled(LocalCluster cluster) {
@@ -116,6 +122,28 @@ public record LocalService(LocalCluster cluster, Service service) {
             }
         });
         Files.deleteIfExists(processFile());
+        Files.deleteIfExists(passwordFile());
+    }
+
+    /** Whether the service was started unasked, and so serves only the user who can read {@link #passwordFile}. */
+    public boolean isPrivate() {
+        return Files.exists(passwordFile());
+    }
+
+    /** Makes the next start private. A secure cluster's service requires a login anyway, and an enabled one stays as it is. */
+    public void makePrivate() throws IOException {
+        if (!cluster.isSecure() && !isEnabled()) {
+            PrivateFiles.write(passwordFile(), Secrets.text());
+        }
+    }
+
+    /** The {@link #url}, with the owner's login if the service is private. */
+    public String ownersUrl() throws IOException {
+        return isPrivate() ? "http://" + OWNER + ":" + Files.readString(passwordFile()) + "@" + address() : url();
+    }
+
+    Path passwordFile() {
+        return directory().resolve("owner.password");
     }
 
     void wipe() throws IOException {
@@ -123,7 +151,7 @@ public record LocalService(LocalCluster cluster, Service service) {
     }
 
     private NodeProcess launch(Path launcher) throws IOException {
-        Files.createDirectories(directory());
+        PrivateDirectories.close(PrivateDirectories.create(directory()));
         if (Files.notExists(configFile())) {
             Files.writeString(configFile(), "# Settings here override the defaults when the service next starts.\n");
         }
@@ -136,6 +164,11 @@ public record LocalService(LocalCluster cluster, Service service) {
                 "--config=" + configFile()));
         if (cluster.isSecure()) {
             command.add("--command-config=" + cluster.security().adminConfig());
+        }
+        if (isPrivate()) {
+            // Whoever took the port while the service was down may have seen the last one.
+            PrivateFiles.write(passwordFile(), Secrets.text());
+            command.add("--set=owner.password.file=" + passwordFile());
         }
         return NodeProcess.start(command, directory(), logFile(), processFile());
     }

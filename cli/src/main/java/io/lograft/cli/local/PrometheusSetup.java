@@ -64,6 +64,10 @@ public final class PrometheusSetup {
                 ? tls() + "\n    basic_auth:\n      username: " + CertificateDirectory.ADMIN + "\n      password_file: "
                         + quoted(cluster.security().passwordFile().toString())
                 : "";
+        if (local.isPrivate()) {
+            login = "\n    basic_auth:\n      username: " + LocalService.OWNER + "\n      password_file: "
+                    + quoted(local.passwordFile().toString());
+        }
         return "  - job_name: " + local.service() + login + "\n    static_configs:\n      - targets: ["
                 + quoted(local.address().toString()) + "]\n";
     }

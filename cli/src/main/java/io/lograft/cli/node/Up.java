@@ -104,6 +104,10 @@ public final class Up implements Callable<Integer> {
             }
             new ClusterStart(Launcher.script(), clock, terminal).bringUp(cluster);
             for (LocalService local : services) {
+                if (local.isPrivate() && with.contains(local.service())) {
+                    terminal.say("restarting " + local.service() + ", so that it serves all local users");
+                    local.stop();
+                }
                 local.start(Launcher.script(), terminal::say);
             }
             prometheus.write(Launcher.home());

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/** Finds the local cluster's SQL server, and starts it on demand. */
+/** Finds the local cluster's SQL server, and starts it on demand for this user alone. */
 final class LocalServer {
     private static final Duration LOCK_LIMIT = Duration.ofMinutes(3);
     private static final Duration POLL = Duration.ofMillis(250);
@@ -45,12 +45,13 @@ final class LocalServer {
             }
             LockSupport.parkNanos(POLL.toNanos());
         }
-        return server.url();
+        return server.ownersUrl();
     }
 
     private static void start(LocalService server, ClusterLock lock) throws IOException, CommandFailure {
         try (lock) {
             Service.SQL.requireIn(Launcher.home());
+            server.makePrivate();
             server.start(Launcher.script(), Terminal.standard()::say);
             new PrometheusSetup(server.cluster()).write(Launcher.home());
         }

@@ -13,6 +13,7 @@ import io.lograft.compat.service.Workspace;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.sql.SqlClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -68,7 +69,11 @@ final class SqlCluster implements AutoCloseable {
     }
 
     SqlClient client() throws CommandFailure {
-        return new SqlClient(server.url());
+        try {
+            return new SqlClient(server.ownersUrl());
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 
     List<ObjectNode> rows(String script) throws CommandFailure {

@@ -184,7 +184,7 @@ final class SqlIT {
         assertTrue(refusal.contains("lacks the checkpoints of CTAS_CLICK_COUNTS"), refusal);
 
         cluster.configure("allow.lost.checkpoints=true\n");
-        cluster.workspace.run("./lograft sql -e 'SHOW QUERIES'");
+        cluster.workspace.run("./lograft up --with sql");
         eventually()
                 .until(() ->
                         cluster.queryOf("click_counts").get("error").toString().contains("would duplicate results"));

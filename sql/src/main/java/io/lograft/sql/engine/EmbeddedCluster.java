@@ -52,8 +52,8 @@ final class EmbeddedCluster extends MiniCluster {
         configuration.setString("classloader.resolve-order", "parent-first");
         configuration.setString("web.submit.enable", "false");
         boolean restWanted = settings.flink().keySet().stream().anyMatch(name -> name.matches("rest\\.(bind-)?port"));
-        configuration.set(ClosedRestPort.ENABLED, settings.isSecure() || !restWanted);
-        if (settings.isSecure()) {
+        configuration.set(ClosedRestPort.ENABLED, settings.isGuarded() || !restWanted);
+        if (settings.isGuarded()) {
             InternalTls.settings(settings.stateDirectory().resolve("flink-tls")).forEach(configuration::setString);
         }
         settings.flink().forEach(configuration::setString);

@@ -38,6 +38,7 @@ public record Settings(
         Optional<URI> flinkUrl,
         String connectUrl,
         Optional<Path> functionsDirectory,
+        Optional<Path> ownerPasswordFile,
         int transientQueriesMax,
         int persistentQueriesMax,
         int queryMemoryMb,
@@ -88,6 +89,7 @@ public record Settings(
                 flinkUrl,
                 in.get("connect.url", "127.0.0.1:8083", Function.identity()),
                 in.get("functions.dir", Optional.empty(), text -> Optional.of(existingDirectory(text))),
+                in.get("owner.password.file", Optional.empty(), text -> Optional.of(Path.of(text))),
                 in.number("transient.queries.max", queries, 1, 1_000),
                 in.number("persistent.queries.max", queries, 0, 1_000),
                 in.number("query.memory.mb", 128, 64, 1 << 20),
@@ -109,6 +111,9 @@ public record Settings(
             in.problems.add("bind.address is " + settings.bindAddress.getHostAddress()
                     + ", where anyone could read all topics and run code; set allow.plaintext=true to accept that");
         }
+        if (settings.isSecure() && settings.ownerPasswordFile.isPresent()) {
+            in.problems.add("owner.password.file is set, but a secure cluster's users log in themselves; remove it");
+        }
         in.unread.keySet().forEach(name -> in.problems.add(Values.shown(name) + " is not a setting"));
         if (!in.problems.isEmpty()) {
             throw new IllegalArgumentException(
@@ -120,6 +125,11 @@ public record Settings(
     /** Whether the connection to the cluster is secure, so that callers must log in. */
     public boolean isSecure() {
         return Logins.areRequired(client);
+    }
+
+    /** Whether the server refuses callers without a login, so that Flink's own ports must do the same. */
+    public boolean isGuarded() {
+        return isSecure() || ownerPasswordFile.isPresent();
     }
 
     /** The catalog's topic, and the prefix of the service's groups, transactional IDs and job names. */

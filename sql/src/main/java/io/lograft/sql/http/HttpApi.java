@@ -17,6 +17,7 @@ import io.lograft.sql.statement.Services;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
@@ -71,7 +72,7 @@ public final class HttpApi {
     private final ServerConnector connector;
 
     /** Takes no logins if the cluster is not secure. */
-    public HttpApi(Services services, Optional<Tls> tls, @Nullable Logins logins) {
+    public HttpApi(Services services, Optional<Tls> tls, @Nullable Logins logins) throws IOException {
         Settings settings = services.settings();
         int requestsMax = settings.transientQueriesMax() + OTHER_REQUESTS_MAX;
         QueuedThreadPool threads = new QueuedThreadPool(requestsMax + SPARE_THREADS, 4);
@@ -192,12 +193,15 @@ public final class HttpApi {
 
     private static final class Routes extends Handler.Abstract {
         private final @Nullable Logins logins;
+        private final @Nullable OwnerLogin owner;
         private final boolean loopback;
         private final StatementsRoute statements;
         private final KsqlDbApi ksqlDb;
         private final Metrics metrics;
 
-        Routes(Services services, @Nullable Logins logins) {
+        Routes(Services services, @Nullable Logins logins) throws IOException {
+            Optional<Path> passwordFile = services.settings().ownerPasswordFile();
+            owner = passwordFile.isEmpty() ? null : new OwnerLogin(passwordFile.get());
             this.logins = logins;
             loopback = services.settings().bindAddress().isLoopbackAddress();
             statements = new StatementsRoute(new Executor(services));
@@ -210,6 +214,9 @@ public final class HttpApi {
             try {
                 requireNoBrowser(request);
                 String route = request.getMethod() + " " + Request.getPathInContext(request);
+                if (owner != null && !route.equals("GET /health")) {
+                    owner.require(request.getHeaders().get(HttpHeader.AUTHORIZATION));
+                }
                 Login login = logins == null || route.equals("GET /health")
                         ? null
                         : logins.check(request.getHeaders().get(HttpHeader.AUTHORIZATION), certificateChain(request));

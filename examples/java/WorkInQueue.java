@@ -14,7 +14,7 @@ public class WorkInQueue {
         try (LograftClient client = LograftClient.connect(args[0])) {
             client.admin().createTopic(new NewTopic("example-jobs", 1, NewTopic.DEFAULT)).join();
             try (Producer producer = client.producer()) {
-                for (String job : List.of("flaky", "broken", "last")) {
+                for (String job : List.of("flaky", "broken", "easy")) {
                     producer.send(new ProducerRecord("example-jobs", job.getBytes(UTF_8)));
                 }
             }
@@ -25,10 +25,10 @@ public class WorkInQueue {
                 String job = new String(delivery.record().value(), UTF_8);
                 System.out.println(job + ", delivery " + delivery.deliveryCount());
                 if (job.equals("flaky") && delivery.deliveryCount() == 1) {
-                    delivery.release().join();
+                    delivery.release().join(); // It returns after a second, and the others go first.
                 } else if (job.equals("broken")) {
                     delivery.reject().join(); // It goes to the queue's dead-letter topic, if there is one.
-                } else if (job.equals("last")) {
+                } else if (job.equals("flaky")) {
                     worker.close();
                 }
             });

@@ -38,7 +38,7 @@ public final class QueueDelivery {
         return record;
     }
 
-    /** 1 for the first delivery. */
+    /** The number of this attempt, from 1. A delivery that cost no attempt, such as one that a crash ended, is repeated with the same number. */
     public int deliveryCount() {
         return held.record().deliveryCount();
     }
@@ -48,7 +48,7 @@ public final class QueueDelivery {
         return receiver.decide(held, QueueOutcome.QUEUE_OUTCOME_ACCEPT);
     }
 
-    /** The attempt failed. The record returns after the queue's backoff, or is dead at its delivery limit. */
+    /** The attempt failed. The record returns after the queue's backoff, or is dead if it has reached a delivery limit. */
     public CompletableFuture<Void> release() {
         return receiver.decide(held, QueueOutcome.QUEUE_OUTCOME_RELEASE);
     }

@@ -123,7 +123,7 @@ public final class QueueWorker implements AutoCloseable {
 
     /**
      * Waits up to 10 s for running handlers, and as long again for the results of decisions. Records that were not polled are given
-     * back, and other undecided ones are released. Called by a handler, it takes effect when that returns.
+     * back, and other undecided ones are delivered again. Called by a handler, it takes effect when that returns.
      */
     @Override
     public void close() {

@@ -122,8 +122,6 @@ final class ExamplesIT {
     void aPythonStubAndKafkasShareConsumerWorkInOneQueue() throws IOException, InterruptedException {
         languages.requirePython();
         String cluster = " --nodes " + addresses(1) + " --topic " + TOPIC;
-        shell.lograft("queue", "config", "workers", "share.auto.offset.reset=earliest")
-                .expect(0);
         Running python;
         List<String> ofKafka = new ArrayList<>();
         Map<String, Object> options =

@@ -119,7 +119,7 @@ final class QueueCommandsIT {
 
     @Test
     void recordsAsLargeAsTheTopicAllowsReturnAlsoIfTheyOnlyFitCompressed() throws IOException, InterruptedException {
-        run("queue config large --dead-letter-topic large-dead", 0);
+        run("queue config large --dead-letter-topic large-dead errors.deadletterqueue.copy.record.enable=false", 0);
         reject(new ProducerRecord("large", noise(1_500_000)), new ProducerRecord("large", new byte[2_500_000]));
         run("topic config set large max.message.bytes=2000000", 0);
 
@@ -202,7 +202,7 @@ final class QueueCommandsIT {
 
     @Test
     void onlyRecordsOfCommittedTransactionsReturn() throws IOException, InterruptedException {
-        run("queue config paid --dead-letter-topic paid-dead", 0);
+        run("queue config paid --dead-letter-topic paid-dead share.isolation.level=read_uncommitted", 0);
         client.admin().createTopic(new NewTopic("paid", 1, 1)).join();
         try (Producer producer = client.producer(ProducerConfig.of(Map.of("transactional.id", "paying")));
                 QueueWorker worker = client.worker(WorkerConfig.of("paid", "paid"))) {
@@ -245,7 +245,7 @@ final class QueueCommandsIT {
 
     @Test
     void theCopyOfADeletedTransactionalRecordReturnsOnlyOnRequest() throws IOException, InterruptedException {
-        run("queue config aged --dead-letter-topic aged-dead share.isolation.level=read_committed", 0);
+        run("queue config aged --dead-letter-topic aged-dead", 0);
         client.admin().createTopic(new NewTopic("aged", 1, 1)).join();
         try (Producer producer = client.producer(ProducerConfig.of(Map.of("transactional.id", "aging")));
                 QueueWorker worker = client.worker(WorkerConfig.of("aged", "aged"))) {

@@ -194,23 +194,28 @@ public final class AdminCalls {
 
     /** Copies may have been turned on by a change that this node has not seen yet. */
     private static AlterConfigRequest withoutLateCopies(AlterConfigRequest change, Request request) {
-        return change.getRemoveList().contains(QueueSettings.DEAD_LETTER_COPY)
-                        || request.allows(RequestKind.ELECT_LEADERS, new Resource.Cluster())
+        return request.allows(RequestKind.ELECT_LEADERS, new Resource.Cluster())
                 ? change
                 : change.toBuilder()
                         .putSet(QueueSettings.DEAD_LETTER_COPY, "false")
                         .build();
     }
 
-    /** Whether the change turns copies on, or sends them to another topic. */
+    /** Whether the change turns copies on, or sends them to another topic. They are on by default. */
     private boolean copiesRecords(AlterConfigRequest change) {
         if (change.containsSet(QueueSettings.DEAD_LETTER_COPY)) {
             return Boolean.parseBoolean(Values.strip(change.getSetOrThrow(QueueSettings.DEAD_LETTER_COPY)));
         }
-        return !Values.strip(change.getSetOrDefault(QueueSettings.DEAD_LETTER_TOPIC, ""))
+        boolean restoresDefault = change.getRemoveList().contains(QueueSettings.DEAD_LETTER_COPY);
+        if (!change.containsSet(QueueSettings.DEAD_LETTER_TOPIC)) {
+            return restoresDefault && !change.getRemoveList().contains(QueueSettings.DEAD_LETTER_TOPIC);
+        }
+        return !Values.strip(change.getSetOrThrow(QueueSettings.DEAD_LETTER_TOPIC))
                         .isEmpty()
-                && QueueSettings.of(view.image(), change.getResource().getGroup())
-                        .copiesDeadLetters();
+                && (restoresDefault
+                        || change.getReplace()
+                        || QueueSettings.of(view.image(), change.getResource().getGroup())
+                                .copiesDeadLetters());
     }
 
     private List<Call<?, ?>> replicas() {

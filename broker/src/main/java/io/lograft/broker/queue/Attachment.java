@@ -5,6 +5,7 @@ import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.queue.window.Acknowledgement;
+import io.lograft.broker.queue.window.Holder;
 import io.lograft.broker.queue.window.Limit;
 import io.lograft.broker.queue.window.Taken;
 import io.lograft.broker.request.Refusal;
@@ -17,7 +18,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session's place at one window, and the holder of its locks. It carries calls from the session's loop to the partition's, in order, and
+ * A session's place at one window. It carries calls from the session's loop to the partition's, in order, and
  * their results back.
  */
 final class Attachment {
@@ -39,6 +40,7 @@ final class Attachment {
     }
 
     final TopicIdPartition id;
+    final Holder holder;
     private final LoopQueues there;
     private final EventLoop own;
     private final Listener listener;
@@ -51,17 +53,18 @@ final class Attachment {
     /** Owned by the session's loop. */
     private boolean hasDelivered;
 
-    Attachment(TopicIdPartition id, LoopQueues there, EventLoop own, Listener listener) {
+    Attachment(TopicIdPartition id, Holder holder, LoopQueues there, EventLoop own, Listener listener) {
         this.id = id;
+        this.holder = holder;
         this.there = there;
         this.own = own;
         this.listener = listener;
     }
 
-    void open(String group, boolean earliestByDefault) {
+    void open(String group) {
         there.loop().execute(() -> {
             try {
-                partition = there.partition(group, id, earliestByDefault);
+                partition = there.partition(group, id);
                 partition.attach(this);
             } catch (LograftException refused) {
                 end(new Refusal(refused.code(), String.valueOf(refused.getMessage())));
@@ -98,7 +101,7 @@ final class Attachment {
     void countBytes(LongConsumer then) {
         post(
                 at -> {
-                    long bytes = at.availableBytes();
+                    long bytes = at.availableBytes(this);
                     own.execute(() -> then.accept(bytes));
                 },
                 () -> then.accept(0));
@@ -106,6 +109,11 @@ final class Attachment {
 
     void returnAll() {
         post(at -> at.returnAll(this), () -> {});
+    }
+
+    /** The worker may take records that it could not take before. */
+    void review() {
+        post(SharePartition::pumpSoon, () -> {});
     }
 
     void decline() {

@@ -5,7 +5,6 @@ import io.lograft.base.Timer;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.api.FetchSubscription;
-import io.lograft.proto.group.v1.ShareClaim;
 import io.lograft.proto.internal.v1.ShareState;
 import io.lograft.proto.internal.v1.TransactionResponse;
 import io.lograft.proto.internal.v1.TransactionStep;
@@ -63,13 +62,8 @@ final class Leadership {
     }
 
     /** Sends a claim or a write to the group's coordinator. There is no reply once the window has closed. */
-    void send(long offset, ShareClaim claim, Consumer<TransactionResponse> reply) {
-        ShareState.Builder state = ShareState.newBuilder()
-                .setGroup(group)
-                .setTopicId(Messages.bytes(id.topicId()))
-                .setPartition(id.partition())
-                .setOffset(offset)
-                .setClaim(claim);
+    void send(ShareState.Builder state, Consumer<TransactionResponse> reply) {
+        state.setGroup(group).setTopicId(Messages.bytes(id.topicId())).setPartition(id.partition());
         node().steps().send(TransactionStep.newBuilder().setShare(state).build(), loop(), response -> {
             if (!over) {
                 reply.accept(response);

@@ -94,8 +94,7 @@ final class LetterBatch implements QueueRecords.Visitor {
                         .flatMapToInt(header -> header.key().chars())
                         .filter(c -> c == REPLACEMENT)
                         .count();
-        // A letter that the topic would refuse for its size only names the record.
-        boolean copied = copies && OVERHEAD_BYTES + bytes + growth + led.group.getBytes(UTF_8).length <= letterBytesMax;
+        long letterBytes = OVERHEAD_BYTES + bytes + growth + led.group.getBytes(UTF_8).length;
         List<RecordHeader> headers = new ArrayList<>();
         Set<String> origins = new LinkedHashSet<>();
         for (RecordHeader header : own) {
@@ -104,7 +103,7 @@ final class LetterBatch implements QueueRecords.Visitor {
                 Stream.of(names.split(",", ORIGINS_MAX + 1))
                         .filter(name -> name.length() <= TOPIC_CHARACTERS_MAX && origins.size() < ORIGINS_MAX)
                         .forEach(origins::add);
-            } else if (copied
+            } else if (copies
                     && !header.key().startsWith(DeadLetterHeaders.PREFIX)
                     && !header.key().equals(DeliveryDelay.HEADER)) {
                 headers.add(header);
@@ -116,6 +115,10 @@ final class LetterBatch implements QueueRecords.Visitor {
         } else if (origins.contains(target.name()) || origins.size() == ORIGINS_MAX) {
             circular.add(dead);
             return !closed;
+        } else if (!closed && copies && record != null && letterBytes > letterBytesMax) {
+            problem = "its dead letter takes up to " + letterBytes + " bytes, and topic '" + target.name() + "' allows "
+                    + letterBytesMax + "; raise that topic's max.message.bytes";
+            closed = true;
         }
         headers.add(text(DeadLetterHeaders.TOPIC, source));
         headers.add(text(DeadLetterHeaders.PARTITION, led.id.partition()));
@@ -133,14 +136,14 @@ final class LetterBatch implements QueueRecords.Visitor {
             headers.add(text(DeadLetterHeaders.TRANSACTIONAL, true));
         }
         // Redrive tells the record from a later one at the same offset by its timestamp.
-        if (record != null && (!copied || (record.keyLength() < 0 && record.valueLength() < 0))) {
+        if (record != null && (!copies || (record.keyLength() < 0 && record.valueLength() < 0))) {
             headers.add(text(DeadLetterHeaders.TIMESTAMP, record.timestamp()));
         }
         closed = closed
                 || !builder.tryAppend(
                         led.loop().clock().wallMs(),
-                        copied && record != null ? record.key() : null,
-                        copied && record != null ? record.value() : null,
+                        copies && record != null ? record.key() : null,
+                        copies && record != null ? record.value() : null,
                         headers);
         if (!closed) {
             included.add(dead);

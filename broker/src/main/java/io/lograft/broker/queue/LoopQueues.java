@@ -47,7 +47,7 @@ final class LoopQueues {
     }
 
     /** Opens the window if need be. Throws {@link LograftException} if it cannot be open here. */
-    SharePartition partition(String group, TopicIdPartition id, boolean earliestByDefault) {
+    SharePartition partition(String group, TopicIdPartition id) {
         Key key = new Key(group, id);
         SharePartition known = open.get(key);
         if (known != null && known.review()) {
@@ -68,7 +68,7 @@ final class LoopQueues {
             node.memory().connections().release(QueueNode.WINDOW_BYTES);
         });
         open.put(key, opened);
-        opened.load(earliestByDefault);
+        opened.load();
         return opened;
     }
 

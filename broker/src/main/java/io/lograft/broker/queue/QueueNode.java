@@ -8,6 +8,7 @@ import io.lograft.broker.queue.window.Window;
 import io.lograft.dataplane.DataPlane;
 import io.lograft.dataplane.api.transaction.TransactionPeers;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.PartitionImage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -37,6 +38,11 @@ record QueueNode(
 
     ClusterImage image() {
         return view.image();
+    }
+
+    /** Whether every node knows suspects, and starts that are stored for a whole topic. */
+    boolean hasRetryFormats() {
+        return image().level().number() >= FeatureLevel.QUEUE_RETRIES;
     }
 
     /** How many records a window may hold now: its setting, or its equal part of a third of the pool, as far as other windows have left that free. */

@@ -47,13 +47,13 @@ public final class Queues {
     /**
      * A session on the caller's loop. Throws {@link LograftException} for an invalid name.
      *
-     * @param earliestByDefault where a new queue begins while {@code share.auto.offset.reset} is unset
+     * @param workerId what the worker gives every leader; 0 for none
      */
-    public ShareSession open(String group, boolean earliestByDefault, EventLoop loop) {
+    public ShareSession open(String group, long workerId, EventLoop loop) {
         if (group.isEmpty() || group.length() > GroupNames.CHARACTERS_MAX) {
             throw new LograftException(ErrorCode.INVALID_GROUP, GroupNames.refusal(group));
         }
-        return new ShareSession(this, group, earliestByDefault, loop);
+        return new ShareSession(this, group, workerId, loop);
     }
 
     Request admit(Caller caller, RequestKind kind, String group, EventLoop loop) {

@@ -167,11 +167,7 @@ final class ShareFetch {
             if (next != null && !parts.containsKey(next)) {
                 undelivered.add(next);
                 next.take(
-                        new Limit(
-                                limit.records() - records,
-                                limit.bytes() - bytes,
-                                limit.wholeBatches(),
-                                parts.isEmpty()),
+                        new Limit(limit.records() - records, limit.bytes() - bytes, limit.wholeBatches()),
                         mayWait && held && yieldedAt.add(next),
                         (taken, lockMs, waits, contended) -> onTaken(new Part(next, taken, lockMs, contended), waits),
                         committed -> onStored(next, committed));
@@ -202,15 +198,13 @@ final class ShareFetch {
             staleAtMs = Math.min(staleAtMs, nowMs() + STALE_MS);
             records += part.taken().records().size();
             bytes += part.taken().bytes();
-            turns = part.taken().alone() ? 0 : turns;
+            turns = part.taken().suspect() ? 0 : turns;
         }
         takeNext();
     }
 
     private void endPass() {
         state = parts.isEmpty() ? State.WAITING : State.STORING;
-        // Only the first part may have a last attempt, so that place goes round.
-        parts.keySet().stream().findFirst().ifPresent(first -> session.moveToEnd(first.id));
         session.flush();
         parts.keySet().forEach(Attachment::flush);
         if (state == State.STORING) {

@@ -5,6 +5,7 @@ import io.lograft.base.Timer;
 import io.lograft.base.text.Values;
 import io.lograft.broker.memory.InFlightBudget;
 import io.lograft.broker.queue.window.Acknowledgement;
+import io.lograft.broker.queue.window.Holder;
 import io.lograft.broker.queue.window.Limit;
 import io.lograft.broker.queue.window.Taken;
 import io.lograft.broker.queue.window.Window;
@@ -46,6 +47,9 @@ final class SharePartition {
     /** Records that this node could not decode are offered again after this long. */
     private static final long UNDECODABLE_MS = 10_000;
 
+    /** A worker that holds a suspect of another leader is offered one again after this long. */
+    private static final long BARRED_MS = 200;
+
     private static final Logger LOG = LogManager.getLogger(SharePartition.class);
 
     /** What exists once the state is claimed. */
@@ -78,8 +82,8 @@ final class SharePartition {
         this.openedMs = led.nowMs();
     }
 
-    void load(boolean earliestByDefault) {
-        WindowLoad load = new WindowLoad(led, earliestByDefault, this::onLoaded, this::onFenced);
+    void load() {
+        WindowLoad load = new WindowLoad(led, this::onLoaded, this::onFenced);
         loadFailure = load::lastFailure;
         led.loop().execute(load::start);
         tickAt(openedMs + TICK_MS);
@@ -93,7 +97,8 @@ final class SharePartition {
         }
         chargedBytes = bytes;
         led.node().grownBytes().addAndGet(bytes);
-        StateWrites writes = new StateWrites(led, claim, this::content, this::pumpSoon, this::onFenced);
+        window.postponeFailedSuspects(led.nowMs());
+        StateWrites writes = new StateWrites(led, claim, this::content, this::onCommitted, this::onFenced);
         open = new Open(
                 window,
                 writes,
@@ -107,12 +112,26 @@ final class SharePartition {
         Window window = state.window();
         storedChanges = window.changes();
         storedProblem = problem(state);
-        ShareWindow.Builder stored = window.store(led.node().capacity(window)).setProblem(storedProblem);
+        boolean withSuspects = led.node().hasRetryFormats();
+        ShareWindow.Builder stored =
+                window.store(led.node().capacity(window), withSuspects).setProblem(storedProblem);
         if (!stored.hasEndEpoch()) {
             // No record before the end is newer than this leader.
             stored.setEndEpoch(led.leaderEpoch);
         }
-        return new StateWrites.Content(window.startOffset(), stored.build().toByteString());
+        return new StateWrites.Content(
+                window.startOffset(),
+                stored.build().toByteString(),
+                withSuspects ? window.suspectHolders() : List.of());
+    }
+
+    private void onCommitted(List<Long> refusedHolders) {
+        if (open != null && !refusedHolders.isEmpty()) {
+            for (Holder holder : open.window().withdrawSuspects(refusedHolders)) {
+                led.loop().schedule(BARRED_MS, () -> holder.setBarred(false));
+            }
+        }
+        pumpSoon();
     }
 
     /** Takes the newest metadata. Returns whether the window is still open. */
@@ -145,7 +164,7 @@ final class SharePartition {
         waiting.remove(worker);
         decline(worker);
         if (open != null) {
-            open.window().release(worker, led.nowMs());
+            open.window().release(worker.holder, led.nowMs());
             open.writes().flush();
         }
         pumpSoon();
@@ -157,10 +176,11 @@ final class SharePartition {
         if (open == null || !open.writes().failure().isEmpty()) {
             return Taken.NONE;
         }
-        Taken taken = open.window().acquire(worker, limit);
+        Taken taken = open.window().acquire(worker.holder, limit);
         if (!taken.isEmpty()) {
-            if (open.window().settings().keyOrder()) {
-                // The write also commits the end of each record's predecessor.
+            if (taken.suspect() || open.window().settings().keyOrder()) {
+                // The write shows that the worker has no other suspect, and commits the end of each record's
+                // predecessor.
                 open.writes().await(stored);
             } else {
                 open.writes().awaitLease(stored);
@@ -182,7 +202,7 @@ final class SharePartition {
 
     /** Whether the worker will be woken. If not, there are records already. */
     boolean awaitRecords(Attachment worker) {
-        boolean waits = !hasRecords();
+        boolean waits = !hasRecordsFor(worker);
         if (waits) {
             waiting.add(worker);
         }
@@ -198,6 +218,8 @@ final class SharePartition {
         boolean behind = woken == null ? waiting.size() > (waiting.contains(worker) ? 1 : 0) : !woken.equals(worker);
         if (behind) {
             waiting.add(worker);
+            // The others may be unable to take the records that there are.
+            pumpSoon();
         }
         return behind;
     }
@@ -209,12 +231,16 @@ final class SharePartition {
     private boolean hasRecords() {
         return open != null
                 && open.writes().failure().isEmpty()
-                && open.window().hasDeliverable();
+                && open.window().hasRecords();
+    }
+
+    private boolean hasRecordsFor(Attachment worker) {
+        return open != null && hasRecords() && open.window().hasRecordsFor(worker.holder);
     }
 
     /** What a fetch could take. A window without room counts as any amount, since waiting would bring no more. */
-    long availableBytes() {
-        if (open == null || !hasRecords()) {
+    long availableBytes(Attachment worker) {
+        if (open == null || !hasRecordsFor(worker)) {
             return 0;
         }
         int capacity = led.node().capacity(open.window());
@@ -243,15 +269,15 @@ final class SharePartition {
         long nowMs = led.nowMs();
         window.advance(nowMs);
         List<ErrorCode> codes = atomic
-                ? List.of(window.applyAll(worker, acknowledgements, nowMs))
-                : window.applyEach(worker, acknowledgements, nowMs);
+                ? List.of(window.applyAll(worker.holder, acknowledgements, nowMs))
+                : window.applyEach(worker.holder, acknowledgements, nowMs);
         open.writes().awaitFinal(committed -> then.accept(committed ? codes : List.of(ErrorCode.UNKNOWN_OUTCOME)));
         pumpSoon();
     }
 
     void settle(Attachment worker, List<Taken.Delivery> records, QueueOutcome outcome) {
         if (open != null) {
-            open.window().settle(worker, records, outcome, led.nowMs());
+            open.window().settle(worker.holder, records, outcome, led.nowMs());
         }
         pumpSoon();
     }
@@ -259,7 +285,7 @@ final class SharePartition {
     /** No lock is shorter than a tick, so the next tick is in time to schedule their end. */
     void startLocks(Attachment worker, Taken sent) {
         if (open != null) {
-            open.window().settle(worker, sent.records(), QueueOutcome.QUEUE_OUTCOME_RENEW, led.nowMs());
+            open.window().settle(worker.holder, sent.records(), QueueOutcome.QUEUE_OUTCOME_RENEW, led.nowMs());
         }
     }
 
@@ -293,7 +319,7 @@ final class SharePartition {
 
     void returnAll(Attachment worker) {
         if (open != null) {
-            open.window().returnAll(worker);
+            open.window().returnAll(worker.holder);
             pumpSoon();
         }
     }
@@ -316,7 +342,7 @@ final class SharePartition {
             if (!read.failed()
                     && !read.found().isEmpty()
                     && open != null
-                    && open.window().holds(worker, read.found().get(0))) {
+                    && open.window().holds(worker.holder, read.found().get(0))) {
                 then.accept(read.batches(), read.found());
                 return;
             }
@@ -334,7 +360,7 @@ final class SharePartition {
 
     // -- on its own
 
-    private void pumpSoon() {
+    void pumpSoon() {
         if (!pumpDue) {
             pumpDue = true;
             led.loop().execute(this::pump);
@@ -356,9 +382,11 @@ final class SharePartition {
             charge(grownBytes(window));
             tickAt(Math.max(led.nowMs() + TICK_MIN_MS, window.nextDueMs()));
             if (woken == null && !waiting.isEmpty() && hasRecords()) {
-                woken = waiting.iterator().next();
-                waiting.remove(woken);
-                woken.wake();
+                waiting.stream().filter(this::hasRecordsFor).findFirst().ifPresent(next -> {
+                    woken = next;
+                    waiting.remove(next);
+                    next.wake();
+                });
             }
         }
     }
@@ -433,6 +461,7 @@ final class SharePartition {
         Open state = open;
         open = null;
         if (state != null) {
+            attached.forEach(worker -> state.window().returnAll(worker.holder));
             state.scan().close();
             state.writes().close();
             state.letters().close();

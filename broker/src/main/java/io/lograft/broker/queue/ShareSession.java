@@ -5,6 +5,7 @@ import io.lograft.base.EventLoop;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.queue.window.Acknowledgement;
+import io.lograft.broker.queue.window.Holder;
 import io.lograft.broker.queue.window.Limit;
 import io.lograft.broker.queue.window.Taken;
 import io.lograft.broker.request.Caller;
@@ -43,7 +44,7 @@ public final class ShareSession {
 
     private final Queues queues;
     private final String group;
-    private final boolean earliestByDefault;
+    private final Holder holder;
     private final EventLoop loop;
     private final Attachment.Listener listener = new News();
 
@@ -60,10 +61,11 @@ public final class ShareSession {
     private long chargedBytes;
     private boolean closed;
 
-    ShareSession(Queues queues, String group, boolean earliestByDefault, EventLoop loop) {
+    ShareSession(Queues queues, String group, long workerId, EventLoop loop) {
         this.queues = queues;
         this.group = group;
-        this.earliestByDefault = earliestByDefault;
+        this.holder = new Holder(
+                workerId, () -> loop.execute(() -> attachments.values().forEach(Attachment::review)));
         this.loop = loop;
     }
 
@@ -76,6 +78,7 @@ public final class ShareSession {
         for (TopicIdPartition id : removed) {
             wanted.remove(id);
             ready.remove(id);
+            holder.stopAwaiting();
         }
         added.stream().filter(wanted::add).forEach(ready::addNew);
         long bytes = (long) Attachment.BYTES * Math.max(wanted.size(), (wanted.size() + attachments.size()) / 2);
@@ -163,7 +166,7 @@ public final class ShareSession {
             long waitMs,
             Consumer<Fetched> then) {
         int bytes = Math.min(Math.min(BYTES_MAX, bytesMax), queues.fetchBytesMax(request.caller()));
-        Limit limit = new Limit(Math.min(RECORDS_MAX, recordsMax), Math.max(1, bytes), wholeBatches, true);
+        Limit limit = new Limit(Math.min(RECORDS_MAX, recordsMax), Math.max(1, bytes), wholeBatches);
         fetch = new ShareFetch(this, request, limit, queues.memory().responses(), then);
         fetch.start(Math.min(bytesMin, bytes), waitMs);
     }
@@ -253,12 +256,6 @@ public final class ShareSession {
         queues.memory().connections().release(chargedBytes);
     }
 
-    void moveToEnd(TopicIdPartition id) {
-        if (ready.remove(id)) {
-            ready.add(id);
-        }
-    }
-
     int readyCount() {
         return ready.size();
     }
@@ -304,8 +301,8 @@ public final class ShareSession {
 
     private Attachment attach(TopicIdPartition id) {
         return attachments.computeIfAbsent(id, absent -> {
-            Attachment opened = new Attachment(id, queues.at(id), loop, listener);
-            opened.open(group, earliestByDefault);
+            Attachment opened = new Attachment(id, holder, queues.at(id), loop, listener);
+            opened.open(group);
             return opened;
         });
     }

@@ -4,9 +4,11 @@ import com.google.protobuf.ByteString;
 import io.lograft.base.ErrorCode;
 import io.lograft.dataplane.api.transaction.TransactionResponses;
 import io.lograft.proto.group.v1.ShareClaim;
+import io.lograft.proto.internal.v1.ShareState;
 import io.lograft.proto.internal.v1.TransactionResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -29,11 +31,14 @@ final class StateWrites {
     }
 
     /** The window as it is now. */
-    record Content(long startOffset, ByteString window) {}
+    record Content(long startOffset, ByteString window, List<Long> suspectHolders) {}
 
     private final Leadership led;
     private final Supplier<Content> content;
-    private final Runnable onCommitted;
+
+    /** Takes the suspect holders that the coordinator has refused, before any delivery that waits for the write. */
+    private final Consumer<List<Long>> onCommitted;
+
     private final Runnable onFenced;
     private ShareClaim claim;
     private long startOffset = -1;
@@ -53,7 +58,12 @@ final class StateWrites {
     /** The end of the lease that the write in flight gives, or 0. */
     private long nextLeaseEndMs;
 
-    StateWrites(Leadership led, ShareClaim claim, Supplier<Content> content, Runnable onCommitted, Runnable onFenced) {
+    StateWrites(
+            Leadership led,
+            ShareClaim claim,
+            Supplier<Content> content,
+            Consumer<List<Long>> onCommitted,
+            Runnable onFenced) {
         this.led = led;
         this.claim = claim;
         this.content = content;
@@ -141,10 +151,13 @@ final class StateWrites {
         nextLeaseEndMs = 0;
         if (!waiting.isEmpty()
                 || now.startOffset() != startOffset
+                || !now.suspectHolders().equals(claim.getSuspectHoldersList())
                 || !now.window().equals(claim.getWindow())) {
             claim = claim.toBuilder()
                     .setSequence(claim.getSequence() + 1)
                     .setWindow(now.window())
+                    .clearSuspectHolders()
+                    .addAllSuspectHolders(now.suspectHolders())
                     .build();
             startOffset = now.startOffset();
             nextLeaseEndMs = led.nowMs() + LEASE_MS;
@@ -152,7 +165,7 @@ final class StateWrites {
         inFlight = waiting;
         waiting = new ArrayList<>();
         wanted = false;
-        led.send(startOffset, claim, this::onResponse);
+        led.send(ShareState.newBuilder().setOffset(startOffset).setClaim(claim), this::onResponse);
     }
 
     private void onResponse(TransactionResponse response) {
@@ -163,6 +176,9 @@ final class StateWrites {
         List<Waiter> done = inFlight;
         inFlight = List.of();
         failure = response.getError().getMessage();
+        if (!response.hasError()) {
+            onCommitted.accept(response.getShare().getRefusedHoldersList());
+        }
         done.forEach(waiter -> waiter.onStored(!response.hasError()));
         if (response.hasError()) {
             led.schedule(RETRY_MS, this::write);
@@ -177,7 +193,6 @@ final class StateWrites {
         if (wanted) {
             flush();
         }
-        onCommitted.run();
     }
 
     private List<Waiter> takeUnleased() {

@@ -1,6 +1,7 @@
 package io.lograft.broker.queue;
 
 import io.lograft.base.ErrorCode;
+import io.lograft.broker.queue.window.ReadEpochs;
 import io.lograft.broker.queue.window.StoredWindows;
 import io.lograft.broker.queue.window.Window;
 import io.lograft.dataplane.api.LeaderHint;
@@ -11,8 +12,8 @@ import io.lograft.metadata.image.QueueSettings;
 import io.lograft.proto.group.v1.ShareClaim;
 import io.lograft.proto.group.v1.ShareEpoch;
 import io.lograft.proto.group.v1.ShareWindow;
+import io.lograft.proto.internal.v1.ShareStart;
 import io.lograft.proto.internal.v1.ShareState;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
@@ -27,15 +28,12 @@ final class WindowLoad {
     }
 
     private final Leadership led;
-    private final String reset;
     private final BiConsumer<Window, ShareClaim> onLoaded;
     private final Runnable onFenced;
     private String lastFailure = "no response";
 
-    WindowLoad(Leadership led, boolean earliestByDefault, BiConsumer<Window, ShareClaim> onLoaded, Runnable onFenced) {
-        String set = QueueSettings.of(led.node().image(), led.group).offsetReset();
+    WindowLoad(Leadership led, BiConsumer<Window, ShareClaim> onLoaded, Runnable onFenced) {
         this.led = led;
-        this.reset = set.isEmpty() && earliestByDefault ? "earliest" : set;
         this.onLoaded = onLoaded;
         this.onFenced = onFenced;
     }
@@ -45,32 +43,37 @@ final class WindowLoad {
     }
 
     void start() {
-        lookUp(
-                OffsetQuery.LATEST,
-                (end, epoch) -> claim(
-                        reset.equals("earliest") ? 0 : reset.startsWith(QueueSettings.BY_DURATION) ? -1 : end, end));
+        String reset = QueueSettings.of(led.node().image(), led.group).offsetReset();
+        claim(reset, ShareState.newBuilder().setOffset(reset.equals("earliest") ? 0 : -1));
     }
 
-    private void claim(long initialOffset, long logEndOffset) {
-        led.send(
-                initialOffset,
-                ShareClaim.newBuilder().setLeaderEpoch(led.leaderEpoch).build(),
-                response -> {
-                    if (TransactionResponses.code(response) == ErrorCode.FENCED_LEADER_EPOCH) {
-                        onFenced.run();
-                    } else if (response.hasError()) {
-                        lastFailure = response.getError().getMessage();
-                        led.schedule(REFUSED_RETRY_MS, () -> claim(initialOffset, logEndOffset));
-                    } else if (response.hasShare()) {
-                        fit(response.getShare());
-                    } else {
-                        long ageMs = Duration.parse(reset.substring(QueueSettings.BY_DURATION.length()))
-                                .toMillis();
-                        lookUp(
-                                OffsetQuery.atTimestamp(Math.max(0, led.nowMs() - ageMs)),
-                                (found, epoch) -> claim(found < 0 ? logEndOffset : found, logEndOffset));
-                    }
-                });
+    private void claim(String reset, ShareState.Builder initial) {
+        led.send(initial.setClaim(ShareClaim.newBuilder().setLeaderEpoch(led.leaderEpoch)), response -> {
+            if (TransactionResponses.code(response) == ErrorCode.FENCED_LEADER_EPOCH) {
+                onFenced.run();
+            } else if (response.hasError()) {
+                lastFailure = response.getError().getMessage();
+                led.schedule(REFUSED_RETRY_MS, () -> claim(reset, initial));
+            } else if (response.hasShare()) {
+                fit(response.getShare());
+            } else {
+                QueueStarts.find(led, reset, starts -> led.schedule(0, () -> begin(reset, starts)));
+            }
+        });
+    }
+
+    /** Proposes where the queue begins. The coordinator keeps the first proposal for a topic. */
+    private void begin(String reset, List<ShareStart> starts) {
+        if (starts.isEmpty()) {
+            lastFailure = "a queue that begins at " + reset + " needs an answer from the leader of every partition";
+            led.schedule(REFUSED_RETRY_MS, this::start);
+            return;
+        }
+        claim(
+                reset,
+                ShareState.newBuilder()
+                        .setOffset(starts.get(led.id.partition()).getOffset())
+                        .addAllStarts(led.node().hasRetryFormats() ? starts : List.of()));
     }
 
     /**
@@ -88,7 +91,11 @@ final class WindowLoad {
                 claimed.getClaim());
         lookUp(OffsetQuery.LATEST, (end, endEpoch) -> {
             if (stored.hasEndEpoch()) {
-                findDivergence(stored.getEpochsList(), stored.getEndEpoch(), end, open);
+                // Records below the log start are not counted as lost again.
+                LongConsumer rewind = validEnd -> lookUp(
+                        OffsetQuery.EARLIEST,
+                        (logStart, epoch) -> open.accept(Math.max(validEnd, Math.min(logStart, claimed.getOffset()))));
+                findDivergence(ReadEpochs.covering(stored.getEpochsList()), stored.getEndEpoch(), end, rewind);
             } else {
                 open.accept(end);
             }

@@ -51,7 +51,7 @@ class ShareFetchTest {
     private final Partition first = new Partition(0);
     private final Partition second = new Partition(1);
     private final Queues queues = queues();
-    private final ShareSession session = queues.open("jobs", true, loop);
+    private final ShareSession session = queues.open("jobs", 0, loop);
 
     /** A partition's log, and its state at the coordinator. */
     private final class Partition {
@@ -196,7 +196,7 @@ class ShareFetchTest {
         loop.schedule(TAKEN_MS + 100, () -> {
             first.claimedByAnother = true;
             // A new worker makes the window check its claim.
-            start(queues.open("jobs", true, loop), List.of(first), delivered -> assertEquals(List.of(), delivered));
+            start(queues.open("jobs", 0, loop), List.of(first), delivered -> assertEquals(List.of(), delivered));
         });
         assertFetchGets(second);
     }

@@ -29,8 +29,8 @@ class StateWritesTest {
     private final StateWrites writes = new StateWrites(
             leadership(),
             ShareClaim.getDefaultInstance(),
-            () -> new StateWrites.Content(0, ByteString.EMPTY),
-            () -> {},
+            () -> new StateWrites.Content(0, ByteString.EMPTY, List.of()),
+            refusedHolders -> {},
             () -> {});
 
     private Leadership leadership() {

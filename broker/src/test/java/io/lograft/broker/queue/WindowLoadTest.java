@@ -68,7 +68,19 @@ class WindowLoadTest {
         finish(twenty);
         assertEquals(16, StoredWindows.parse(stored.getClaim()).getEpochsCount());
         assertEquals(20, load(twenty).startOffset());
-        assertEquals(4, load("01233333").startOffset());
+        assertEquals(5, load("01234444").startOffset());
+    }
+
+    @Test
+    void withoutACommonEpochNoRecordIsSkipped() {
+        finish(IntStream.range(0, 20)
+                .mapToObj(epoch -> Character.toString('0' + epoch))
+                .collect(Collectors.joining()));
+        assertEquals(0, load("01111111").startOffset());
+
+        // The list is no longer full after a truncation, but still lacks the oldest epochs.
+        finish("012345");
+        assertEquals(0, load("01111111").startOffset());
     }
 
     private void finish(String log) {
@@ -81,7 +93,7 @@ class WindowLoadTest {
         stored = ShareState.newBuilder()
                 .setOffset(window.startOffset())
                 .setClaim(ShareClaim.newBuilder()
-                        .setWindow(window.store(1).build().toByteString()))
+                        .setWindow(window.store(1, true).build().toByteString()))
                 .build();
     }
 
@@ -99,7 +111,7 @@ class WindowLoadTest {
         Leadership led = new Leadership(
                 new LoopQueues(node, loop), "jobs", new TopicIdPartition(new TopicId(1, 1), 0), LEADER_EPOCH);
         List<Window> loaded = new ArrayList<>();
-        loop.execute(new WindowLoad(led, true, (window, claim) -> loaded.add(window), () -> {})::start);
+        loop.execute(new WindowLoad(led, (window, claim) -> loaded.add(window), () -> {})::start);
         scheduler.runFor(100);
         assertEquals(1, loaded.size());
         return loaded.get(0);

@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
         footer = {
             "  lograft queue config mailer",
             "  lograft queue config mailer --dead-letter-topic orders-dead",
-            "  lograft queue config mailer share.retry.backoff.ms=1000",
-            "  lograft queue config mailer --delete share.retry.backoff.ms"
+            "  lograft queue config mailer share.delivery.count.limit=10",
+            "  lograft queue config mailer --delete share.delivery.count.limit"
         })
 @NullMarked
 public final class QueueConfig implements Callable<Integer> {
@@ -72,7 +72,8 @@ public final class QueueConfig implements Callable<Integer> {
             names = "--dead-letter-topic",
             paramLabel = "TOPIC",
             completionCandidates = TopicNames.class,
-            description = "Copy dead records to this topic. It is created if it does not exist.")
+            description =
+                    "Copy records that are rejected, or reach the delivery limit if one is set, to this topic. It is created if it does not exist.")
     private @Nullable String deadLetterTopic;
 
     @Override

@@ -13,6 +13,7 @@ import io.lograft.client.QueueWorker;
 import io.lograft.client.WorkerConfig;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
@@ -23,8 +24,8 @@ class DeadLettersTest extends QueueFixture {
         String dead = createDeadLetterTopic("delete");
         configure(
                 "share.delivery.count.limit=2",
-                "errors.deadletterqueue.topic.name=" + dead,
-                "errors.deadletterqueue.copy.record.enable=true");
+                "share.retry.backoff.ms=0",
+                "errors.deadletterqueue.topic.name=" + dead);
         send("a", "b", "c");
         try (QueueWorker worker = worker(1)) {
             next(worker, "a", 1).reject().join();
@@ -34,6 +35,24 @@ class DeadLettersTest extends QueueFixture {
         }
         awaitFigures(0, 0, 0, 2);
         await().atMost(LIMIT).untilAsserted(() -> assertEquals(List.of("a", "b"), read(dead, readCommitted())));
+    }
+
+    @Test
+    void aRecordThatIsTooLargeForItsLetterStaysUntilTheTopicTakesIt() {
+        String dead = createDeadLetterTopic("delete");
+        alter(ConfigTarget.topic(dead), Map.of("max.message.bytes", "10000"));
+        configure("errors.deadletterqueue.topic.name=" + dead);
+        String large = "a".repeat(20_000);
+        send(large, "b");
+        try (QueueWorker worker = worker(1)) {
+            next(worker, large, 1).reject().join();
+            next(worker, "b", 1).reject().join();
+            awaitCause("dead-letters-blocked");
+            await().atMost(LIMIT).untilAsserted(() -> assertEquals(List.of("b"), read(dead, readCommitted())));
+            alter(ConfigTarget.topic(dead), Map.of("max.message.bytes", "30000"));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertEquals(Set.of(large, "b"), Set.copyOf(read(dead, readCommitted()))));
+        }
     }
 
     @Test

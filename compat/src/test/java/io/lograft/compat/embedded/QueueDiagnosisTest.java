@@ -1,14 +1,16 @@
 package io.lograft.compat.embedded;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lograft.client.Producer;
 import io.lograft.client.ProducerConfig;
 import io.lograft.client.QueueWorker;
 import io.lograft.junit.LograftCluster;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -32,20 +34,28 @@ class QueueDiagnosisTest extends QueueFixture {
 
     @Test
     void aWindowFullOfDelayedRecordsIsDiagnosed() {
-        configure("share.retry.backoff.ms=600000", "share.partition.max.record.locks=100");
-        send(IntStream.range(0, 150).mapToObj(i -> record("a" + i)));
+        configure("share.partition.max.record.locks=100");
+        send(IntStream.range(0, 150)
+                .mapToObj(i -> record("a" + i).withHeader("lograft-delay-ms", "3600000".getBytes(UTF_8))));
         try (QueueWorker worker = worker(100)) {
-            IntStream.range(0, 100)
-                    .mapToObj(i -> next(worker, "a" + i, 1).release())
-                    .toList()
-                    .forEach(CompletableFuture::join);
+            assertEquals(Optional.empty(), worker.poll(Duration.ZERO));
             awaitCause("full-window");
         }
         awaitDiagnosis("no-members");
     }
 
     @Test
-    void soIsAHotKeyInAWindowWithRoom() {
+    void aQueueWhoseRecordsOnlyFailDoesNotKeepUp() {
+        send("a");
+        try (QueueWorker worker = worker(1)) {
+            IntStream.rangeClosed(1, 3)
+                    .forEach(attempt -> next(worker, "a", attempt).release().join());
+            awaitDiagnosis("failing-records");
+        }
+    }
+
+    @Test
+    void aHotKeyInAWindowWithRoomIsDiagnosed() {
         configure("share.key.order.enable=true");
         send(IntStream.range(0, 150).mapToObj(i -> record("a" + i)));
         try (QueueWorker worker = worker(10)) {
@@ -79,7 +89,6 @@ class QueueDiagnosisTest extends QueueFixture {
 
     @Test
     void anOpenTransactionHoldsBackOnlyAQueueThatReadsCommittedRecords() {
-        configure("share.isolation.level=read_committed");
         send(Stream.of(record("later").withHeader("lograft-delay-ms", "3600000".getBytes(UTF_8))));
         try (Producer producer = cluster.client().producer(ProducerConfig.of(Map.of("transactional.id", topic)));
                 QueueWorker worker = worker(1)) {

@@ -20,11 +20,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** A queue with the name of the test's topic. */
 abstract class QueueFixture extends TransactionFixture {
     void configure(String... settings) {
-        Map<String, String> set = new HashMap<>(Map.of("share.auto.offset.reset", "earliest"));
+        Map<String, String> set = new HashMap<>();
         for (String setting : settings) {
             set.put(setting.substring(0, setting.indexOf('=')), setting.substring(setting.indexOf('=') + 1));
         }
@@ -47,6 +49,15 @@ abstract class QueueFixture extends TransactionFixture {
 
     QueueWorker worker(int recordsMax) {
         return cluster.client().worker(WorkerConfig.of(topic, topic).withRecordsMax(recordsMax));
+    }
+
+    KafkaShareConsumer<String, String> shareConsumer(Map<String, String> settings) {
+        Map<String, Object> all = new HashMap<>(settings);
+        all.putAll(Map.of("bootstrap.servers", cluster.bootstrapServers(), "group.id", topic));
+        KafkaShareConsumer<String, String> consumer =
+                new KafkaShareConsumer<>(all, new StringDeserializer(), new StringDeserializer());
+        consumer.subscribe(List.of(topic));
+        return consumer;
     }
 
     static QueueDelivery next(QueueWorker worker, String value, int count) {

@@ -50,7 +50,6 @@ import java.io.InputStream;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +70,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -88,18 +86,8 @@ class QueuesTest extends QueueFixture {
         return shareConsumer(Map.of("share.acknowledgement.mode", mode));
     }
 
-    private KafkaShareConsumer<String, String> shareConsumer(Map<String, String> settings) {
-        Map<String, Object> all = new HashMap<>(settings);
-        all.putAll(Map.of("bootstrap.servers", cluster.bootstrapServers(), "group.id", topic));
-        KafkaShareConsumer<String, String> consumer =
-                new KafkaShareConsumer<>(all, new StringDeserializer(), new StringDeserializer());
-        consumer.subscribe(List.of(topic));
-        return consumer;
-    }
-
     @Test
     void moreWorkersThanPartitionsOfBothKindsGetEachRecordOnce() throws Exception {
-        configure();
         Queue<String> handled = new ConcurrentLinkedQueue<>();
         Set<String> busy = ConcurrentHashMap.newKeySet();
         AtomicBoolean over = new AtomicBoolean();
@@ -151,7 +139,7 @@ class QueuesTest extends QueueFixture {
         cluster.admin()
                 .alterConfig(ConfigTarget.cluster(), Map.of(key, "1"), List.of())
                 .join();
-        configure("share.delivery.count.limit=3");
+        configure("share.delivery.count.limit=3", "share.retry.backoff.ms=0");
         // Its leader has seen both settings, since it is created after them.
         String jobs = cluster.createTopic(topic + "-jobs", 1).name();
         send(Stream.of("a", "b").map(value -> new ProducerRecord(jobs, value.getBytes(UTF_8))));
@@ -170,7 +158,6 @@ class QueuesTest extends QueueFixture {
 
     @Test
     void aFetchWaitsForItsMinimumAndLocksNothingMeanwhile() {
-        configure();
         send("a", "b");
         try (var patient = shareConsumer(Map.of("fetch.min.bytes", "10000", "fetch.max.wait.ms", "25000"))) {
             await().atMost(LIMIT)
@@ -197,7 +184,6 @@ class QueuesTest extends QueueFixture {
 
     @Test
     void quotasPauseWorkersOfBothKinds() throws IOException {
-        configure();
         for (String id : List.of("grpc", "kafka")) {
             cluster.admin()
                     .security()
@@ -336,7 +322,6 @@ class QueuesTest extends QueueFixture {
 
     @Test
     void aStubThatStopsGetsItsResultsAndLeavesTheRest() throws Exception {
-        configure();
         send("a", "b");
         ManagedChannel channel = channelTo(1);
         try {
@@ -425,7 +410,7 @@ class QueuesTest extends QueueFixture {
                 cluster.client().worker(WorkerConfig.of(topic, topic).withHoldMax(Duration.ZERO))) {
             QueueDelivery stale = next(stuck, "a", 1);
             try (QueueWorker slow = worker(1)) {
-                QueueDelivery held = next(slow, "a", 2);
+                QueueDelivery held = next(slow, "a", 1);
                 assertEquals(ErrorCode.RECORD_LOCKED, refusal(stale.reject()));
                 assertEquals(Optional.empty(), stuck.poll(Duration.ofSeconds(3)));
                 held.accept().join();
@@ -505,7 +490,6 @@ class QueuesTest extends QueueFixture {
 
     @Test
     void aLeaderAnswersEachDecisionAndRefusesAnEmptyRange() throws Exception {
-        configure();
         send("a", "b");
         ManagedChannel channel = channelTo(leaderOfFirst());
         try {
@@ -564,7 +548,7 @@ class QueuesTest extends QueueFixture {
 
     @Test
     void aStubGetsEachRecordsContentAndDeliveryCountFromOneBatch() throws Exception {
-        configure();
+        configure("share.retry.backoff.ms=0");
         byte[] empty = new byte[0];
         try (Producer producer = cluster.client().producer(ProducerConfig.of(Map.of("linger.ms", "1000")))) {
             Stream.of(
@@ -623,7 +607,6 @@ class QueuesTest extends QueueFixture {
 
     @Test
     void kafkasConsumerReleasesAndRejects() {
-        configure();
         send("a");
         try (var consumer = shareConsumer("explicit")) {
             for (AcknowledgeType decision : List.of(AcknowledgeType.RELEASE, AcknowledgeType.REJECT)) {
@@ -669,7 +652,7 @@ class QueuesTest extends QueueFixture {
 
     @Test
     void aFetchWithAcknowledgementsIsServedAfterWaitingWorkers() {
-        configure();
+        configure("share.retry.backoff.ms=0");
         send("a", "b");
         try (var consumer = shareConsumer("explicit")) {
             var received = consumer.poll(LIMIT);
@@ -687,7 +670,6 @@ class QueuesTest extends QueueFixture {
 
     @Test
     void readCommittedSkipsAbortedRecords() {
-        configure("share.isolation.level=read_committed");
         try (Producer producer = cluster.client().producer(ProducerConfig.of(Map.of("transactional.id", topic)));
                 var consumer = shareConsumer("explicit")) {
             producer.initTransactions();

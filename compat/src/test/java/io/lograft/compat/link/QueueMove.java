@@ -40,7 +40,7 @@ final class QueueMove {
                 var producer = TopicContents.producer(source, Map.of());
                 LograftClient client = LograftClient.connect(target)) {
             admin.createTopics(List.of(new NewTopic(NAME, 1, (short) 1))).all().get();
-            set(source, ISOLATION, "read_committed");
+            set(source, ISOLATION, "read_uncommitted");
             set(source, "share.auto.offset.reset", "earliest");
 
             LinkAdmin links = client.admin().links();
@@ -66,8 +66,8 @@ final class QueueMove {
                         .untilAsserted(() -> assertEquals(2, startOffset(copy), "while it is drained"));
             }
             producer.send(new ProducerRecord<>(NAME, RECORDS.get(2))).get();
-            eventually().untilAsserted(() -> assertRefused(links, ISOLATION + "='read_committed'"));
-            set(target, ISOLATION, "read_committed");
+            eventually().untilAsserted(() -> assertRefused(links, ISOLATION + "='read_uncommitted'"));
+            set(target, ISOLATION, "read_uncommitted");
             promote(links);
             links.delete(DeleteLinkRequest.newBuilder().setName(NAME).build()).join();
             long start = startOffset(admin);

@@ -15,6 +15,9 @@ public final class QueueCauses {
     private static final int CAUSES_MAX = 10;
     private static final int HOT_KEY_RECORDS_MIN = 20;
 
+    /** How a partition's problem begins if its records keep failing. */
+    private static final String FAILING = "failing records";
+
     private QueueCauses() {}
 
     /** The causes that one description shows. */
@@ -44,6 +47,13 @@ public final class QueueCauses {
 
     private static Optional<Cause> of(QueuePartition each) {
         TopicPartition name = QueueSample.name(each);
+        if (each.getProblem().startsWith(FAILING)) {
+            return Optional.of(new Cause(
+                    "failing-records",
+                    name + " has " + each.getProblem()
+                            + (each.getWindowFull() ? ", and later records wait for room in the window" : "")
+                            + "; see the workers' logs, and repair the handler or have it reject such records"));
+        }
         if (!each.getProblem().isEmpty() && each.getDeadPending() == 0) {
             return Optional.of(new Cause("unreadable-records", name + " holds back records: " + each.getProblem()));
         }
@@ -145,7 +155,8 @@ public final class QueueCauses {
                 seconds,
                 behind,
                 "The queue " + (behind ? "has " : "keeps up, with ") + records(after.waiting()) + " waiting and "
-                        + Evidence.number((double) after.inFlight()) + " in flight.",
+                        + Evidence.number((double) after.inFlight()) + " in flight."
+                        + (after.delayed() > 0 ? " It has delayed " + records(after.delayed()) + "." : ""),
                 causes,
                 unchecked);
     }

@@ -14,6 +14,7 @@ import io.lograft.kafka.request.KafkaRequest;
 import io.lograft.kafka.request.Route;
 import io.lograft.kafka.request.TopicRef;
 import io.lograft.kafka.wire.KafkaApi;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -192,7 +194,7 @@ public final class ShareConnection implements ConnectionState {
         if (epoch == OPEN) {
             close();
             try {
-                session = request.broker().queues().open(group, false, request.loop());
+                session = request.broker().queues().open(group, workerId(member), request.loop());
             } catch (LograftException refused) {
                 return new AdminError(Errors.INVALID_REQUEST, refused.getMessage());
             }
@@ -205,6 +207,10 @@ public final class ShareConnection implements ConnectionState {
         }
         nextEpoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
         return AdminError.NONE;
+    }
+
+    private static long workerId(String member) {
+        return UUID.nameUUIDFromBytes(member.getBytes(StandardCharsets.UTF_8)).getLeastSignificantBits();
     }
 
     private static TopicIdPartition id(Uuid topic, int index) {

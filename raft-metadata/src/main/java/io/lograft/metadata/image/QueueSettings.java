@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The settings of one share group. Pure.
  *
- * @param offsetReset empty unless it is set
+ * @param deliveryLimit {@link #NO_LIMIT} for none
  * @param deadLetterTopic empty for none
  */
 @NullMarked
@@ -44,21 +44,24 @@ public record QueueSettings(
     /** Precedes an ISO 8601 duration in {@link #OFFSET_RESET}. */
     public static final String BY_DURATION = "by_duration:";
 
-    /** Kafka's, where it has the setting. */
+    /** The value of {@link #DELIVERY_LIMIT} with which a record is retried until a worker accepts or rejects it. */
+    public static final int NO_LIMIT = -1;
+
+    /** Unlike Kafka's defaults, these discard no record, skip none, and deliver no aborted one. */
     public static final Map<String, String> DEFAULTS = Map.ofEntries(
             Map.entry(SESSION_TIMEOUT, "45000"),
             Map.entry(HEARTBEAT_INTERVAL, "5000"),
             Map.entry(LOCK, "30000"),
-            Map.entry(DELIVERY_LIMIT, "5"),
+            Map.entry(DELIVERY_LIMIT, Integer.toString(NO_LIMIT)),
             Map.entry(WINDOW, "2000"),
-            Map.entry(OFFSET_RESET, "latest"),
-            Map.entry(ISOLATION, "read_uncommitted"),
+            Map.entry(OFFSET_RESET, "earliest"),
+            Map.entry(ISOLATION, "read_committed"),
             Map.entry(RENEW, "true"),
-            Map.entry(BACKOFF, "0"),
-            Map.entry(BACKOFF_MAX, "300000"),
+            Map.entry(BACKOFF, "1000"),
+            Map.entry(BACKOFF_MAX, "60000"),
             Map.entry(KEY_ORDER, "false"),
             Map.entry(DEAD_LETTER_TOPIC, ""),
-            Map.entry(DEAD_LETTER_COPY, "false"));
+            Map.entry(DEAD_LETTER_COPY, "true"));
 
     /** The settings whose default is a cluster setting or an option, named with {@link #CLUSTER_PREFIX}. */
     public static final List<String> INHERITED =
@@ -86,7 +89,7 @@ public record QueueSettings(
                 number(set, LOCK),
                 number(set, DELIVERY_LIMIT),
                 number(set, WINDOW),
-                set.getOrDefault(OFFSET_RESET, ""),
+                value(set, OFFSET_RESET),
                 value(set, ISOLATION).equals("read_committed"),
                 Boolean.parseBoolean(value(set, RENEW)),
                 number(set, BACKOFF),
@@ -103,6 +106,10 @@ public record QueueSettings(
 
     private static String value(Map<String, String> set, String key) {
         return set.getOrDefault(key, DEFAULTS.getOrDefault(key, ""));
+    }
+
+    public boolean hasDeliveryLimit() {
+        return deliveryLimit != NO_LIMIT;
     }
 
     /** The pause after this many failed deliveries. It is never shorter than the first. */

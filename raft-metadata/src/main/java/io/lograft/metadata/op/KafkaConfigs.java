@@ -149,7 +149,7 @@ final class KafkaConfigs {
                     : FeatureLevel.KAFKA_SETTINGS;
         }
         if (QueueConfigs.has(name)) {
-            return FeatureLevel.QUEUES;
+            return QueueConfigs.levelOf(name, value);
         }
         if (SchemaConfigs.has(name)) {
             return FeatureLevel.SCHEMAS;

@@ -1,5 +1,6 @@
 package io.lograft.metadata.op;
 
+import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.QueueSettings;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -25,8 +26,8 @@ final class QueueConfigs {
                     "How long a worker of a queue holds a record unless it renews the lock."),
             key(
                     QueueSettings.DELIVERY_LIMIT,
-                    new ConfigType.Whole(1, 1_000, false),
-                    "After this many failed deliveries a record is dead."),
+                    new ConfigType.Whole(1, 1_000, true),
+                    "After this many failed attempts a record is dead. With -1 it is retried until a worker accepts or rejects it."),
             key(
                     QueueSettings.WINDOW,
                     new ConfigType.Whole(100, 10_000, false),
@@ -37,11 +38,11 @@ final class QueueConfigs {
                             "string",
                             "latest|earliest|by_duration:P(?=.)(\\d{1,5}D)?(T(?=.)(\\d{1,9}H)?(\\d{1,9}M)?(\\d{1,9}(\\.\\d{1,9})?S)?)?",
                             "latest, earliest or by_duration:PnDTnHnMnS"),
-                    "Where a queue begins in a topic. While it is unset, a queue that a gRPC worker reads first begins at earliest."),
+                    "Where a queue begins in a topic. It applies once, to all partitions, when the first worker reads the topic."),
             key(
                     QueueSettings.ISOLATION,
                     new ConfigType.Choice(List.of("read_uncommitted", "read_committed")),
-                    "With read_committed, a queue skips aborted records and waits for open transactions."),
+                    "With read_committed, a queue skips aborted records and waits for open transactions. With read_uncommitted, it delivers the records of both."),
             key(QueueSettings.RENEW, KafkaConfigs.SWITCH, "Whether workers may renew locks."),
             key(
                     QueueSettings.BACKOFF,
@@ -56,7 +57,7 @@ final class QueueConfigs {
                     QueueSettings.DEAD_LETTER_TOPIC,
                     new ConfigType.Matching(
                             "string", "(?!__)[a-zA-Z0-9._-]{0,249}", "a topic name that does not begin with __"),
-                    "The topic for dead records. Without one they are discarded."),
+                    "The topic for records that are rejected or reach the delivery limit. Without one they are discarded."),
             key(
                     QueueSettings.DEAD_LETTER_COPY,
                     KafkaConfigs.SWITCH,
@@ -81,6 +82,13 @@ final class QueueConfigs {
 
     private static ConfigKey key(String name, ConfigType type, String description) {
         return new ConfigKey(name, QueueSettings.DEFAULTS.getOrDefault(name, ""), type, description);
+    }
+
+    /** The feature level that this value of a queue's setting needs. Older nodes would take -1 for a limit that every record has reached. */
+    static int levelOf(String name, String value) {
+        return name.endsWith(QueueSettings.DELIVERY_LIMIT) && Long.parseLong(value) == QueueSettings.NO_LIMIT
+                ? FeatureLevel.QUEUE_RETRIES
+                : FeatureLevel.QUEUES;
     }
 
     static boolean has(String name) {

@@ -80,7 +80,7 @@ final class LeaseStream implements LinkHandler<LeaseRequest> {
                             <= LIST_MAX,
                     "a request may have " + LIST_MAX + " acknowledgements and partitions");
             if (session == null) {
-                session = broker.queues().open(request.getStart().getQueue(), true, loop);
+                session = broker.queues().open(request.getStart().getQueue(), request.getWorkerId(), loop);
             }
             take(request, session);
         });

@@ -35,6 +35,7 @@ public final class QueueHistory {
         private long confirmed = -1;
 
         private boolean accepted;
+        private boolean rejectSent;
         private int confirmations;
         private long confirmedAt = Long.MAX_VALUE;
         private boolean returned;
@@ -64,6 +65,7 @@ public final class QueueHistory {
     public synchronized Runnable onDecision(Place place, boolean accept) {
         long step = ++steps;
         Life life = life(place);
+        life.rejectSent |= !accept;
         life.firstAccept = accept ? Math.min(life.firstAccept, step) : life.firstAccept;
         return () -> {
             synchronized (this) {
@@ -89,8 +91,9 @@ public final class QueueHistory {
      *
      * @param jobs all records, in order within each partition
      * @param dead the records that the dead-letter topic names
+     * @param limited whether the queue has a delivery limit
      */
-    public synchronized Optional<Violation> check(List<Job> jobs, Set<Place> dead) {
+    public synchronized Optional<Violation> check(List<Job> jobs, Set<Place> dead, boolean limited) {
         Map<String, Long> finishedAfter = new HashMap<>();
         for (Job job : jobs) {
             Life life = life(job.place());
@@ -101,6 +104,10 @@ public final class QueueHistory {
             }
             if (!isDead && (life.firstAccept == Long.MAX_VALUE || (life.confirmations > 0 && !life.accepted))) {
                 return Optional.of(new Violation("AtLeastOnce", job + " was neither accepted nor dead-lettered"));
+            }
+            if (isDead && !life.rejectSent && (!limited || life.firstDelivery == Long.MAX_VALUE)) {
+                return Optional.of(new Violation(
+                        "DeadOnRequest", job + " is dead, but was neither rejected nor tried under a delivery limit"));
             }
             String key = job.place().partition() + " " + job.key();
             if (job.key() != null && life.firstDelivery < finishedAfter.getOrDefault(key, -1L)) {

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,7 @@ import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** One seed of a queue with dead letters, and by seed with key order or backoff, under faults. {@link QueueHistory} has its invariants. */
+/** One seed of a queue with dead letters, and by seed with key order, backoff or a delivery limit, under faults. {@link QueueHistory} has its invariants. */
 @NullMarked
 final class QueueSimulation {
     static final String QUEUE = "workers";
@@ -138,21 +139,33 @@ final class QueueSimulation {
         }
         List<QueueHistory.Job> jobs = new ArrayList<>();
         Set<QueueHistory.Place> dead = new HashSet<>();
-        read(
-                Workload.TOPIC,
-                (partition, record) -> jobs.add(new QueueHistory.Job(
-                        new QueueHistory.Place(partition, record.offset()),
-                        hasKeyOrder() ? Arrays.toString(record.key()) : null)));
-        read(DEAD, (partition, record) -> dead.add(QueueHistory.named(record.headers())));
+        Map<QueueHistory.Place, byte[]> values = new HashMap<>();
+        read(Workload.TOPIC, (partition, record) -> {
+            QueueHistory.Place place = new QueueHistory.Place(partition, record.offset());
+            jobs.add(new QueueHistory.Job(place, hasKeyOrder() ? Arrays.toString(record.key()) : null));
+            values.put(place, record.value());
+        });
+        read(DEAD, (partition, record) -> {
+            QueueHistory.Place named = QueueHistory.named(record.headers());
+            if (!Arrays.equals(record.value(), values.get(named))) {
+                throw region.invariants()
+                        .violated("LettersAreCopies", "the dead letter of " + named + " has another value");
+            }
+            dead.add(named);
+        });
         if (jobs.size() < region.acknowledged()) {
             throw region.invariants()
                     .violated(
                             "AtLeastOnce", jobs.size() + " records are left of " + region.acknowledged() + " batches");
         }
-        history.check(jobs, dead).ifPresent(broken -> {
+        history.check(jobs, dead, hasLimit()).ifPresent(broken -> {
             throw region.invariants().violated(broken.invariant(), broken.example());
         });
         hosts.killAll();
+    }
+
+    private boolean hasLimit() {
+        return scheduler.seed() % 3 != 0;
     }
 
     private boolean hasKeyOrder() {
@@ -175,16 +188,18 @@ final class QueueSimulation {
                         .putConfigs(QueueSettings.DEAD_LETTER_CONSENT, "true")
                         .build(),
                 CreateTopicResponse::getError);
+        Map<String, String> limit =
+                hasLimit() ? Map.of(QueueSettings.DELIVERY_LIMIT, hasKeyOrder() ? "3" : "8") : Map.of();
         region.call(
                 Rpc.ALTER_CONFIG,
                 AlterConfigRequest.newBuilder()
                         .setResource(ConfigResource.newBuilder().setGroup(QUEUE))
                         .putSet(QueueSettings.KEY_ORDER, Boolean.toString(hasKeyOrder()))
-                        .putSet(QueueSettings.OFFSET_RESET, "earliest")
                         .putSet(QueueSettings.LOCK, "1000")
                         .putSet(QueueSettings.WINDOW, "100")
-                        .putSet(QueueSettings.DELIVERY_LIMIT, hasKeyOrder() ? "3" : "8")
+                        .putAllSet(limit)
                         .putSet(QueueSettings.BACKOFF, scheduler.seed() % 2 == 0 ? "0" : "30")
+                        .putSet(QueueSettings.BACKOFF_MAX, "4000")
                         .putSet(QueueSettings.DEAD_LETTER_TOPIC, DEAD)
                         .build(),
                 AlterConfigResponse::getError);

@@ -14,9 +14,10 @@ class QueueHistoryTest {
     private static final Place FIRST = new Place(0, 0);
     private static final Place SECOND = new Place(0, 1);
     private final QueueHistory history = new QueueHistory();
+    private boolean limited = true;
 
     private String verdict(Place... dead) {
-        return history.check(List.of(new Job(FIRST, "k"), new Job(SECOND, "k")), Set.of(dead))
+        return history.check(List.of(new Job(FIRST, "k"), new Job(SECOND, "k")), Set.of(dead), limited)
                 .map(QueueHistory.Violation::invariant)
                 .orElse("");
     }
@@ -30,6 +31,18 @@ class QueueHistoryTest {
     void aRecordMustBeAcceptedOrDead() {
         accept(FIRST);
         assertEquals("AtLeastOnce", verdict());
+        history.onDelivery(SECOND);
+        assertEquals("", verdict(SECOND));
+    }
+
+    @Test
+    void aRecordDiesOnlyIfItIsRejectedOrTriedUnderALimit() {
+        accept(FIRST);
+        assertEquals("DeadOnRequest", verdict(SECOND));
+        history.onDelivery(SECOND);
+        limited = false;
+        assertEquals("DeadOnRequest", verdict(SECOND));
+        history.onDecision(SECOND, false);
         assertEquals("", verdict(SECOND));
     }
 

@@ -2,10 +2,11 @@ package io.lograft.broker.queue.window;
 
 import io.lograft.proto.group.v1.ShareEpoch;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The last leader epochs that a window has read. They show where a log that lacks some of them diverges. Not thread-safe. */
-final class ReadEpochs {
+public final class ReadEpochs {
     /** They are part of every write of the window. */
     private static final int EPOCHS_MAX = 16;
 
@@ -13,7 +14,18 @@ final class ReadEpochs {
 
     /** Takes over the stored epochs that begin before the window's end. */
     ReadEpochs(List<ShareEpoch> stored, long endOffset) {
-        stored.stream().filter(epoch -> epoch.getStartOffset() < endOffset).forEach(epochs::add);
+        covering(stored).stream()
+                .filter(epoch -> epoch.getStartOffset() < endOffset)
+                .forEach(epochs::add);
+    }
+
+    /** A full list may have lost older epochs. Its oldest one then stands for them too, so that a log without any of the listed ones is read again. */
+    public static List<ShareEpoch> covering(List<ShareEpoch> stored) {
+        List<ShareEpoch> all = new ArrayList<>(stored);
+        if (all.size() >= EPOCHS_MAX) {
+            all.set(0, all.get(0).toBuilder().setStartOffset(0).build());
+        }
+        return all;
     }
 
     void onBatch(int leaderEpoch, long baseOffset) {

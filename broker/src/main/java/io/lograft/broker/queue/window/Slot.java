@@ -24,7 +24,12 @@ final class Slot {
 
     final long offset;
     State state = State.AVAILABLE;
+
+    /** Its failed attempts, and the one in progress. */
     short deliveries;
+
+    /** See {@link Suspects}. */
+    boolean suspect;
 
     /** The end of its delay or lock, or when its dead letter is tried again; 0 for none. */
     long dueMs;
@@ -42,7 +47,7 @@ final class Slot {
     Slot previous;
 
     @Nullable
-    Object holder;
+    Holder holder;
 
     Slot(long offset) {
         this.offset = offset;

@@ -13,12 +13,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes and reads the stored form of windows. Pure. */
 public final class StoredWindows {
+    /** A record with this many failed attempts is reported. So is one that waits out a backoff for longer than the default takes to get there. */
+    private static final int FAILURES_MIN = 3;
+
+    private static final long BACKOFF_MS_MIN = 4_000;
+
     private StoredWindows() {}
 
     /** The oldest record that waits for a worker, or the window's end. {@code dueMs} is the end of its delay or backoff, or 0. */
     public record Oldest(long offset, long dueMs) {}
 
-    private record Run(long offset, long gap, int deliveries, ShareRunState state, long notBeforeMs) {}
+    private record Run(long offset, long gap, int deliveries, ShareRunState state, long notBeforeMs, boolean suspect) {}
 
     public static ShareWindow parse(ShareClaim claim) {
         try {
@@ -36,6 +41,7 @@ public final class StoredWindows {
             for (long end = Math.min(endOffset, offset + run.getLength()); offset < end; offset++) {
                 Slot slot = new Slot(offset);
                 slot.deliveries = (short) run.getDeliveries();
+                slot.suspect = run.getSuspect();
                 slot.dueMs = run.getNotBeforeMs();
                 slot.state = switch (run.getState()) {
                     case SHARE_RUN_STATE_REJECTED -> Slot.State.REJECTED;
@@ -49,7 +55,8 @@ public final class StoredWindows {
     }
 
     /** A delivery in progress is not counted: if its leader fails, it may never have reached the worker. */
-    static void addRuns(ShareWindow.Builder stored, long startOffset, List<Collection<Slot>> parts) {
+    static void addRuns(
+            ShareWindow.Builder stored, long startOffset, List<Collection<Slot>> parts, boolean withSuspects) {
         Run run = null;
         long next = startOffset;
         for (Collection<Slot> part : parts) {
@@ -58,13 +65,15 @@ public final class StoredWindows {
                 int deliveries = slot.deliveries - (acquired ? 1 : 0);
                 long notBeforeMs = acquired || slot.isDead() ? 0 : slot.dueMs;
                 ShareRunState state = stateOf(slot);
+                boolean suspect = withSuspects && slot.suspect;
                 if (run == null
                         || slot.offset != next
                         || run.deliveries() != deliveries
                         || run.state() != state
+                        || run.suspect() != suspect
                         || run.notBeforeMs() != notBeforeMs) {
                     end(stored, run, next);
-                    run = new Run(slot.offset, slot.offset - next, deliveries, state, notBeforeMs);
+                    run = new Run(slot.offset, slot.offset - next, deliveries, state, notBeforeMs, suspect);
                 }
                 next = slot.offset + 1;
             }
@@ -79,6 +88,7 @@ public final class StoredWindows {
                     .setLength((int) (endOffset - run.offset()))
                     .setDeliveries(run.deliveries())
                     .setState(run.state())
+                    .setSuspect(run.suspect())
                     .setNotBeforeMs(run.notBeforeMs());
         }
     }
@@ -127,7 +137,7 @@ public final class StoredWindows {
                 .setDiscarded(stored.getDiscarded())
                 .setHotKeyRecords(stored.getHotKeyRecords())
                 .setHotKeyOffset(stored.getHotKeyOffset())
-                .setProblem(stored.getProblem());
+                .setProblem(stored.getProblem().isEmpty() ? failures(startOffset, stored, nowMs) : stored.getProblem());
         long unread = Math.max(0, logEndOffset - Math.max(logStartOffset, startOffset + stored.getLength()));
         long waiting = unread;
         for (ShareRun run : stored.getRunsList()) {
@@ -143,6 +153,25 @@ public final class StoredWindows {
         }
         return figures.setWaiting(logEndOffset < 0 ? -1 : waiting)
                 .setWindowFull(stored.getFull() && hasWorkers && unread > 0);
+    }
+
+    /** Describes the records that keep failing; empty if there are none. Diagnostics recognizes the text by its first words. */
+    private static String failures(long startOffset, ShareWindow stored, long nowMs) {
+        long offset = startOffset;
+        long records = 0;
+        String oldest = "";
+        for (ShareRun run : stored.getRunsList()) {
+            offset += run.getGap();
+            boolean alive = run.getState() == ShareRunState.SHARE_RUN_STATE_UNSPECIFIED
+                    || run.getState() == ShareRunState.SHARE_RUN_STATE_ACQUIRED;
+            boolean waitsLong = run.getDeliveries() > 0 && run.getNotBeforeMs() > nowMs + BACKOFF_MS_MIN;
+            if (alive && (run.getDeliveries() >= FAILURES_MIN || waitsLong)) {
+                oldest = records > 0 ? oldest : "offset " + offset + " has failed attempt " + run.getDeliveries();
+                records += run.getLength();
+            }
+            offset += run.getLength();
+        }
+        return records == 0 ? "" : "failing records: " + records + "; " + oldest;
     }
 
     public static Oldest oldest(long startOffset, ShareWindow stored, boolean hasWorkers, long nowMs) {

@@ -6,9 +6,9 @@ import java.util.List;
  * Records of one partition that were taken together, in order.
  *
  * @param bytes of the stored batches from the first to the last
- * @param alone the worker must get no other record with these
+ * @param suspect it is one record whose last delivery got no answer, and the fetch ends with it
  */
-public record Taken(List<Delivery> records, int bytes, boolean alone) {
+public record Taken(List<Delivery> records, int bytes, boolean suspect) {
     public static final Taken NONE = new Taken(List.of(), 0, false);
 
     /** One record, with the number of its delivery. {@code rejected} tells why a dead one is dead. */

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A scanned record is {@code DELAYED} or {@code AVAILABLE}. {@code DELAYED} becomes {@code AVAILABLE} when it is due, and that {@code ACQUIRED} for a worker.
  * From there it is {@code FINISHED} if accepted, {@code REJECTED}, or after a failure {@code DELAYED}, {@code AVAILABLE} or {@code EXHAUSTED}. The two
- * dead states end in {@code FINISHED}.
+ * dead states end in {@code FINISHED}. A delivery that ends without an answer is a failure only for one of the {@link Suspects}.
  */
 public final class Window {
     /** Further than any read goes. */
@@ -29,6 +30,9 @@ public final class Window {
 
     /** The deadline of an acquired record until it is sent, when a renewal starts its lock. */
     private static final long UNSENT = Long.MAX_VALUE;
+
+    /** Kafka's protocol has 16 bits for the number of a delivery, so the count stops here. It is far above any delivery limit. */
+    private static final short FAILURES_MAX = Short.MAX_VALUE - 1;
 
     private static final Comparator<Slot> BY_OFFSET = Comparator.comparingLong(slot -> slot.offset);
 
@@ -39,6 +43,7 @@ public final class Window {
     private final ArrayDeque<Slot> unread;
 
     private final Map<Integer, Slot> lastOfKey = new HashMap<>();
+    private final Suspects suspects = new Suspects();
     private final ReadEpochs epochs;
     private QueueSettings settings;
     private Slot.Place place = Slot.Place.UNKNOWN;
@@ -52,7 +57,7 @@ public final class Window {
     private long nextDueMs = Long.MAX_VALUE;
     private long changes;
 
-    /** No slot before this index is deliverable. */
+    /** No slot before this index is deliverable, apart from suspects. */
     private int searchIndex;
 
     /** The result of the last {@link #indexOf}. Most lookups are for the next record. */
@@ -69,6 +74,18 @@ public final class Window {
         this.unread = StoredWindows.slots(startOffset, stored, endOffset);
         this.unfinished = unread.size();
         this.dead = (int) unread.stream().filter(Slot::isDead).count();
+    }
+
+    /**
+     * Delays the stored suspects that have failed by at least half of their backoff from now. A worker that takes longer than the backoff to restart
+     * would otherwise always begin with the record that crashes it.
+     */
+    public void postponeFailedSuspects(long nowMs) {
+        for (Slot slot : unread) {
+            if (slot.suspect && slot.deliveries > 0 && !slot.isDead()) {
+                slot.dueMs = Math.max(slot.dueMs, nowMs + settings.backoffAfter(slot.deliveries) / 2);
+            }
+        }
     }
 
     public QueueSettings settings() {
@@ -218,11 +235,25 @@ public final class Window {
 
     // -- workers
 
+    /** Whether there are records for any worker, which suspects are not. */
     public boolean hasDeliverable() {
-        while (searchIndex < slots.size() && !slots.get(searchIndex).isDeliverable()) {
+        while (searchIndex < slots.size()
+                && (slots.get(searchIndex).suspect || !slots.get(searchIndex).isDeliverable())) {
             searchIndex++;
         }
         return searchIndex < slots.size();
+    }
+
+    public boolean hasRecords() {
+        return hasDeliverable() || suspects.next() != null;
+    }
+
+    public boolean hasRecordsFor(Holder holder) {
+        return !holder.isPaused(suspects) && (hasDeliverable() || suspectFor(holder) != null);
+    }
+
+    private @Nullable Slot suspectFor(Holder holder) {
+        return holder.mayTakeSuspect() ? suspects.next() : null;
     }
 
     /** The size of the batches that hold deliverable records. */
@@ -235,16 +266,29 @@ public final class Window {
                 .sum();
     }
 
-    /** Locks the oldest records that can be delivered. One on its last attempt goes alone, so that it takes no other with it if it kills its worker. */
-    public Taken acquire(Object holder, Limit limit) {
+    /** Locks one suspect, or else the oldest records that can be delivered. Under a delivery limit, a suspect is the only record of its worker. */
+    public Taken acquire(Holder holder, Limit limit) {
+        if (holder.isPaused(suspects)) {
+            return Taken.NONE;
+        }
+        Slot suspect = suspectFor(holder);
+        if (suspect == null) {
+            return acquireOldest(holder, limit);
+        }
+        if (!suspects.give(suspect, holder, settings.hasDeliveryLimit())) {
+            return Taken.NONE;
+        }
+        holder.onLocked(1);
+        return new Taken(List.of(lock(suspect, holder)), suspect.place.bytes(), true);
+    }
+
+    private Taken acquireOldest(Holder holder, Limit limit) {
         List<Taken.Delivery> taken = new ArrayList<>();
         Slot.Place first = place;
         Slot.Place last = place;
-        boolean alone = false;
-        for (int i = hasDeliverable() ? searchIndex : slots.size(); i < slots.size() && !alone; i++) {
+        for (int i = hasDeliverable() ? searchIndex : slots.size(); i < slots.size(); i++) {
             Slot slot = slots.get(i);
-            boolean lastAttempt = slot.deliveries > 0 && slot.deliveries + 1 >= settings.deliveryLimit();
-            if (!slot.isDeliverable() || (lastAttempt && !(limit.first() && taken.isEmpty()))) {
+            if (slot.suspect || !slot.isDeliverable()) {
                 continue;
             }
             boolean sameBatch = slot.place.equals(last);
@@ -255,22 +299,63 @@ public final class Window {
                 break;
             }
             last = slot.place;
-            alone = lastAttempt;
-            slot.state = State.ACQUIRED;
-            slot.holder = holder;
-            slot.deliveries++;
-            slot.dueMs = UNSENT;
-            slot.lockMs = settings.lockMs();
-            taken.add(new Taken.Delivery(slot.offset, slot.deliveries, false));
-            changes++;
+            taken.add(lock(slot, holder));
         }
-        return taken.isEmpty() ? Taken.NONE : new Taken(taken, (int) (last.end() - first.position()), alone);
+        holder.onLocked(taken.size());
+        return taken.isEmpty() ? Taken.NONE : new Taken(taken, (int) (last.end() - first.position()), false);
+    }
+
+    private Taken.Delivery lock(Slot slot, Holder holder) {
+        slot.state = State.ACQUIRED;
+        slot.holder = holder;
+        slot.deliveries++;
+        slot.dueMs = UNSENT;
+        slot.lockMs = settings.lockMs();
+        changes++;
+        return new Taken.Delivery(slot.offset, slot.deliveries, false);
+    }
+
+    private void unlock(Slot slot) {
+        if (slot.holder != null) {
+            if (slot.suspect) {
+                suspects.onUnlocked(slot);
+            }
+            slot.holder.onUnlocked(slot);
+            slot.holder = null;
+        }
+    }
+
+    /** The workers that hold a suspect, as far as they have an ID. */
+    public List<Long> suspectHolders() {
+        return suspects.held().stream()
+                .map(slot -> Objects.requireNonNull(slot.holder).workerId())
+                .filter(id -> id != 0)
+                .distinct()
+                .toList();
+    }
+
+    /** Takes back the suspects of these workers, which have not been sent. Returns their holders, which are barred from suspects. */
+    public List<Holder> withdrawSuspects(List<Long> workerIds) {
+        List<Holder> holders = new ArrayList<>();
+        for (Slot slot : suspects.held()) {
+            Holder holder = Objects.requireNonNull(slot.holder);
+            if (workerIds.contains(holder.workerId())) {
+                holders.add(holder);
+                holder.setBarred(true);
+                giveBack(slot);
+                if (settings.hasDeliveryLimit()) {
+                    suspects.pause(holder);
+                }
+            }
+        }
+        return holders;
     }
 
     /** Applies all acknowledgements, or none if one is refused. Returns why, or {@code NONE}. They must not overlap. */
-    public ErrorCode applyAll(Object holder, List<Acknowledgement> acknowledgements, long nowMs) {
+    public ErrorCode applyAll(Holder holder, List<Acknowledgement> acknowledgements, long nowMs) {
         for (Acknowledgement one : acknowledgements) {
             ErrorCode code = check(holder, one);
+            holder.onAnswer(one.firstOffset(), code != ErrorCode.NONE);
             if (code != ErrorCode.NONE) {
                 return code;
             }
@@ -280,11 +365,12 @@ public final class Window {
     }
 
     /** Applies the acknowledgements record by record, in order. Returns a code for each record, or only {@code NONE} if none was refused. */
-    public List<ErrorCode> applyEach(Object holder, List<Acknowledgement> acknowledgements, long nowMs) {
+    public List<ErrorCode> applyEach(Holder holder, List<Acknowledgement> acknowledgements, long nowMs) {
         List<ErrorCode> codes = new ArrayList<>(0);
         int applied = 0;
         for (Acknowledgement range : acknowledgements) {
             if (codes.isEmpty() && check(holder, range) == ErrorCode.NONE) {
+                holder.onAnswer(range.firstOffset(), false);
                 apply(range, nowMs);
                 applied += range.length();
                 continue;
@@ -300,7 +386,7 @@ public final class Window {
     }
 
     /** Why the acknowledgement is refused, or {@code NONE}. */
-    ErrorCode check(Object holder, Acknowledgement acknowledgement) {
+    ErrorCode check(Holder holder, Acknowledgement acknowledgement) {
         if (acknowledgement.outcome() == QueueOutcome.QUEUE_OUTCOME_RENEW && !settings.renews()) {
             return ErrorCode.INVALID_REQUEST;
         }
@@ -340,30 +426,31 @@ public final class Window {
     private void apply(Slot slot, QueueOutcome outcome, long nowMs) {
         switch (outcome) {
             case QUEUE_OUTCOME_ACCEPT -> finish(slot);
-            case QUEUE_OUTCOME_RELEASE -> fail(slot, nowMs);
+            case QUEUE_OUTCOME_RELEASE -> {
+                unlock(slot);
+                slot.suspect = false;
+                fail(slot, nowMs);
+            }
             case QUEUE_OUTCOME_REJECT -> kill(slot, State.REJECTED);
             case QUEUE_OUTCOME_RENEW -> setDue(slot, nowMs + Math.max(slot.lockMs, settings.lockMs()));
-            case QUEUE_OUTCOME_RETURN -> {
-                slot.deliveries--;
-                offer(slot, 0);
-            }
+            case QUEUE_OUTCOME_RETURN -> giveBack(slot);
             default -> throw new IllegalArgumentException("no outcome: " + outcome);
         }
         changes++;
     }
 
-    public boolean holds(Object holder, Taken.Delivery record) {
+    public boolean holds(Holder holder, Taken.Delivery record) {
         return heldSlot(holder, record) != null;
     }
 
-    private @Nullable Slot heldSlot(Object holder, Taken.Delivery record) {
+    private @Nullable Slot heldSlot(Holder holder, Taken.Delivery record) {
         int index = indexOf(record.offset());
         Slot slot = index < 0 ? null : slots.get(index);
         return slot != null && holder.equals(slot.holder) && slot.deliveries == record.count() ? slot : null;
     }
 
     /** Decides about records on a worker's behalf, as far as it still holds them. */
-    public void settle(Object holder, List<Taken.Delivery> records, QueueOutcome outcome, long nowMs) {
+    public void settle(Holder holder, List<Taken.Delivery> records, QueueOutcome outcome, long nowMs) {
         for (Taken.Delivery record : records) {
             Slot slot = heldSlot(holder, record);
             if (slot != null) {
@@ -372,17 +459,30 @@ public final class Window {
         }
     }
 
-    /** The worker is gone, and each of its deliveries has failed. */
-    public void release(Object holder, long nowMs) {
+    /** The worker is gone, and has not answered for the records that it holds. */
+    public void release(Holder holder, long nowMs) {
+        suspects.dismiss(holder);
         for (Slot slot : slots) {
             if (holder.equals(slot.holder)) {
-                fail(slot, nowMs);
+                endUnanswered(slot, holder, nowMs);
             }
+        }
+    }
+
+    private void endUnanswered(Slot slot, Holder holder, long nowMs) {
+        if (slot.dueMs == UNSENT) {
+            giveBack(slot);
+        } else if (slot.suspect && holder.isCertain(slot)) {
+            fail(slot, nowMs);
+        } else {
+            slot.suspect = true;
+            giveBack(slot);
         }
     }
 
     /** Ends the locks and delays that are over. */
     public void advance(long nowMs) {
+        suspects.review();
         if (nowMs < nextDueMs) {
             return;
         }
@@ -394,21 +494,22 @@ public final class Window {
             if (slot.dueMs > nowMs) {
                 setDue(slot, slot.dueMs);
             } else if (slot.state == State.ACQUIRED) {
-                fail(slot, nowMs);
+                Holder holder = Objects.requireNonNull(slot.holder);
+                holder.onExpired(slot);
+                endUnanswered(slot, holder, nowMs);
             } else {
-                slot.state = State.AVAILABLE;
+                makeAvailable(slot);
                 searchIndex = 0;
             }
         }
     }
 
     /** Ends a worker's locks without counting their deliveries. */
-    public void returnAll(Object holder) {
+    public void returnAll(Holder holder) {
+        suspects.dismiss(holder);
         for (Slot slot : slots) {
             if (holder.equals(slot.holder)) {
-                slot.deliveries--;
-                offer(slot, 0);
-                changes++;
+                giveBack(slot);
             }
         }
     }
@@ -450,16 +551,33 @@ public final class Window {
         if (searchIndex > 0 && slot.offset <= slots.get(searchIndex - 1).offset) {
             searchIndex = 0;
         }
-        slot.holder = null;
+        unlock(slot);
         slot.dueMs = notBeforeMs;
-        slot.state = notBeforeMs == 0 ? State.AVAILABLE : State.DELAYED;
-        if (notBeforeMs != 0) {
+        if (notBeforeMs == 0) {
+            makeAvailable(slot);
+        } else {
+            slot.state = State.DELAYED;
             setDue(slot, notBeforeMs);
         }
     }
 
+    private void makeAvailable(Slot slot) {
+        slot.state = State.AVAILABLE;
+        if (slot.suspect) {
+            suspects.onAvailable(slot);
+        }
+    }
+
+    /** Ends a delivery that costs no attempt. */
+    private void giveBack(Slot slot) {
+        slot.deliveries--;
+        offer(slot, 0);
+        changes++;
+    }
+
     private void fail(Slot slot, long nowMs) {
-        if (slot.deliveries >= settings.deliveryLimit()) {
+        slot.deliveries = (short) Math.min(slot.deliveries, FAILURES_MAX);
+        if (settings.hasDeliveryLimit() && slot.deliveries >= settings.deliveryLimit()) {
             kill(slot, State.EXHAUSTED);
         } else {
             offer(slot, settings.backoffMs() == 0 ? 0 : nowMs + settings.backoffAfter(slot.deliveries));
@@ -468,7 +586,7 @@ public final class Window {
     }
 
     private void kill(Slot slot, State cause) {
-        slot.holder = null;
+        unlock(slot);
         slot.dueMs = 0;
         slot.state = cause;
         dead++;
@@ -481,7 +599,7 @@ public final class Window {
     private void finish(Slot slot) {
         dead -= slot.isDead() ? 1 : 0;
         slot.state = State.FINISHED;
-        slot.holder = null;
+        unlock(slot);
         unfinished--;
         changes++;
         if (!lastOfKey.isEmpty()) {
@@ -550,8 +668,8 @@ public final class Window {
         return slots.isEmpty() ? scanOffset() : slots.get(0).offset;
     }
 
-    /** The stored form, which begins at {@link #startOffset}. */
-    public ShareWindow.Builder store(int capacity) {
+    /** The stored form, which begins at {@link #startOffset}. Older nodes know no suspects. */
+    public ShareWindow.Builder store(int capacity, boolean withSuspects) {
         long startOffset = startOffset();
         ShareWindow.Builder stored = ShareWindow.newBuilder()
                 .setLength(endOffset - startOffset)
@@ -562,7 +680,7 @@ public final class Window {
         if (endEpoch >= 0) {
             stored.setEndEpoch(endEpoch);
         }
-        StoredWindows.addRuns(stored, startOffset, List.of(slots, unread));
+        StoredWindows.addRuns(stored, startOffset, List.of(slots, unread), withSuspects);
         StoredWindows.addHotKey(stored, lastOfKey.values());
         return stored;
     }

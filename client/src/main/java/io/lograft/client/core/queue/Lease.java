@@ -81,12 +81,12 @@ public final class Lease {
     private long pingedMs = -1;
     private long turn;
 
-    Lease(Net net, EventLoop loop, Address leader, QueueStart start, Owner owner) {
+    Lease(Net net, EventLoop loop, Address leader, QueueStart start, long workerId, Owner owner) {
         this.loop = loop;
         this.owner = owner;
         this.leader = leader;
         this.heardMs = loop.clock().monotonicMs();
-        this.outgoing = LeaseRequest.newBuilder().setStart(start);
+        this.outgoing = LeaseRequest.newBuilder().setStart(start).setWorkerId(workerId);
         this.link = net.open(leader, Rpc.LEASE, new Responses(), loop);
     }
 

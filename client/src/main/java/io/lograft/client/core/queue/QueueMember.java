@@ -78,6 +78,7 @@ public final class QueueMember {
     }
 
     private final QueueStart start;
+    private final long workerId;
     private final Net net;
     private final EventLoop loop;
     private final MetadataWatch metadata;
@@ -111,6 +112,7 @@ public final class QueueMember {
             ClientCounters counters,
             Worker worker) {
         this.start = start;
+        this.workerId = rng.nextLong();
         this.net = net;
         this.loop = loop;
         this.metadata = metadata;
@@ -235,7 +237,7 @@ public final class QueueMember {
         for (int broker : led.keySet()) {
             Address address = view.address(broker);
             if (address != null && !resting.contains(broker)) {
-                byBroker.computeIfAbsent(broker, absent -> new Lease(net, loop, address, start, events));
+                byBroker.computeIfAbsent(broker, absent -> new Lease(net, loop, address, start, workerId, events));
             }
         }
         byBroker.forEach((broker, lease) -> lease.read(id, led.getOrDefault(broker, List.of())));

@@ -128,7 +128,7 @@ class LeasesTest {
         private String asked;
 
         Leader() {
-            lease = new Lease(this, loop, new Address("leader", 1), QueueStart.getDefaultInstance(), this);
+            lease = new Lease(this, loop, new Address("leader", 1), QueueStart.getDefaultInstance(), 1, this);
             lease.read(new TopicId(1, 1), List.of(0));
         }
 

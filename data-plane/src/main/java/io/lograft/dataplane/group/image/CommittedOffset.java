@@ -21,9 +21,11 @@ public record CommittedOffset(
     long bytes() {
         return OVERHEAD_BYTES
                 + HeapBytes.of(metadata)
-                + (share.getToken() == 0
+                + (share.getToken() == 0 && share.getWindow().isEmpty()
                         ? 0
-                        : OVERHEAD_BYTES + share.getWindow().size());
+                        : OVERHEAD_BYTES
+                                + share.getWindow().size()
+                                + (long) Long.BYTES * share.getSuspectHoldersCount());
     }
 
     GroupOffset of(TopicIdPartition id) {

@@ -13,10 +13,15 @@ import io.lograft.dataplane.group.image.GroupImage;
 import io.lograft.dataplane.group.image.GroupRecords;
 import io.lograft.dataplane.group.image.GroupsImage;
 import io.lograft.proto.group.v1.ShareClaim;
+import io.lograft.proto.group.v1.ShareWindow;
 import io.lograft.proto.internal.v1.ShareState;
 import io.lograft.proto.internal.v1.TransactionResponse;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -52,9 +57,11 @@ public record StoreShareState(ShareState state, TopicCatalog topics, long token)
         if (before.getLeaderEpoch() > state.getClaim().getLeaderEpoch()) {
             return fenced();
         }
-        // A partition that was added after the queue began is read from its start.
-        long initial = id.partition() >= knownPartitions ? 0 : state.getOffset();
-        long offset = stored == null ? initial : stored.offset();
+        boolean begins =
+                state.getStartsCount() > id.partition() && group.offsets().size(id.topicId()) == 0;
+        // Once the queue has begun, a partition without state is read from its start.
+        boolean fromStart = !begins && (id.partition() >= knownPartitions || state.getStartsCount() > 0);
+        long offset = stored != null ? stored.offset() : fromStart ? 0 : state.getOffset();
         if (offset < 0) {
             return Decision.noChange(TransactionResponses.DONE);
         }
@@ -62,12 +69,39 @@ public record StoreShareState(ShareState state, TopicCatalog topics, long token)
                 .setLeaderEpoch(state.getClaim().getLeaderEpoch())
                 .setToken(Math.max(token, before.getToken() + 1))
                 .setSequence(0)
+                .clearSuspectHolders()
                 .build();
+        int known = begins ? state.getStartsCount() : knownPartitions;
+        List<StateRecord> records = new ArrayList<>(records(group, id, offset, known, claim));
+        if (begins) {
+            records.addAll(otherStarts(id));
+        }
         return new Decision<>(
-                records(group, id, offset, knownPartitions, claim),
+                records,
                 TransactionResponse.newBuilder()
-                        .setShare(state.toBuilder().setOffset(offset).setClaim(claim))
+                        .setShare(state.toBuilder()
+                                .clearStarts()
+                                .setOffset(offset)
+                                .setClaim(claim))
                         .build());
+    }
+
+    /** Stores the start of the topic's other partitions, so that it does not depend on when their first worker comes. */
+    private List<StateRecord> otherStarts(TopicIdPartition claimed) {
+        return IntStream.range(0, state.getStartsCount())
+                .filter(index -> index != claimed.partition())
+                .mapToObj(index -> GroupRecords.share(
+                        state.getGroup(),
+                        new TopicIdPartition(claimed.topicId(), index),
+                        state.getStarts(index).getOffset(),
+                        state.getStartsCount(),
+                        ShareClaim.newBuilder()
+                                .setWindow(ShareWindow.newBuilder()
+                                        .setEndEpoch(state.getStarts(index).getLeaderEpoch())
+                                        .build()
+                                        .toByteString())
+                                .build()))
+                .toList();
     }
 
     private Decision<StateRecord, TransactionResponse> write(
@@ -77,10 +111,37 @@ public record StoreShareState(ShareState state, TopicCatalog topics, long token)
             return fenced();
         }
         if (state.getClaim().getSequence() <= before.getSequence()) {
-            return Decision.noChange(TransactionResponses.DONE);
+            return Decision.noChange(written(before));
         }
-        return new Decision<>(
-                records(group, id, state.getOffset(), knownPartitions, state.getClaim()), TransactionResponses.DONE);
+        ShareClaim claim = withoutBusyHolders(group, id);
+        return new Decision<>(records(group, id, state.getOffset(), knownPartitions, claim), written(claim));
+    }
+
+    /** Leaves out the workers that hold a suspect of another partition. Only the coordinator sees all leaders of a queue. */
+    private ShareClaim withoutBusyHolders(GroupImage group, TopicIdPartition id) {
+        if (state.getClaim().getSuspectHoldersCount() == 0) {
+            return state.getClaim();
+        }
+        Set<Long> free = new LinkedHashSet<>(state.getClaim().getSuspectHoldersList());
+        for (GroupOffset other : group.offsets().all()) {
+            if (!other.id().equals(id)) {
+                group.offsets().claim(other.id()).getSuspectHoldersList().forEach(free::remove);
+            }
+        }
+        return state.getClaim().toBuilder()
+                .clearSuspectHolders()
+                .addAllSuspectHolders(free)
+                .build();
+    }
+
+    private TransactionResponse written(ShareClaim stored) {
+        Set<Long> refused = new LinkedHashSet<>(state.getClaim().getSuspectHoldersList());
+        stored.getSuspectHoldersList().forEach(refused::remove);
+        return refused.isEmpty()
+                ? TransactionResponses.DONE
+                : TransactionResponse.newBuilder()
+                        .setShare(ShareState.newBuilder().addAllRefusedHolders(refused))
+                        .build();
     }
 
     private List<StateRecord> records(

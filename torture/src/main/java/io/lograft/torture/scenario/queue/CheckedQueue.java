@@ -60,8 +60,10 @@ public final class CheckedQueue implements AutoCloseable {
                                 "true",
                                 QueueSettings.DEAD_LETTER_TOPIC,
                                 DEAD,
-                                QueueSettings.OFFSET_RESET,
-                                "earliest"),
+                                QueueSettings.DELIVERY_LIMIT,
+                                "5",
+                                QueueSettings.BACKOFF,
+                                "0"),
                         List.of())
                 .join();
         this.load = new QueueLoad(bench.cluster().admin(), bench.clock());
@@ -131,7 +133,7 @@ public final class CheckedQueue implements AutoCloseable {
             report.violated("no share consumer of Kafka's had a commit confirmed");
         }
         load.history()
-                .check(jobs, Set.copyOf(dead))
+                .check(jobs, Set.copyOf(dead), true)
                 .ifPresent(broken -> report.violated(broken.invariant() + ": " + broken.example()));
     }
 

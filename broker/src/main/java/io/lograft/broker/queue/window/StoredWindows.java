@@ -18,6 +18,9 @@ public final class StoredWindows {
 
     private static final long BACKOFF_MS_MIN = 4_000;
 
+    /** Below feature level 10, this end of a delay marks a suspect. Older nodes see a record that is due. A suspect in its backoff has no mark. */
+    private static final long SUSPECT_MARK_MS = 1;
+
     private StoredWindows() {}
 
     /** The oldest record that waits for a worker, or the window's end. {@code dueMs} is the end of its delay or backoff, or 0. */
@@ -41,7 +44,7 @@ public final class StoredWindows {
             for (long end = Math.min(endOffset, offset + run.getLength()); offset < end; offset++) {
                 Slot slot = new Slot(offset);
                 slot.deliveries = (short) run.getDeliveries();
-                slot.suspect = run.getSuspect();
+                slot.suspect = run.getSuspect() || run.getNotBeforeMs() == SUSPECT_MARK_MS;
                 slot.dueMs = run.getNotBeforeMs();
                 slot.state = switch (run.getState()) {
                     case SHARE_RUN_STATE_REJECTED -> Slot.State.REJECTED;
@@ -66,6 +69,9 @@ public final class StoredWindows {
                 long notBeforeMs = acquired || slot.isDead() ? 0 : slot.dueMs;
                 ShareRunState state = stateOf(slot);
                 boolean suspect = withSuspects && slot.suspect;
+                if (slot.suspect && !withSuspects && !slot.isDead()) {
+                    notBeforeMs = Math.max(notBeforeMs, SUSPECT_MARK_MS);
+                }
                 if (run == null
                         || slot.offset != next
                         || run.deliveries() != deliveries
@@ -134,24 +140,31 @@ public final class StoredWindows {
                 .setStartOffset(startOffset)
                 .setReadEndOffset(startOffset + stored.getLength())
                 .setDeadLettered(stored.getDeadLettered())
-                .setDiscarded(stored.getDiscarded())
                 .setHotKeyRecords(stored.getHotKeyRecords())
                 .setHotKeyOffset(stored.getHotKeyOffset())
                 .setProblem(stored.getProblem().isEmpty() ? failures(startOffset, stored, nowMs) : stored.getProblem());
         long unread = Math.max(0, logEndOffset - Math.max(logStartOffset, startOffset + stored.getLength()));
         long waiting = unread;
+        // Without a worker, no leader notices what retention deletes.
+        long deleted = stored.hasEndEpoch() ? Math.max(0, logStartOffset - figures.getReadEndOffset()) : 0;
+        long offset = startOffset;
         for (ShareRun run : stored.getRunsList()) {
+            offset += run.getGap() + run.getLength();
+            int retained = (int) Math.max(0, Math.min(run.getLength(), offset - logStartOffset));
             if (waits(run, hasWorkers, nowMs)) {
-                waiting += run.getLength();
+                waiting += retained;
+                deleted += run.getLength() - retained;
             } else if (run.getState() == ShareRunState.SHARE_RUN_STATE_ACQUIRED) {
                 figures.setInFlight(figures.getInFlight() + run.getLength());
             } else if (run.getState() == ShareRunState.SHARE_RUN_STATE_UNSPECIFIED) {
-                figures.setDelayed(figures.getDelayed() + run.getLength());
+                figures.setDelayed(figures.getDelayed() + retained);
+                deleted += run.getLength() - retained;
             } else {
                 figures.setDeadPending(figures.getDeadPending() + run.getLength());
             }
         }
-        return figures.setWaiting(logEndOffset < 0 ? -1 : waiting)
+        return figures.setDiscarded(stored.getDiscarded() + deleted)
+                .setWaiting(logEndOffset < 0 ? -1 : waiting)
                 .setWindowFull(stored.getFull() && hasWorkers && unread > 0);
     }
 

@@ -277,7 +277,18 @@ class WindowTest {
         assertEquals(
                 List.of(new Taken.Delivery(0, 1, false)),
                 window.acquire(holder("c"), ALL).records());
-        assertTrue(window.store(CAPACITY, false).getRunsList().stream().noneMatch(run -> run.getSuspect()));
+    }
+
+    @Test
+    void suspectsAreRememberedInTheFormatOfLevelNine() {
+        take("a");
+        window.release(holder("a"), 0);
+        ShareWindow stored = window.store(CAPACITY, false).build();
+        assertTrue(stored.getRunsList().stream().noneMatch(run -> run.getSuspect()));
+        window = new Window(0, stored, 100, SETTINGS);
+        scan();
+        window.advance(1_000);
+        assertEquals(List.of(0L), take("b"));
     }
 
     @Test
@@ -352,6 +363,25 @@ class WindowTest {
         assertEquals(List.of(1L, 2L, 3L), take("c"));
         window.advance(300_500);
         assertEquals(List.of(0L), take("c"));
+    }
+
+    @Test
+    void recordsThatRetentionDeletesCountAsDiscardedBeforeAWorkerReturns() {
+        take("a");
+        decide("a", 1, 1, QUEUE_OUTCOME_ACCEPT);
+        window.endBatch(0);
+        ShareWindow stored = window.store(CAPACITY, true).build();
+        for (long logStartOffset : List.of(3L, 7L)) {
+            var figures = StoredWindows.describe(0, stored, logStartOffset, 10, false, 0);
+            window = new Window(0, stored, 10, SETTINGS);
+            window.dropBelow(logStartOffset);
+            assertEquals(
+                    List.of(10 - logStartOffset, logStartOffset - 1, logStartOffset - 1),
+                    List.of(
+                            figures.getWaiting(),
+                            figures.getDiscarded(),
+                            window.store(CAPACITY, true).getDiscarded()));
+        }
     }
 
     @Test

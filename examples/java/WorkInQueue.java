@@ -14,7 +14,7 @@ public class WorkInQueue {
         try (LograftClient client = LograftClient.connect(args[0])) {
             client.admin().createTopic(new NewTopic("example-jobs", 1, NewTopic.DEFAULT)).join();
             try (Producer producer = client.producer()) {
-                for (String job : List.of("flaky", "broken", "easy")) {
+                for (String job : List.of("easy", "broken", "flaky")) {
                     producer.send(new ProducerRecord("example-jobs", job.getBytes(UTF_8)));
                 }
             }
@@ -25,7 +25,7 @@ public class WorkInQueue {
                 String job = new String(delivery.record().value(), UTF_8);
                 System.out.println(job + ", delivery " + delivery.deliveryCount());
                 if (job.equals("flaky") && delivery.deliveryCount() == 1) {
-                    delivery.release().join(); // It returns after a second, and the others go first.
+                    delivery.release().join(); // It returns after a second.
                 } else if (job.equals("broken")) {
                     delivery.reject().join(); // It goes to the queue's dead-letter topic, if there is one.
                 } else if (job.equals("flaky")) {

@@ -48,7 +48,7 @@ final class JavaExamplesIT {
                                 "the next one goes on where they stopped: 5")),
                 Arguments.of(
                         "WorkInQueue",
-                        List.of("flaky, delivery 1", "broken, delivery 1", "easy, delivery 1", "flaky, delivery 2")),
+                        List.of("easy, delivery 1", "broken, delivery 1", "flaky, delivery 1", "flaky, delivery 2")),
                 Arguments.of("CopyExactlyOnce", List.of("failed at offset 550", "copied 1000 records, 0 duplicates")),
                 Arguments.of(
                         "SeekAndPause",

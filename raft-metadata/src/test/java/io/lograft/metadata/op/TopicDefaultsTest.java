@@ -150,6 +150,14 @@ class TopicDefaultsTest {
     }
 
     @Test
+    void aQueuesLimitIsNotSetToMinusOneWhileANodeWouldTakeThatForALimit() {
+        assertEquals("", setForCluster("group.share.delivery.count.limit", "-1"));
+        cluster = new TestCluster(new FeatureLevel(9, "0.2.0")).withBrokers(1);
+        assertTrue(setForCluster("group.share.delivery.count.limit", "-1").contains("needs feature level 10"));
+        assertEquals("", setForCluster("group.share.delivery.count.limit", "5"));
+    }
+
+    @Test
     void anUpgradeDeletesAndCompactsNothing() {
         cluster = new TestCluster(new FeatureLevel(8, "0.1.0")).withBrokers(1);
         cluster.createTopic("t", 1, 1);

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,7 +32,7 @@ class ReplacedQueueLeaderTest {
     private final SimScheduler scheduler = new SimScheduler(1);
     private final Region region = new Region(SimulatedCluster.withGateways(scheduler), 'q');
 
-    /** By offset, the event in which it was first accepted. */
+    /** By offset, the event in which it was first decided. */
     private final Map<Long, Long> delivered = new TreeMap<>();
 
     private final List<Long> repeated = new ArrayList<>();
@@ -39,11 +40,35 @@ class ReplacedQueueLeaderTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void aFetchThatOutlastsItsLeaderDeliversNothing(int partition) {
+        long records = startWorker(partition, AcknowledgeType.ACCEPT);
+        region.await("Progress", () -> delivered.size() == records);
+        scheduler.runFor(10_000);
+
+        List<Long> unconfirmed = delivered.keySet().stream()
+                .filter(offset -> delivered.get(offset).equals(delivered.get(CUT_OFFSET)))
+                .toList();
+        assertEquals(unconfirmed, repeated);
+    }
+
+    /** It waits for no write, so only the end of the lease stops the leader that is cut off. */
+    @Test
+    void aWorkerThatAcknowledgesNothingGetsNoMoreFromALeaderThatIsCutOff() {
+        startWorker(0, AcknowledgeType.RENEW);
+        region.await("Progress", () -> delivered.containsKey(CUT_OFFSET));
+        scheduler.runFor(250);
+        int atEndOfLease = delivered.size();
+
+        // The new leader begins again with the first record.
+        region.await("Progress", () -> !repeated.isEmpty());
+        assertEquals(atEndOfLease, delivered.size());
+    }
+
+    /** Returns the number of records in the partition. */
+    private long startWorker(int partition, AcknowledgeType decision) {
         scheduler.afterEachEvent(region.invariants()::check);
         region.start();
         region.createTopic(Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1"));
         region.writeBatches(90);
-        long records = region.ends().get(partition);
         createQueue();
 
         ShareWorker.start(
@@ -54,20 +79,14 @@ class ReplacedQueueLeaderTest {
                 new QueueHistory(),
                 place -> {
                     if (place.partition() == partition) {
-                        beforeAccepting(place);
+                        beforeDeciding(place);
                     }
-                    return AcknowledgeType.ACCEPT;
+                    return decision;
                 });
-        region.await("Progress", () -> delivered.size() == records);
-        scheduler.runFor(10_000);
-
-        List<Long> unconfirmed = delivered.keySet().stream()
-                .filter(offset -> delivered.get(offset).equals(delivered.get(CUT_OFFSET)))
-                .toList();
-        assertEquals(unconfirmed, repeated);
+        return region.ends().get(partition);
     }
 
-    private void beforeAccepting(Place place) {
+    private void beforeDeciding(Place place) {
         if (delivered.putIfAbsent(place.offset(), scheduler.executed()) != null) {
             repeated.add(place.offset());
         } else if (place.offset() == CUT_OFFSET) {

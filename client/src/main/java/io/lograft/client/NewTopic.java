@@ -6,7 +6,7 @@ import java.util.Map;
  * A topic to create.
  *
  * @param partitions 1 to 10,000, or {@link #DEFAULT}: the cluster's setting {@code num.partitions}
- * @param replicationFactor 1 to the number of live brokers, or {@link #DEFAULT}: the cluster's setting {@code
+ * @param replicationFactor 1 to the number of registered brokers, or {@link #DEFAULT}: the cluster's setting {@code
  *     default.replication.factor}
  * @param configs settings that differ from their defaults
  */

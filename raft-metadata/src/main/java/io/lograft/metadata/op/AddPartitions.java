@@ -14,7 +14,7 @@ import java.util.Set;
 public final class AddPartitions {
     private AddPartitions() {}
 
-    /** UNKNOWN_TOPIC, NOT_ALLOWED, INVALID_PARTITIONS, INVALID_REPLICATION_FACTOR. */
+    /** UNKNOWN_TOPIC, NOT_ALLOWED, INVALID_PARTITIONS, INVALID_REPLICATION_FACTOR, NOT_ENOUGH_REPLICAS. */
     public static Decision<MetadataRecord, AddPartitionsResponse> decide(
             ClusterImage image, AddPartitionsRequest request, long nowMs) {
         return decide(image, request, Set.of());
@@ -43,7 +43,7 @@ public final class AddPartitions {
         boolean assigned = request.getAssignmentsCount() > 0;
         Outcome numbers = assigned
                 ? ReplicaAssignments.check(image, topic.name(), request.getAssignmentsList(), existing, wanted, factor)
-                : NewPartitions.check(image, topic.name(), wanted, existing, factor);
+                : NewPartitions.check(image, topic.name(), topic.configs(), wanted, existing, factor);
         if (!numbers.done()) {
             return refused(numbers);
         }

@@ -41,7 +41,7 @@ final class ClusterConfigs {
                                     DEFAULT_REPLICATION_FACTOR,
                                     "-1",
                                     new ConfigType.Whole(1, 100, true),
-                                    "Default replication factor for new topics; -1 means 3, or the number of brokers in service if lower."),
+                                    "Default replication factor for new topics; -1 means 3, or the number of registered brokers if lower."),
                             new ConfigKey(
                                     PARTITIONS_PER_BROKER,
                                     "20000",
@@ -108,7 +108,7 @@ final class ClusterConfigs {
                                     MAINTENANCE,
                                     Maintenance.NONE.text(),
                                     new ConfigType.Choice(Maintenance.texts()),
-                                    "drained: the broker gets no new partitions and leads only those that no other broker can; "
+                                    "drained: the broker gets new partitions only if their replication factor needs it, and leads only those that no other broker can; "
                                             + "decommissioned: its replicas are also moved away. Set by `lograft broker drain`, "
                                             + "`decommission` and `resume`.")))
             .with(NodeConfigs.ALL)
@@ -120,9 +120,13 @@ final class ClusterConfigs {
         return Integer.parseInt(value(image, NUM_PARTITIONS));
     }
 
-    static int defaultReplicationFactor(ClusterImage image, int brokersInService) {
+    static int defaultReplicationFactor(ClusterImage image) {
+        return defaultReplicationFactor(image, NewReplicas.members(image).size());
+    }
+
+    static int defaultReplicationFactor(ClusterImage image, int brokers) {
         int set = Integer.parseInt(value(image, DEFAULT_REPLICATION_FACTOR));
-        return set != -1 ? set : Math.min(Limits.AUTOMATIC_FACTOR_MAX, brokersInService);
+        return set != -1 ? set : Math.min(Limits.AUTOMATIC_FACTOR_MAX, brokers);
     }
 
     /** -1 for unlimited. */

@@ -16,7 +16,8 @@ import java.util.TreeSet;
 /**
  * Creates an internal topic when it is first needed; does nothing if it exists. It will never be created again, so its
  * copies do not depend on who is in service at that moment: a broker that is known and out of service gets its share, and
- * takes part once it is back. Only for brokers that nobody has ever seen does the topic wait.
+ * takes part once it is back. So does a cordoned broker if there are too few others, because no group could work without the
+ * topic. Only for brokers that nobody has ever seen does the topic wait.
  */
 public final class CreateInternalTopic {
 
@@ -42,7 +43,7 @@ public final class CreateInternalTopic {
         if (image.topic(request.name()) != null) {
             return Decision.noChange(Outcome.DONE);
         }
-        List<BrokerImage> known = known(image);
+        List<BrokerImage> known = NewReplicas.members(image);
         int factor = factor(image, known, request.expectedBrokers());
         Outcome refused = check(image, definition, known, factor, request.expectedBrokers());
         if (!refused.done()) {
@@ -50,25 +51,13 @@ public final class CreateInternalTopic {
         }
         List<MetadataRecord> records = new ArrayList<>(CreateTopic.begin(request.newId(), definition));
         records.add(NewPartitions.place(
-                image, chosen(known, factor), request.newId(), 0, ClusterConfigs.offsetsPartitions(image), factor));
+                image,
+                NewReplicas.brokers(image, factor),
+                request.newId(),
+                0,
+                ClusterConfigs.offsetsPartitions(image),
+                factor));
         return new Decision<>(records, Outcome.DONE);
-    }
-
-    /** Registered and not cordoned; in service first. */
-    private static List<BrokerImage> known(ClusterImage image) {
-        List<BrokerImage> known = new ArrayList<>(Placement.candidates(image));
-        for (BrokerImage broker : image.brokers()) {
-            if (!broker.active() && !ClusterConfigs.cordoned(image, broker.id())) {
-                known.add(broker);
-            }
-        }
-        return known;
-    }
-
-    /** As many as are in service, filled up with others where those do not suffice: each partition has a leader at once. */
-    private static List<BrokerImage> chosen(List<BrokerImage> known, int factor) {
-        int inService = (int) known.stream().filter(BrokerImage::active).count();
-        return known.subList(0, Math.max(inService, factor));
     }
 
     private static int factor(ClusterImage image, List<BrokerImage> known, Collection<Integer> expected) {
@@ -77,7 +66,7 @@ public final class CreateInternalTopic {
             return set;
         }
         TreeSet<Integer> brokers = new TreeSet<>(expected);
-        brokers.removeIf(id -> ClusterConfigs.cordoned(image, id));
+        brokers.removeIf(id -> Maintenance.of(image, id) == Maintenance.DECOMMISSIONED);
         known.forEach(broker -> brokers.add(broker.id()));
         return Math.min(Limits.AUTOMATIC_FACTOR_MAX, brokers.size());
     }
@@ -88,7 +77,7 @@ public final class CreateInternalTopic {
             List<BrokerImage> known,
             int factor,
             Collection<Integer> expected) {
-        if (known.isEmpty() || !known.get(0).active()) {
+        if (NewReplicas.brokers(image, factor).stream().noneMatch(BrokerImage::active)) {
             return waiting(definition, "no broker is in service; start one");
         }
         if (known.size() < factor) {
@@ -103,7 +92,9 @@ public final class CreateInternalTopic {
                             + ", or set " + ClusterConfigs.OFFSETS_REPLICATION_FACTOR + " of the cluster to "
                             + known.size());
         }
-        return NewPartitions.check(image, definition.getName(), ClusterConfigs.offsetsPartitions(image), 0, 1);
+        int partitions = ClusterConfigs.offsetsPartitions(image);
+        Outcome count = NewPartitions.checkCount(image, definition.getName(), partitions, 0);
+        return count.done() ? NewPartitions.checkBrokers(image, definition.getName(), partitions, 1) : count;
     }
 
     private static Outcome waiting(CreateTopicRequest definition, String why) {

@@ -36,16 +36,16 @@ public final class CreateTopic {
         }
     }
 
-    /** INVALID_TOPIC, TOPIC_EXISTS, INVALID_PARTITIONS, INVALID_REPLICATION_FACTOR, INVALID_CONFIG. */
+    /** INVALID_TOPIC, TOPIC_EXISTS, INVALID_PARTITIONS, INVALID_REPLICATION_FACTOR, NOT_ENOUGH_REPLICAS, INVALID_CONFIG. */
     public static Decision<MetadataRecord, CreateTopicResponse> decide(
             ClusterImage image, Request request, long nowMs) {
         CreateTopicRequest body = request.body();
         long partitions = body.getPartitions() == 0
                 ? ClusterConfigs.defaultPartitions(image)
                 : Integer.toUnsignedLong(body.getPartitions());
-        int inService = Placement.candidates(image).size();
+
         long factor = body.getReplicationFactor() == 0
-                ? ClusterConfigs.defaultReplicationFactor(image, inService)
+                ? ClusterConfigs.defaultReplicationFactor(image)
                 : Integer.toUnsignedLong(body.getReplicationFactor());
         if (body.getAssignmentsCount() > 0) {
             partitions = body.getAssignmentsCount();
@@ -118,13 +118,16 @@ public final class CreateTopic {
                     ErrorCode.INVALID_REQUEST,
                     "replica assignments cannot be combined with a partition count or replication factor; give one or the other");
         }
-        Outcome numbers = !assignments.isEmpty()
-                ? ReplicaAssignments.check(image, name, assignments, 0, partitions, factor)
-                : NewPartitions.check(image, name, partitions, 0, factor);
         Map<String, String> configs =
                 TopicConfigs.TABLE.canonical(request.body().getConfigsMap());
-        Outcome valid = numbers.done() ? TopicConfigs.TABLE.check(configs, List.of()) : numbers;
-        Outcome known = valid.done() ? KafkaConfigs.checkLevel(image, TopicConfigs.TABLE, configs) : valid;
+        Outcome valid = TopicConfigs.TABLE.check(configs, List.of());
+        if (!valid.done()) {
+            return valid;
+        }
+        Outcome numbers = !assignments.isEmpty()
+                ? ReplicaAssignments.check(image, name, assignments, 0, partitions, factor)
+                : NewPartitions.check(image, name, withInherited(image, configs), partitions, 0, factor);
+        Outcome known = numbers.done() ? KafkaConfigs.checkLevel(image, TopicConfigs.TABLE, configs) : numbers;
         Outcome fits = known.done() ? HeapLimits.checkBatches(image, configs) : known;
         Outcome stored = fits.done() ? TierConfigs.checkStore(image, configs) : fits;
         return stored.done() ? TierConfigs.checkRetentions(configs, withInherited(image, configs)) : stored;

@@ -121,8 +121,7 @@ public final class MirroredSettings {
     }
 
     public static long replicationFactor(ClusterImage image) {
-        return ClusterConfigs.defaultReplicationFactor(
-                image, Placement.candidates(image).size());
+        return ClusterConfigs.defaultReplicationFactor(image);
     }
 
     /** Refuses a client's change that the link would undo, or that would make the copy differ from its source. */

@@ -38,36 +38,35 @@ final class NewPartitions {
     }
 
     /** Refuses numbers that do not fit the topic, the cluster or its brokers. */
-    static Outcome check(ClusterImage image, String name, long wanted, int existing, long replicationFactor) {
+    static Outcome check(
+            ClusterImage image,
+            String name,
+            Map<String, String> configs,
+            long wanted,
+            int existing,
+            long replicationFactor) {
         Outcome count = checkCount(image, name, wanted, existing);
         if (!count.done()) {
             return count;
         }
-        int available = Placement.candidates(image).size();
-        if (replicationFactor < 1 || replicationFactor > available) {
-            return Outcome.of(
-                    ErrorCode.INVALID_REPLICATION_FACTOR,
-                    "topic '" + name + "' cannot have replication factor " + replicationFactor + ": " + available
-                            + (available == 1 ? " broker is" : " brokers are")
-                            + " in service" + cordoned(image) + "; start more brokers, or choose a factor of 1.."
-                            + Math.max(1, available));
-        }
-        return checkBrokers(image, name, (wanted - existing) * replicationFactor);
+        Outcome replicas = NewReplicas.check(image, name, replicationFactor, TopicConfigs.minInsyncReplicas(configs));
+        return replicas.done() ? checkBrokers(image, name, wanted - existing, replicationFactor) : replicas;
     }
 
     /** Each copy costs its broker memory, files and time, also if nobody uses it. */
-    static Outcome checkBrokers(ClusterImage image, String name, long copies) {
+    static Outcome checkBrokers(ClusterImage image, String name, long partitions, long replicationFactor) {
         int limit = ClusterConfigs.partitionsPerBroker(image);
-        List<Integer> candidates =
-                Placement.candidates(image).stream().map(BrokerImage::id).toList();
-        long all = copies
+        List<Integer> candidates = NewReplicas.brokers(image, replicationFactor).stream()
+                .map(BrokerImage::id)
+                .toList();
+        long all = partitions * replicationFactor
                 + candidates.stream().mapToLong(image.counts()::replicasOn).sum();
         long each = (all + candidates.size() - 1) / candidates.size();
         return limit == -1 || each <= limit
                 ? Outcome.DONE
                 : Outcome.of(
                         ErrorCode.INVALID_PARTITIONS,
-                        "topic '" + name + "' would bring the " + candidates.size() + " brokers in service to " + each
+                        "topic '" + name + "' would bring the " + candidates.size() + " available brokers to " + each
                                 + " partition replicas each: the limit is " + ClusterConfigs.PARTITIONS_PER_BROKER
                                 + "="
                                 + limit
@@ -75,17 +74,8 @@ final class NewPartitions {
                                 + " have the memory");
     }
 
-    /** Whoever cordoned brokers may have forgotten it by now. */
-    private static String cordoned(ClusterImage image) {
-        List<Integer> cordoned = image.brokers().stream()
-                .filter(broker -> broker.active() && ClusterConfigs.cordoned(image, broker.id()))
-                .map(BrokerImage::id)
-                .toList();
-        return cordoned.isEmpty() ? "" : ", not counting the cordoned " + cordoned;
-    }
-
     /**
-     * The record that adds partitions, placed on the brokers in service; the numbers were checked. A broker with full disks gets
+     * The record that adds partitions, placed on {@link NewReplicas#brokers}; the numbers were checked. A broker with full disks gets
      * replicas only if the replication factor needs it, and then does not lead. A tiered topic avoids brokers without the store if it can.
      */
     static MetadataRecord place(
@@ -96,7 +86,7 @@ final class NewPartitions {
             int count,
             int replicationFactor,
             Set<Integer> fullBrokers) {
-        List<BrokerImage> candidates = new ArrayList<>(Placement.candidates(image));
+        List<BrokerImage> candidates = new ArrayList<>(NewReplicas.brokers(image, replicationFactor));
         List<BrokerImage> withStore = candidates.stream()
                 .filter(broker -> TierConfigs.hasStore(image, broker.id()))
                 .toList();
@@ -112,7 +102,7 @@ final class NewPartitions {
                 place(image, candidates.subList(0, used), topic, first, count, replicationFactor).toBuilder();
         for (NewPartition.Builder partition : record.getPartitionsBuilder().getPartitionsBuilderList()) {
             partition.getIsrList().stream()
-                    .filter(id -> !fullBrokers.contains(id))
+                    .filter(id -> !fullBrokers.contains(id) && Maintenance.of(image, id) == Maintenance.NONE)
                     .findFirst()
                     .ifPresent(partition::setLeader);
         }
@@ -139,7 +129,10 @@ final class NewPartitions {
             record.addPartitions(NewPartition.newBuilder()
                     .addAllReplicas(replicas)
                     .addAllIsr(inService)
-                    .setLeader(inService.get(0)));
+                    .setLeader(inService.stream()
+                            .filter(id -> Maintenance.of(image, id) == Maintenance.NONE)
+                            .findFirst()
+                            .orElse(inService.get(0))));
         }
         return MetadataRecord.newBuilder().setPartitions(record).build();
     }

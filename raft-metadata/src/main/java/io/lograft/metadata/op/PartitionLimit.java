@@ -1,8 +1,6 @@
 package io.lograft.metadata.op;
 
-import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
-import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /** The cluster's limit on the average number of replicas per broker, for monitoring. Pure. */
@@ -19,10 +17,8 @@ public final class PartitionLimit {
 
     /** Whether one more partition with the default replication factor would be refused. */
     public static boolean isReached(ClusterImage image) {
-        List<BrokerImage> brokers = Placement.candidates(image);
-        return !brokers.isEmpty()
-                && !NewPartitions.checkBrokers(
-                                image, "", ClusterConfigs.defaultReplicationFactor(image, brokers.size()))
+        return !NewReplicas.members(image).isEmpty()
+                && !NewPartitions.checkBrokers(image, "", 1, ClusterConfigs.defaultReplicationFactor(image))
                         .equals(Outcome.DONE);
     }
 }

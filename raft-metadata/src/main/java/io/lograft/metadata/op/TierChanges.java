@@ -182,11 +182,11 @@ public final class TierChanges {
         ClusterImage begun = after(image, change.setBeginRestore(true));
         ClusterImage configured =
                 backup.getRecordsCount() == 0 ? begun : after(begun, change.setRestoreRecord(backup.getRecords(0)));
-        int brokers = Placement.candidates(image).size();
+        int brokers = NewReplicas.members(image).size();
         for (TopicBackup topic : backup.getTopicsList()) {
             if (topic.getReplicationFactor() > brokers) {
                 throw refused("topic '" + topic.getName() + "' had " + topic.getReplicationFactor() + " replicas, and "
-                        + brokers + " brokers are in service; start more, or give --max-replication-factor");
+                        + brokers + " brokers are registered; start more, or give --max-replication-factor");
             }
             var unused = restore(
                     configured, TopicRestore.newBuilder().setTopic(topic).build(), Set.of());

@@ -104,6 +104,10 @@ final class BrokerSessions {
     }
 
     /** Which feature levels the nodes know. */
+    VoterRoles roles() {
+        return new VoterRoles(net, loop);
+    }
+
     NodeLevels levels() {
         return levels;
     }

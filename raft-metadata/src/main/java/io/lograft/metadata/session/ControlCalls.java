@@ -35,6 +35,7 @@ import io.lograft.metadata.op.PublishListeners;
 import io.lograft.metadata.op.PublishOptions;
 import io.lograft.metadata.op.RecreatedTopics;
 import io.lograft.metadata.op.ReportReplicas;
+import io.lograft.metadata.op.StartingBrokers;
 import io.lograft.metadata.op.TierChanges;
 import io.lograft.metadata.op.UnregisterBroker;
 import io.lograft.metadata.schema.AlterSchemaSettings;
@@ -91,7 +92,15 @@ final class ControlCalls {
             return;
         }
         stampContact(active, request);
-        new Call(active, request, reply).submit();
+        if (StartingBrokers.couldUseMore(active.image(), request)) {
+            sessions.roles()
+                    .unregisteredBrokers(
+                            active.image(),
+                            active.voters(),
+                            expected -> new Call(active, request, expected, reply).submit());
+            return;
+        }
+        new Call(active, request, List.of(), reply).submit();
     }
 
     private void stampContact(Controller active, ControlRequest request) {
@@ -115,9 +124,15 @@ final class ControlCalls {
     private final class Call {
         private final Controller active;
         private final ControlRequest request;
+        private final List<Integer> expectedBrokers;
         private final CallReply<ControlResponse> reply;
 
-        Call(Controller active, ControlRequest request, CallReply<ControlResponse> reply) {
+        Call(
+                Controller active,
+                ControlRequest request,
+                List<Integer> expectedBrokers,
+                CallReply<ControlResponse> reply) {
+            this.expectedBrokers = expectedBrokers;
             this.active = active;
             this.request = request;
             this.reply = reply;
@@ -323,7 +338,8 @@ final class ControlCalls {
         private <Q, R> void run(Operation<Q, R> operation, Q body, Fill<R> fill) {
             Operation<Q, Consumer<ControlResponse.Builder>> checked = (image, asked, nowMs) -> {
                 Outcome same = RecreatedTopics.check(image, request);
-                Outcome allowed = same.done() ? MirroredSettings.checkChange(image, request) : same;
+                Outcome ready = same.done() ? StartingBrokers.check(image, request, expectedBrokers) : same;
+                Outcome allowed = ready.done() ? MirroredSettings.checkChange(image, request) : ready;
                 if (!allowed.done()) {
                     return Decision.noChange(answer -> outcome(answer, allowed));
                 }

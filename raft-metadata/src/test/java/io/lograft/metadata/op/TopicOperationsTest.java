@@ -83,7 +83,7 @@ class TopicOperationsTest {
         CreateTopicResponse tooFewBrokers =
                 create(CreateTopicRequest.newBuilder().setName("t").setReplicationFactor(4));
         assertError(ErrorCode.ERROR_CODE_INVALID_REPLICATION_FACTOR, tooFewBrokers);
-        assertTrue(tooFewBrokers.getError().getMessage().contains("3 brokers are in service"));
+        assertTrue(tooFewBrokers.getError().getMessage().contains("the cluster has 3 brokers"));
         assertError(
                 ErrorCode.ERROR_CODE_INVALID_CONFIG,
                 create(CreateTopicRequest.newBuilder().setName("t").putConfigs("no.such", "1")));
@@ -142,8 +142,7 @@ class TopicOperationsTest {
         cluster.fence(1);
         cluster.fence(2);
         assertEquals(
-                ErrorCode.ERROR_CODE_INVALID_REPLICATION_FACTOR,
-                add("t", 6).getError().getCode());
+                ErrorCode.ERROR_CODE_NOT_ENOUGH_REPLICAS, add("t", 6).getError().getCode());
     }
 
     @Test

@@ -50,7 +50,7 @@ public enum ErrorCode {
             11,
             false,
             false,
-            "the replication factor is below 1, or above the number of brokers in service",
+            "the replication factor is below 1, or above the number of registered brokers",
             "lower the replication factor or start more brokers (see `lograft cluster describe`)"),
     INVALID_CONFIG(
             12,
@@ -163,7 +163,8 @@ public enum ErrorCode {
             true,
             true,
             "the partition currently has no leader",
-            "start the brokers that host its replicas; `lograft topic describe TOPIC` lists them"),
+            "start the brokers that host its replicas; `lograft topic describe TOPIC` lists them. If their data is "
+                    + "permanently lost, run `lograft topic elect-leaders --accept-loss`"),
     SHUTTING_DOWN(32, true, true, "the node or the client is shutting down", "retry on another node"),
     THROTTLED(
             33,

@@ -282,20 +282,31 @@ public final class Admin {
      * @return how many partitions have a new leader
      */
     public CompletableFuture<Integer> electLeaders(String topic, Collection<Integer> partitions) {
-        return elect(topic, partitions, false);
+        return elect(topic, partitions, ElectLeadersRequest.newBuilder());
     }
 
     /** As {@link #electLeaders}, but gives partitions without a leader any live replica. This can lose acknowledged records. */
     public CompletableFuture<Integer> electUncleanLeaders(String topic, Collection<Integer> partitions) {
-        return elect(topic, partitions, true);
+        return elect(topic, partitions, ElectLeadersRequest.newBuilder().setUnclean(true));
     }
 
-    private CompletableFuture<Integer> elect(String topic, Collection<Integer> partitions, boolean unclean) {
-        ElectLeadersRequest request = ElectLeadersRequest.newBuilder()
-                .setUnclean(unclean)
-                .setTopic(topic)
-                .addAllPartitions(partitions)
-                .build();
+    /**
+     * As {@link #electLeaders}, but gives each partition that has {@linkplain PartitionDescription#dataLost lost data} the replica
+     * with the longest log as its leader. The acknowledged records that this replica lacks are permanently lost.
+     *
+     * @param force also if a replica that may have more records is unavailable; otherwise such a partition keeps waiting
+     */
+    public CompletableFuture<Integer> acceptLoss(String topic, Collection<Integer> partitions, boolean force) {
+        return elect(
+                topic,
+                partitions,
+                ElectLeadersRequest.newBuilder().setAcceptLoss(true).setUnclean(force));
+    }
+
+    private CompletableFuture<Integer> elect(
+            String topic, Collection<Integer> partitions, ElectLeadersRequest.Builder kind) {
+        ElectLeadersRequest request =
+                kind.setTopic(topic).addAllPartitions(partitions).build();
         return calls.changeTopics(
                         Rpc.ELECT_LEADERS,
                         List.of(topic),

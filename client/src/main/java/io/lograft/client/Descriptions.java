@@ -42,7 +42,8 @@ final class Descriptions {
                 message.getIsrList(),
                 message.getElrList(),
                 message.getAddingReplicasList(),
-                message.getRemovingReplicasList());
+                message.getRemovingReplicasList(),
+                message.getDataLost());
     }
 
     static List<TopicSummary> summaries(DescribeTopicsResponse reply) {

@@ -13,6 +13,8 @@ import java.util.List;
  * @param elr replicas that are out of sync, but known to hold everything committed
  * @param addingReplicas of the replicas those that a reassignment adds; empty if none is under way
  * @param removingReplicas of the replicas those that it takes away once all others are in sync
+ * @param dataLost every replica that had all acknowledged records has lost data, so the partition has no leader until that
+ *     data returns or an operator calls {@link Admin#acceptLoss}
  */
 public record PartitionDescription(
         int partition,
@@ -23,7 +25,32 @@ public record PartitionDescription(
         List<Integer> isr,
         List<Integer> elr,
         List<Integer> addingReplicas,
-        List<Integer> removingReplicas) {
+        List<Integer> removingReplicas,
+        boolean dataLost) {
+    /** A partition that has not lost its data. */
+    public PartitionDescription(
+            int partition,
+            int leader,
+            int leaderEpoch,
+            int partitionEpoch,
+            List<Integer> replicas,
+            List<Integer> isr,
+            List<Integer> elr,
+            List<Integer> addingReplicas,
+            List<Integer> removingReplicas) {
+        this(
+                partition,
+                leader,
+                leaderEpoch,
+                partitionEpoch,
+                replicas,
+                isr,
+                elr,
+                addingReplicas,
+                removingReplicas,
+                false);
+    }
+
     public PartitionDescription {
         replicas = List.copyOf(replicas);
         isr = List.copyOf(isr);

@@ -118,6 +118,11 @@ public final class WitnessedLogs implements LogStore {
     }
 
     @Override
+    public void onRegistered() {
+        real.onRegistered();
+    }
+
+    @Override
     public void enableJournalCopy() {
         real.enableJournalCopy();
     }

@@ -12,6 +12,7 @@ import io.lograft.dataplane.api.group.GroupLimits;
 import io.lograft.dataplane.api.group.KafkaTimeouts;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.log.journal.Journal;
+import io.lograft.dataplane.log.store.DiskLogs;
 import io.lograft.metadata.identity.Voter;
 import io.lograft.metadata.session.BrokerProfile;
 import io.lograft.metadata.session.BrokerSession;
@@ -24,6 +25,7 @@ import io.lograft.server.bridge.DataPlaneFeed;
 import io.lograft.server.bridge.DeferredServices;
 import io.lograft.server.bridge.JournalSwitch;
 import io.lograft.server.bridge.ListenerPublisher;
+import io.lograft.server.bridge.LossWatch;
 import io.lograft.server.bridge.OptionPublisher;
 import io.lograft.server.bridge.RecoveredReplicas;
 import io.lograft.server.bridge.TopicCatalogFeed;
@@ -73,6 +75,7 @@ final class Broker {
     private final BrokerSession session;
     private final DeferredServices deferred = new DeferredServices();
     private final RecoveredReplicas replicas = new RecoveredReplicas();
+    private final LossWatch losses;
     private volatile DataPlane dataPlane;
     private volatile Consumer<Boolean> onService = inService -> {};
     private volatile IntConsumer onControllerGone = nodeId -> {};
@@ -95,6 +98,7 @@ final class Broker {
         this.directories = directories;
         this.onFailure = onFailure;
         this.view = new MetadataView(threads.intake());
+        this.losses = new LossWatch(options.nodeId().value());
         this.catchUp = new CatchUp(options.nodeId().value());
         this.session = new BrokerSession(
                 profile(),
@@ -163,8 +167,8 @@ final class Broker {
     }
 
     /** The logs are recovered: replicas come to life as the metadata says, once the broker has joined. */
-    NodeDataPlane open(LogStore store, LiveOptions live) {
-        replicas.recovered(store);
+    NodeDataPlane open(LogStore store, List<DiskLogs> disks, LiveOptions live) {
+        replicas.recovered(store, disks);
         DataPlaneOptions settingsOfReplicas = DataPlaneOptions.of(
                         options.nodeId().value())
                 .withReplicaLagTimeMaxMs(options.get(ReplicationOptions.REPLICA_LAG_TIME_MAX))
@@ -193,6 +197,7 @@ final class Broker {
         TopicCatalogFeed topics = new TopicCatalogFeed(made.groups()::apply);
         view.watch(topics, topics::begin);
         view.watch(feed, feed::begin);
+        view.watch(losses, losses::begin);
         CatchUpFeed catchUp = new CatchUpFeed(options.nodeId().value(), made::throttleCatchUp);
         view.watch(catchUp, catchUp::begin);
         ListenerPublisher listeners = new ListenerPublisher(
@@ -257,6 +262,10 @@ final class Broker {
     /** Takes, on the liveness loop, the id of a controller whose process is gone; before the start. Must not block. */
     void onControllerGone(IntConsumer told) {
         onControllerGone = told;
+    }
+
+    LossWatch losses() {
+        return losses;
     }
 
     NodeTier tier() {

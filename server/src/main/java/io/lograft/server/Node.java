@@ -236,9 +236,9 @@ final class Node {
     private void startBroker(Broker broker) throws NodeFailure {
         NodeOptions options = parts.options();
         broker.follow();
-        store = recover();
+        recover(broker.session().incarnation());
         LogStore logs = store.logs();
-        NodeDataPlane dataPlane = broker.open(logs, live);
+        NodeDataPlane dataPlane = broker.open(logs, store.disks(), live);
         NodeFigures figures = new NodeFigures(parts.metrics());
         figures.bind(dataPlane.metrics());
         new ReplicaMetrics(dataPlane, httpLoop(), topicSettings()).bindTo(parts.metrics());
@@ -375,7 +375,7 @@ final class Node {
         lag.start();
     }
 
-    private NodeStore recover() throws NodeFailure {
+    private void recover(byte[] incarnation) throws NodeFailure {
         NodeOptions options = parts.options();
         StoreOptions storeOptions = new StoreOptions(
                 options.get(ReplicationOptions.TAIL_CACHE),
@@ -387,7 +387,8 @@ final class Node {
                 options.machine().coldReaders(),
                 options.get(ReplicationOptions.DIRECT_WRITES));
         try {
-            return parts.stores().open(parts.directories(), storeOptions);
+            store = parts.stores().open(parts.directories(), storeOptions);
+            store.begin(incarnation);
         } catch (LograftException refused) {
             throw new NodeFailure(refused.getMessage(), refused);
         } catch (IOException failed) {

@@ -12,6 +12,8 @@ import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
+import io.lograft.metadata.op.Losses;
+import io.lograft.server.bridge.LossWatch;
 import io.lograft.server.metrics.DiskMetrics;
 import io.lograft.server.metrics.Metric;
 import io.lograft.server.metrics.NodeMetrics;
@@ -19,6 +21,8 @@ import io.lograft.server.metrics.RaftMetrics;
 import io.lograft.server.options.NodeOptions;
 import io.lograft.server.security.NodeSecurity;
 import io.lograft.server.store.NodeStore;
+import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -105,14 +109,21 @@ final class NodeFigures {
                 Metric.BROKERS_FENCED,
                 () -> image.get().brokers().stream().filter(BrokerImage::fenced).count());
         metrics.bind(Metric.TOPIC_COUNT, () -> image.get().topics().size());
-        metrics.bind(Metric.PARTITIONS_OFFLINE, () -> leaderless(image.get()));
+        metrics.bind(
+                Metric.PARTITIONS_OFFLINE, () -> count(image.get(), (configs, partition) -> !partition.hasLeader()));
+        metrics.bind(Metric.PARTITIONS_DATA_LOST, () -> count(image.get(), Losses::awaitsOperator));
+        metrics.bindAll(Metric.LOSSY_ELECTIONS, into -> {
+            for (Losses.Election cause : Losses.Election.values()) {
+                into.value((double) broker.losses().elections(cause), LossWatch.label(cause));
+            }
+        });
     }
 
-    private static long leaderless(ClusterImage image) {
+    private static long count(ClusterImage image, BiPredicate<Map<String, String>, PartitionImage> counted) {
         long count = 0;
         for (TopicImage topic : image.topics()) {
             for (PartitionImage partition : topic.partitions()) {
-                count += partition.hasLeader() ? 0 : 1;
+                count += counted.test(topic.configs(), partition) ? 1 : 0;
             }
         }
         return count;

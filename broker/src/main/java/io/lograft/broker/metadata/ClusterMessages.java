@@ -4,13 +4,12 @@ import io.lograft.broker.request.Listener;
 import io.lograft.broker.request.Messages;
 import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
-import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.Maintenance;
+import io.lograft.metadata.op.TopicDescription;
 import io.lograft.proto.v1.Broker;
 import io.lograft.proto.v1.BrokerMaintenance;
 import io.lograft.proto.v1.Controller;
-import io.lograft.proto.v1.Partition;
 import io.lograft.proto.v1.Topic;
 import java.util.List;
 
@@ -56,7 +55,7 @@ public final class ClusterMessages {
     public static Topic topic(TopicImage topic) {
         Topic.Builder message = summary(topic);
         for (int index = 0; index < topic.partitions().size(); index++) {
-            message.addPartitions(partition(index, topic.partition(index)));
+            message.addPartitions(TopicDescription.partition(topic, index));
         }
         return message.build();
     }
@@ -64,7 +63,7 @@ public final class ClusterMessages {
     /** The topic with some of its partitions. */
     public static Topic topic(TopicImage topic, List<Integer> partitions) {
         Topic.Builder message = summary(topic);
-        partitions.forEach(index -> message.addPartitions(partition(index, topic.partition(index))));
+        partitions.forEach(index -> message.addPartitions(TopicDescription.partition(topic, index)));
         return message.build();
     }
 
@@ -98,19 +97,5 @@ public final class ClusterMessages {
                 .setName(topic.name())
                 .putAllConfigs(topic.overrides())
                 .putAllInheritedConfigs(topic.inherited());
-    }
-
-    private static Partition partition(int index, PartitionImage partition) {
-        return Partition.newBuilder()
-                .setPartition(index)
-                .setLeader(partition.leader())
-                .setLeaderEpoch(partition.leaderEpoch())
-                .setPartitionEpoch(partition.partitionEpoch())
-                .addAllReplicas(partition.replicas())
-                .addAllIsr(partition.isr())
-                .addAllElr(partition.elr())
-                .addAllAddingReplicas(partition.reassignment().adding())
-                .addAllRemovingReplicas(partition.reassignment().removing())
-                .build();
     }
 }

@@ -10,6 +10,7 @@ import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
+import io.lograft.metadata.op.Losses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,8 @@ final class SnapshotMetadata implements Metadata {
                     partition.isr(),
                     partition.elr(),
                     partition.reassignment().adding(),
-                    partition.reassignment().removing()));
+                    partition.reassignment().removing(),
+                    Losses.awaitsOperator(topic.configs(), partition)));
         }
         return new TopicDescription(name, topic.id(), partitions, topic.overrides(), topic.inherited());
     }

@@ -57,6 +57,10 @@ public final class Partition implements ReplicaLog.Listener {
 
     private boolean repairing;
     private int epochOfDamage;
+
+    /** Since the damage, metadata has shown that no replica has all records. */
+    private boolean lossKnown;
+
     private Runnable closeWhenCut;
 
     /** Opens the replica's log; {@link #start} gives it its first role. */
@@ -383,8 +387,8 @@ public final class Partition implements ReplicaLog.Listener {
 
     /**
      * A damaged log is cut to what is good of it only where another replica leads, and has the rest, and once the controller
-     * counts this one out: or it could be elected, and have the others cut as well. Where the controller finds nobody else,
-     * and would have this replica lead without what was acknowledged, it goes offline instead: a person may still save
+     * counts this one out: or it could be elected, and have the others cut as well. Where nobody else has the records, it is cut
+     * once an operator has accepted the loss. Elected in any other way, it goes offline instead: a person may still save
      * something.
      */
     private void repairIfOtherLeads() {
@@ -393,7 +397,9 @@ public final class Partition implements ReplicaLog.Listener {
         }
         int self = context.brokerId();
         boolean countedOut = !metadata.isr().contains(self) && !metadata.elr().contains(self);
-        if (metadata.leader() >= 0 && metadata.leader() != self && countedOut) {
+        lossKnown |= metadata.isr().isEmpty() && metadata.elr().isEmpty();
+        boolean lossAccepted = lossKnown && metadata.leader() == self && metadata.recovering();
+        if (lossAccepted || (metadata.leader() >= 0 && metadata.leader() != self && countedOut)) {
             repairing = true;
             context.loop().execute(() -> repairs.repair(id()));
         } else if (metadata.leader() == self && metadata.leaderEpoch() > epochOfDamage) {

@@ -15,6 +15,7 @@ final class PartitionCheck {
     private final List<TopicDescription> topics;
     private final Set<Integer> resting;
     private final List<Finding> findings;
+    private final List<TopicPartition> dataLost = new ArrayList<>();
     private final List<TopicPartition> offline = new ArrayList<>();
     private final List<TopicPartition> underMinIsr = new ArrayList<>();
     private final List<TopicPartition> underReplicated = new ArrayList<>();
@@ -30,6 +31,14 @@ final class PartitionCheck {
     void run() {
         for (TopicDescription topic : topics) {
             topic.partitions().forEach(partition -> sort(topic, partition));
+        }
+        if (!dataLost.isEmpty()) {
+            findings.add(new Finding(
+                    Severity.CRITICAL,
+                    "data-lost",
+                    named(dataLost) + " without a leader, because no replica has all acknowledged records: restart the"
+                            + " nodes with their original disks, or accept the loss",
+                    "lograft topic elect-leaders --accept-loss"));
         }
         report(
                 Severity.CRITICAL,
@@ -59,7 +68,9 @@ final class PartitionCheck {
     private void sort(TopicDescription topic, PartitionDescription partition) {
         TopicPartition id = new TopicPartition(topic.name(), partition.partition());
         int wanted = partition.replicas().size() - partition.addingReplicas().size();
-        if (partition.leader() < 0) {
+        if (partition.dataLost()) {
+            dataLost.add(id);
+        } else if (partition.leader() < 0) {
             offline.add(id);
         } else if (partition.isr().size() < topic.minInsyncReplicas(partition)) {
             underMinIsr.add(id);

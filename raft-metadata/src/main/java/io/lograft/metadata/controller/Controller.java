@@ -278,7 +278,9 @@ public final class Controller {
     }
 
     private <R> void accept(Decision<MetadataRecord, R> decision, ClusterImage after, ReplyHandler<R> handler) {
-        if (!decision.records().stream().allMatch(after.level()::allows)) {
+        // The newest level allows everything, and a failover's records are too many to walk needlessly.
+        if (after.level().number() < FeatureLevel.NEWEST.number()
+                && !decision.records().stream().allMatch(after.level()::allows)) {
             answerLater(failing(handler, ErrorCode.UNSUPPORTED_VERSION, tooNew(after.level())));
             return;
         }

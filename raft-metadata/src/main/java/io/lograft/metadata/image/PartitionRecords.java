@@ -26,7 +26,9 @@ public final class PartitionRecords {
                     .setBrokerId(fault.brokerId())
                     .setKind(kind(fault.kind()))
                     .setLastEpoch(fault.lastEpoch())
-                    .setEndOffset(fault.endOffset());
+                    .setEndOffset(fault.endOffset())
+                    .setCause(fault.cause())
+                    .setLastIncarnation(fault.lastIncarnation());
         }
         return change.build();
     }
@@ -122,7 +124,12 @@ public final class PartitionRecords {
         List<ReplicaFault> faults = new ArrayList<>(change.getFaultsCount());
         for (io.lograft.proto.metadata.v1.ReplicaFault fault : change.getFaultsList()) {
             faults.add(new ReplicaFault(
-                    fault.getBrokerId(), kind(fault.getKind()), fault.getLastEpoch(), fault.getEndOffset()));
+                    fault.getBrokerId(),
+                    kind(fault.getKind()),
+                    fault.getLastEpoch(),
+                    fault.getEndOffset(),
+                    fault.getCause(),
+                    fault.getLastIncarnation()));
         }
         return faults;
     }

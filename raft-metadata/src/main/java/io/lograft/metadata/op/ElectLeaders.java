@@ -9,14 +9,14 @@ import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.v1.ElectLeadersRequest;
 import io.lograft.proto.v1.ElectLeadersResponse;
 
-/** Moves leaderships to preferred replicas that are in the ISR and active; or elects any live replica where there is no leader. */
+/** Moves leaderships to preferred replicas that are in the ISR and active; or, where there is no leader, accepts a loss or elects any live replica. */
 public final class ElectLeaders {
     private ElectLeaders() {}
 
     /** UNKNOWN_TOPIC, UNKNOWN_PARTITION, INVALID_REQUEST (partitions or an ID without a topic). */
     public static Decision<MetadataRecord, ElectLeadersResponse> decide(
             ClusterImage image, ElectLeadersRequest request, long nowMs) {
-        Election election = new Election(image, request.getUnclean());
+        Election election = new Election(image, request);
         Outcome outcome = Outcome.DONE;
         if (!request.getTopic().isEmpty()) {
             outcome = electOf(image.topic(request.getTopic()), request, election);
@@ -64,11 +64,11 @@ public final class ElectLeaders {
 
     private static final class Election {
         private final Brokers brokers;
-        private final boolean unclean;
+        private final ElectLeadersRequest request;
         private final PartitionEdits edits = new PartitionEdits();
 
-        Election(ClusterImage image, boolean unclean) {
-            this.unclean = unclean;
+        Election(ClusterImage image, ElectLeadersRequest request) {
+            this.request = request;
             brokers = Brokers.of(image);
         }
 
@@ -82,7 +82,17 @@ public final class ElectLeaders {
             PartitionImage partition = topic.partitions().get(index);
             int minIsr = TopicConfigs.minInsyncReplicas(topic.configs());
             PartitionTransition transition = PartitionTransition.of(partition, minIsr, brokers);
-            edits.add(topic, index, (unclean ? transition.allowUnclean() : transition.preferredLeader()).next());
+            if (!request.getAcceptLoss()) {
+                edits.add(
+                        topic,
+                        index,
+                        (request.getUnclean() ? transition.allowUnclean() : transition.preferredLeader()).next());
+            } else if (Losses.awaitsOperator(topic.configs(), partition)) {
+                edits.add(
+                        topic,
+                        index,
+                        (request.getUnclean() ? transition.allowUnclean() : transition.acceptLoss()).next());
+            }
         }
     }
 }

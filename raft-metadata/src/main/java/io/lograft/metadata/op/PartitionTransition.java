@@ -1,6 +1,7 @@
 package io.lograft.metadata.op;
 
 import io.lograft.metadata.image.FaultKind;
+import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.Reassignment;
 import io.lograft.metadata.image.ReplicaFault;
@@ -29,9 +30,10 @@ import java.util.stream.Collectors;
  *       one;
  *   <li>replicas that cut something at start are passed over, until all held ones are back and have cut something: then
  *       the one that reaches furthest is elected, by (epoch, end), as recovering if others lost data meanwhile;
- *   <li>if nobody holds everything any more and all of the last known ELR are back, the one that reaches furthest is
- *       elected, marked as recovering (KIP-704): what the others had beyond it is lost, and said so. If all of them are
- *       empty, another replica is preferred, because an empty leader would make it delete its records;
+ *   <li>if nobody holds everything any more, the partition waits until a replica's data returns or an operator accepts the
+ *       loss, unless {@link Losses} says that it needs none. Then, once all of the last known ELR are back, the one that
+ *       reaches furthest is elected, marked as recovering (KIP-704). If all of them are empty, another replica is
+ *       preferred, because an empty leader would make it delete its records;
  *   <li>a change of leader, also from and to none, gets a new leader epoch. A follower that leaves does not cause one: the
  *       partition epoch is the token that fences proposals (KAFKA-15021);
  *   <li>a reassignment (KIP-455) has its old and its new replicas until all of the new ones are in the ISR and one of them
@@ -47,6 +49,7 @@ final class PartitionTransition {
     private final int configuredMinIsr;
     private final Brokers brokers;
     private final Set<Integer> lost = new HashSet<>();
+    private final Set<Integer> restored = new HashSet<>();
     private final List<ReplicaFault> faults;
 
     private List<Integer> replicas;
@@ -55,6 +58,8 @@ final class PartitionTransition {
     private int leaving = PartitionImage.NO_LEADER;
     private boolean preferred;
     private boolean uncleanAllowed;
+    private boolean lossAccepted;
+    private boolean flushAsync;
     private boolean touched;
     private boolean fenced;
     private boolean recovering;
@@ -81,12 +86,19 @@ final class PartitionTransition {
     /** With the topic's minimum and its {@code unclean.leader.election.enable}. */
     static PartitionTransition of(PartitionImage before, Map<String, String> configs, Brokers brokers) {
         PartitionTransition transition = of(before, TopicConfigs.minInsyncReplicas(configs), brokers);
+        transition.flushAsync = TopicConfigs.flushesAsync(configs);
         return TopicConfigs.allowsUncleanElection(configs) ? transition.allowUnclean() : transition;
     }
 
     /** If the rules find no leader, any live replica is elected, as recovering. */
     PartitionTransition allowUnclean() {
         uncleanAllowed = true;
+        return acceptLoss();
+    }
+
+    /** If nobody holds everything committed, the best of what is left may lead. */
+    PartitionTransition acceptLoss() {
+        lossAccepted = true;
         return this;
     }
 
@@ -146,17 +158,56 @@ final class PartitionTransition {
     /** A replica is not good. If it lost data it leaves ISR and ELR; if its disk is offline it leaves the ISR. */
     PartitionTransition fault(ReplicaFault fault) {
         ReplicaFault known = findFault(fault.brokerId());
-        boolean stillLossy = known != null && known.kind() == FaultKind.LOSSY && fault.kind() == FaultKind.CUT;
         clearFault(fault.brokerId());
-        faults.add(
-                stillLossy
-                        ? new ReplicaFault(fault.brokerId(), FaultKind.LOSSY, fault.lastEpoch(), fault.endOffset())
-                        : fault);
+        faults.add(storable(known == null ? fault : merged(known, fault)));
         faults.sort(Comparator.comparingInt(ReplicaFault::brokerId));
         if (fault.kind() == FaultKind.LOSSY) {
             lost.add(fault.brokerId());
         }
         return fault.kind() == FaultKind.CUT ? this : without(fault.brokerId());
+    }
+
+    /** A later, lesser fault does not make up for data that was lost before. */
+    private ReplicaFault merged(ReplicaFault known, ReplicaFault fault) {
+        boolean wasLost =
+                known.kind() == FaultKind.LOSSY || before.lastKnownElr().contains(known.brokerId());
+        if (!wasLost) {
+            return fault;
+        }
+        boolean keepsCause = fault.kind() != FaultKind.LOSSY || !Losses.hasItsFiles(known, flushAsync);
+        return new ReplicaFault(
+                fault.brokerId(),
+                fault.kind() == FaultKind.CUT ? FaultKind.LOSSY : fault.kind(),
+                fault.lastEpoch(),
+                fault.endOffset(),
+                keepsCause ? known.cause() : fault.cause(),
+                fault.lastIncarnation());
+    }
+
+    private ReplicaFault storable(ReplicaFault fault) {
+        return brokers.image().level().number() >= FeatureLevel.ACCEPTED_LOSS
+                ? fault
+                : new ReplicaFault(fault.brokerId(), fault.kind(), fault.lastEpoch(), fault.endOffset());
+    }
+
+    /**
+     * A replica that was missing is back as it was. If it is in the last known ELR, the high watermark has not advanced
+     * since, so it holds everything committed again.
+     */
+    PartitionTransition restored(int broker) {
+        clearFault(broker);
+        if (before.lastKnownElr().contains(broker)) {
+            restored.add(broker);
+        }
+        return this;
+    }
+
+    /** A replica that lost data stays lossy, but its log now ends here. */
+    PartitionTransition reaches(int broker, int lastEpoch, long endOffset) {
+        faults.replaceAll(fault -> fault.brokerId() == broker && fault.kind() == FaultKind.LOSSY
+                ? fault.endingAt(lastEpoch, endOffset)
+                : fault);
+        return this;
     }
 
     /**
@@ -182,7 +233,13 @@ final class PartitionTransition {
         }
         clearFault(broker);
         if (before.lastKnownElr().contains(broker)) {
-            return fault(new ReplicaFault(broker, FaultKind.LOSSY, known.lastEpoch(), known.endOffset()));
+            return fault(new ReplicaFault(
+                    broker,
+                    FaultKind.LOSSY,
+                    known.lastEpoch(),
+                    known.endOffset(),
+                    known.cause(),
+                    known.lastIncarnation()));
         }
         return this;
     }
@@ -211,7 +268,7 @@ final class PartitionTransition {
         Set<Integer> held = held();
         int leader = leader(held);
         boolean unclean = leader == PartitionImage.NO_LEADER && held.isEmpty();
-        if (unclean) {
+        if (unclean && (lossAccepted || Losses.needsNoOperator(faults, lastKnownElr(List.of()), flushAsync))) {
             leader = electUncleanly();
         }
         if (leader == PartitionImage.NO_LEADER && uncleanAllowed) {
@@ -285,6 +342,7 @@ final class PartitionTransition {
         Set<Integer> held = new HashSet<>(before.isr());
         held.addAll(before.elr());
         held.addAll(isr);
+        held.addAll(restored);
         held.removeAll(lost);
         held.retainAll(replicas);
         return held;
@@ -430,12 +488,19 @@ final class PartitionTransition {
                 .collect(Collectors.toSet());
     }
 
+    private boolean isBetter(ReplicaFault one, ReplicaFault other) {
+        return one.reachesFurtherThan(other)
+                || (!other.reachesFurtherThan(one)
+                        && Losses.hasItsFiles(one, flushAsync)
+                        && !Losses.hasItsFiles(other, flushAsync));
+    }
+
     /** Whichever reaches furthest, the first in replica order among equals, if it is active; it is good from then on. */
     private int furthest(Set<Integer> candidates) {
         ReplicaFault best = null;
         for (int broker : replicas) {
             ReplicaFault fault = findFault(broker);
-            if (candidates.contains(broker) && (best == null || fault.reachesFurtherThan(best))) {
+            if (candidates.contains(broker) && (best == null || isBetter(fault, best))) {
                 best = fault;
             }
         }
@@ -451,6 +516,7 @@ final class PartitionTransition {
         last.addAll(before.elr());
         last.retainAll(lost);
         last.addAll(before.lastKnownElr());
+        last.removeIf(broker -> restored.contains(broker) && !lost.contains(broker));
         last.retainAll(replicas);
         last.removeAll(isr);
         elr.forEach(last::remove);

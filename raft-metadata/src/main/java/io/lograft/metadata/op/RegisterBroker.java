@@ -6,12 +6,9 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
-import io.lograft.metadata.image.FaultKind;
 import io.lograft.metadata.image.FeatureLevel;
-import io.lograft.metadata.image.ReplicaFault;
 import io.lograft.proto.internal.v1.Register;
 import io.lograft.proto.internal.v1.ReplicaHealth;
-import io.lograft.proto.internal.v1.ReplicaState;
 import io.lograft.proto.metadata.v1.BrokerRegistrationRecord;
 import io.lograft.proto.metadata.v1.Endpoint;
 import io.lograft.proto.metadata.v1.MetadataRecord;
@@ -29,7 +26,8 @@ import java.util.stream.Stream;
  *
  * <p>Which directory holds a replica is known to the broker alone. So it names all replicas that it found, and what it does
  * not name is judged by its directories: offline while one of them cannot be used, lost once one has gone for good. A
- * directory that cannot be used stays known, so that its loss is noticed also after further restarts.
+ * directory that cannot be used stays known, so that its loss is noticed also after further restarts. See {@link
+ * ReturningReplicas}.
  */
 public final class RegisterBroker {
     private static final int INCARNATION_BYTES = 16;
@@ -106,6 +104,9 @@ public final class RegisterBroker {
         }
         if (body.getRack().length() > TEXT_MAX) {
             return invalid("rack has " + body.getRack().length() + " characters, at most 255 are allowed");
+        }
+        if (body.getHistoriesCount() > DIRECTORIES_MAX) {
+            return invalid("histories must be at most 64, got " + body.getHistoriesCount());
         }
         boolean directoriesFit = body.getDirectoriesCount() <= DIRECTORIES_MAX
                 && body.getDirectoriesList().stream().allMatch(id -> id.size() == DIRECTORY_BYTES);
@@ -196,22 +197,14 @@ public final class RegisterBroker {
 
     private static PartitionEdits replicaChanges(ClusterImage image, BrokerImage old, Register body) {
         boolean directoryLost = !directories(body).containsAll(old.directories());
+        ReturningReplicas returning = new ReturningReplicas(image.level(), old, body, directoryLost);
         Map<TopicIdPartition, ReplicaHealth> reports = ReplicaStates.byPartition(body.getReplicasList());
         Brokers brokers = Brokers.withFenced(image, old.id());
         PartitionEdits edits = new PartitionEdits();
         PartitionEdits.forEachOn(image, old.id(), (topic, index, partition) -> {
             PartitionTransition transition =
                     PartitionTransition.of(partition, topic.configs(), brokers).without(old.id());
-            ReplicaHealth report = reports.get(new TopicIdPartition(topic.id(), index));
-            if (report != null && report.getState() != ReplicaState.REPLICA_STATE_GOOD) {
-                ReplicaStates.apply(transition, old.id(), report);
-            } else if (report == null && body.getUnusableDirectories() > 0) {
-                transition.fault(new ReplicaFault(old.id(), FaultKind.OFFLINE, -1, 0));
-            } else if (report == null && directoryLost) {
-                transition.fault(new ReplicaFault(old.id(), FaultKind.LOSSY, -1, 0));
-            } else {
-                transition.returned(old.id());
-            }
+            returning.judge(partition, reports.get(new TopicIdPartition(topic.id(), index)), transition);
             edits.add(topic, index, transition.next());
         });
         return edits;

@@ -7,6 +7,7 @@ import io.lograft.metadata.image.FaultKind;
 import io.lograft.metadata.image.ReplicaFault;
 import io.lograft.proto.internal.v1.ReplicaHealth;
 import io.lograft.proto.internal.v1.ReplicaState;
+import io.lograft.proto.metadata.v1.LossCause;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -46,8 +47,13 @@ final class ReplicaStates {
         return byPartition;
     }
 
-    /** Tells the transition what the report says. */
-    static PartitionTransition apply(PartitionTransition transition, int broker, ReplicaHealth report) {
+    /**
+     * Tells the transition what the report says.
+     *
+     * @param lastIncarnation see {@link ReplicaFault#lastIncarnation()}
+     */
+    static PartitionTransition apply(
+            PartitionTransition transition, int broker, ReplicaHealth report, String lastIncarnation) {
         if (report.getState() == ReplicaState.REPLICA_STATE_GOOD) {
             return transition.good(broker);
         }
@@ -56,6 +62,19 @@ final class ReplicaStates {
             case REPLICA_STATE_LOSSY -> FaultKind.LOSSY;
             default -> FaultKind.OFFLINE;
         };
-        return transition.fault(new ReplicaFault(broker, kind, report.getLastEpoch(), report.getEndOffset()));
+        return transition.fault(new ReplicaFault(
+                broker,
+                kind,
+                report.getLastEpoch(),
+                report.getEndOffset(),
+                kind == FaultKind.LOSSY ? cause(report) : LossCause.LOSS_CAUSE_UNSPECIFIED,
+                lastIncarnation));
+    }
+
+    private static LossCause cause(ReplicaHealth report) {
+        return switch (report.getCause()) {
+            case LOSS_CAUSE_POWER_CUT, LOSS_CAUSE_DISK_FAILURE -> report.getCause();
+            default -> LossCause.LOSS_CAUSE_MISSING_DATA;
+        };
     }
 }

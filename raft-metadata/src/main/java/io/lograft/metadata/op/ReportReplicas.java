@@ -6,6 +6,7 @@ import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.internal.v1.ReplicaHealth;
+import io.lograft.proto.internal.v1.ReplicaState;
 import io.lograft.proto.internal.v1.ReportReplicasRequest;
 import io.lograft.proto.metadata.v1.MetadataRecord;
 import java.util.Map;
@@ -44,10 +45,13 @@ public final class ReportReplicas {
             PartitionImage partition = image.partition(id);
             if (partition != null && partition.hasReplicaOn(broker)) {
                 PartitionTransition transition = PartitionTransition.of(partition, topic.configs(), brokers);
+                String last = report.getState() == ReplicaState.REPLICA_STATE_OFFLINE
+                        ? ReturningReplicas.lastIncarnation(image.broker(broker), partition)
+                        : "";
                 edits.add(
                         topic,
                         id.partition(),
-                        ReplicaStates.apply(transition, broker, report).next());
+                        ReplicaStates.apply(transition, broker, report, last).next());
             }
         });
         return new Decision<>(edits.records(), Outcome.DONE);

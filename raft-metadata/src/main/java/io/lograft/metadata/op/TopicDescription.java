@@ -18,13 +18,14 @@ public final class TopicDescription {
                 .putAllConfigs(topic.overrides())
                 .putAllInheritedConfigs(topic.inherited());
         for (int index = 0; index < topic.partitions().size(); index++) {
-            description.addPartitions(partition(index, topic.partitions().get(index)));
+            description.addPartitions(partition(topic, index));
         }
         return description.build();
     }
 
     /** One partition. */
-    public static Partition partition(int index, PartitionImage partition) {
+    public static Partition partition(TopicImage topic, int index) {
+        PartitionImage partition = topic.partitions().get(index);
         return Partition.newBuilder()
                 .setPartition(index)
                 .setLeader(partition.leader())
@@ -33,6 +34,7 @@ public final class TopicDescription {
                 .addAllReplicas(partition.replicas())
                 .addAllIsr(partition.isr())
                 .addAllElr(partition.elr())
+                .setDataLost(Losses.awaitsOperator(topic.configs(), partition))
                 .addAllAddingReplicas(partition.reassignment().adding())
                 .addAllRemovingReplicas(partition.reassignment().removing())
                 .build();

@@ -213,6 +213,7 @@ public final class BrokerSession {
                 .setNodeAddress(VoterMessages.address(profile.nodeAddress()))
                 .setRack(profile.rack())
                 .addAllReplicas(stored.replicas())
+                .addAllHistories(stored.histories())
                 .setUnusableDirectories(stored.unusableDirectories())
                 .setControllerEpoch(locator.highestEpoch())
                 .setOldestFeatureLevel(FeatureLevel.OLDEST.number())

@@ -176,6 +176,7 @@ class AlterPartitionTest {
         cluster.register(follower, "", cluster.health("t", 0, ReplicaState.REPLICA_STATE_LOSSY, 0, 5));
         cluster.unfence(follower);
         cluster.unfence(leader);
+        cluster.acceptLoss();
         assertEquals(leader, now().leader());
         assertRefused(ErrorCode.ERROR_CODE_INVALID_REQUEST, cluster.propose("t", 0, List.of(leader, follower)));
         cluster.propose(

@@ -139,6 +139,8 @@ class BrokerOperationsTest {
         assertEquals(FaultKind.LOSSY, cluster.partition("t", 1).fault(1).kind());
         cluster.unfence(1);
         assertFalse(cluster.partition("t", 0).recovering());
+        assertFalse(cluster.partition("t", 1).hasLeader());
+        assertEquals(1, cluster.acceptLoss());
         assertTrue(cluster.partition("t", 1).recovering());
     }
 
@@ -163,6 +165,8 @@ class BrokerOperationsTest {
         assertEquals(FaultKind.LOSSY, cluster.partition("t", 1).fault(1).kind());
         cluster.unfence(1);
         assertFalse(cluster.partition("t", 0).recovering());
+        assertFalse(cluster.partition("t", 1).hasLeader());
+        assertEquals(1, cluster.acceptLoss());
         assertTrue(cluster.partition("t", 1).recovering());
     }
 

@@ -108,6 +108,7 @@ class PartitionTransitionTest {
         cluster.register(second, "", cluster.health("t", 0, ReplicaState.REPLICA_STATE_LOSSY, 0, 12));
         assertPartition(-1, NONE, NONE, List.of(first, second));
         cluster.unfence(second);
+        acceptLoss();
         assertPartition(second, List.of(second), NONE, NONE);
         assertTrue(now().recovering());
         assertEquals(
@@ -118,7 +119,9 @@ class PartitionTransitionTest {
     void anOutOfSyncReplicaWithRecordsLeadsWhenAllThatWereInSyncReturnEmpty() {
         emptyTheInSyncReplicas();
         assertPartition(-1, NONE, NONE, List.of(first, second));
+        assertEquals(0, cluster.acceptLoss());
         cluster.start(third);
+        acceptLoss();
         assertPartition(third, List.of(third), NONE, NONE);
         assertTrue(now().recovering());
     }
@@ -127,6 +130,7 @@ class PartitionTransitionTest {
     void anOutOfSyncReplicaThatLostSomeRecordsIsPreferredToEmptyOnes() {
         emptyTheInSyncReplicas();
         cluster.start(third, cluster.health("t", 0, ReplicaState.REPLICA_STATE_LOSSY, 0, 3));
+        acceptLoss();
         assertPartition(third, List.of(third), NONE, NONE);
     }
 
@@ -137,6 +141,7 @@ class PartitionTransitionTest {
         cluster.fence(first);
         cluster.start(first, cluster.health("t", 0, ReplicaState.REPLICA_STATE_LOSSY, -1, 0));
         cluster.start(second, cluster.health("t", 0, ReplicaState.REPLICA_STATE_LOSSY, -1, 0));
+        acceptLoss();
         assertPartition(third, List.of(third), NONE, NONE);
     }
 
@@ -144,6 +149,7 @@ class PartitionTransitionTest {
     void nobodyWaitsForAReplicaThatWasEmpty() {
         cluster.start(third, cluster.health("t", 0, ReplicaState.REPLICA_STATE_LOSSY, -1, 0));
         emptyTheInSyncReplicas();
+        acceptLoss();
         assertPartition(first, List.of(first), NONE, NONE);
     }
 
@@ -162,6 +168,7 @@ class PartitionTransitionTest {
         cluster.fence(first);
         cluster.start(first, cluster.health("t", 0, ReplicaState.REPLICA_STATE_LOSSY, 1, 10));
         cluster.start(second, cluster.health("t", 0, ReplicaState.REPLICA_STATE_LOSSY, 0, 99));
+        acceptLoss();
         assertPartition(first, List.of(first), NONE, NONE);
     }
 
@@ -173,6 +180,7 @@ class PartitionTransitionTest {
         cluster.start(first, cluster.health("t", 0, ReplicaState.REPLICA_STATE_LOSSY, 0, 10));
         cluster.start(first);
         cluster.start(second, cluster.health("t", 0, ReplicaState.REPLICA_STATE_LOSSY, 0, 9));
+        acceptLoss();
         assertPartition(first, List.of(first), NONE, NONE);
         assertTrue(now().recovering());
     }
@@ -255,6 +263,11 @@ class PartitionTransitionTest {
         cluster.run(AlterConfig::decide, AlterConfigTest.set("t", Map.of("min.insync.replicas", "1")));
         assertPartition(first, List.of(first), NONE, NONE);
         assertEquals(before + 1, now().partitionEpoch());
+    }
+
+    private void acceptLoss() {
+        assertFalse(now().hasLeader(), now().toString());
+        assertEquals(1, cluster.acceptLoss());
     }
 
     private PartitionImage now() {

@@ -100,6 +100,13 @@ final class ReplicationModel {
             cluster.fence(replica.id);
         }
         noteUncleanElection();
+        acceptLoss();
+    }
+
+    private void acceptLoss() {
+        if (cluster.acceptLoss() > 0) {
+            noteUncleanElection();
+        }
     }
 
     private void controllerActs(Replica replica) {
@@ -155,6 +162,8 @@ final class ReplicationModel {
             replica.unfence();
             check();
         }
+        acceptLoss();
+        check();
         for (int round = 0; round < 6 * replicas.size() + 6; round++) {
             for (Replica replica : replicas.values()) {
                 replica.learn();

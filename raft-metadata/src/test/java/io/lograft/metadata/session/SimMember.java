@@ -108,7 +108,7 @@ final class SimMember implements SessionListener, MetadataListener {
         BrokerProfile profile = new BrokerProfile(id, "", new Address("node" + id, 9092), address, "");
         session = new BrokerSession(
                 profile,
-                () -> new BrokerStorage(List.of(new byte[16]), 0, replicas),
+                () -> new BrokerStorage(List.of(new byte[16]), 0, replicas, List.of()),
                 voters,
                 network.net(node),
                 livenessLoop,

@@ -14,6 +14,7 @@ import io.lograft.metadata.op.AlterPartition;
 import io.lograft.metadata.op.BeginShutdown;
 import io.lograft.metadata.op.BrokerRequest;
 import io.lograft.metadata.op.CreateTopic;
+import io.lograft.metadata.op.ElectLeaders;
 import io.lograft.metadata.op.FenceBroker;
 import io.lograft.metadata.op.Operation;
 import io.lograft.metadata.op.Outcome;
@@ -35,6 +36,7 @@ import io.lograft.proto.v1.AlterConfigResponse;
 import io.lograft.proto.v1.ConfigResource;
 import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.CreateTopicResponse;
+import io.lograft.proto.v1.ElectLeadersRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -245,6 +247,14 @@ public final class TestCluster {
                 .setLastEpoch(lastEpoch)
                 .setEndOffset(endOffset)
                 .build();
+    }
+
+    /** An operator accepts all losses; returns how many partitions got a leader. */
+    public int acceptLoss() {
+        return run(
+                        ElectLeaders::decide,
+                        ElectLeadersRequest.newBuilder().setAcceptLoss(true).build())
+                .getChanged();
     }
 
     /** A broker in service reports. */

@@ -4,26 +4,55 @@ import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.ControllerCalls;
 import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.LogStore;
+import io.lograft.dataplane.log.store.DiskLogs;
 import io.lograft.metadata.session.BrokerStorage;
+import io.lograft.proto.internal.v1.DirectoryHistory;
 import io.lograft.proto.internal.v1.ReplicaHealth;
+import io.lograft.proto.internal.v1.ReplicaState;
 import io.lograft.server.dir.DataDirectories;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The replicas here, for registrations: as recovery found them, then as they reported. Thread-safe. */
 public final class RecoveredReplicas {
     private final Map<TopicIdPartition, ReplicaHealth> unhealthy = new ConcurrentHashMap<>();
-    private volatile List<TopicIdPartition> found = List.of();
+    private volatile Map<TopicIdPartition, ReplicaHealth> found = Map.of();
+    private volatile List<DirectoryHistory> histories = List.of();
 
-    /** Takes what recovery found. */
-    public void recovered(LogStore store) {
-        found = List.copyOf(store.found());
-        for (TopicIdPartition id : found) {
+    /** Takes what recovery found in the store, which consists of these disks. */
+    public void recovered(LogStore store, List<DiskLogs> disks) {
+        List<UUID> directories = disks.stream().map(DiskLogs::directoryId).toList();
+        Map<TopicIdPartition, ReplicaHealth> asGood = new HashMap<>();
+        for (TopicIdPartition id : store.found()) {
             EpochEnd end = store.recoveredEnd(id);
-            note(new ControllerCalls.ReplicaHealth(id, kind(store.health(id)), end.epoch(), end.endOffset(), ""));
+            int directory = directories.indexOf(store.directoryId(id));
+            ReplicaHealth replica = ReplicaReports.message(new ControllerCalls.ReplicaHealth(
+                            id, kind(store.health(id)), end.epoch(), end.endOffset(), ""))
+                    .toBuilder()
+                    .setDirectory(directory)
+                    .build();
+            asGood.put(
+                    id,
+                    replica.toBuilder()
+                            .setState(ReplicaState.REPLICA_STATE_GOOD)
+                            .build());
+            if (replica.getState() != ReplicaState.REPLICA_STATE_GOOD) {
+                unhealthy.put(
+                        id,
+                        replica.toBuilder()
+                                .setCause(disks.get(directory).lossCause(id))
+                                .build());
+            }
         }
+        found = asGood;
+        histories = disks.stream()
+                .map(disk -> DirectoryHistory.newBuilder()
+                        .putAllIncarnations(disk.incarnations().directoriesOnline())
+                        .build())
+                .toList();
     }
 
     /** Takes what a replica reports. */
@@ -38,7 +67,7 @@ public final class RecoveredReplicas {
     /** All that were found, and whatever else is not good now. */
     public List<ReplicaHealth> all() {
         Map<TopicIdPartition, ReplicaHealth> all = new HashMap<>(unhealthy);
-        found.forEach(id -> all.computeIfAbsent(id, RecoveredReplicas::good));
+        found.forEach(all::putIfAbsent);
         return List.copyOf(all.values());
     }
 
@@ -47,8 +76,9 @@ public final class RecoveredReplicas {
         return List.copyOf(unhealthy.values());
     }
 
-    private static ReplicaHealth good(TopicIdPartition id) {
-        return ReplicaReports.message(new ControllerCalls.ReplicaHealth(id, ControllerCalls.Kind.GOOD, -1, 0, ""));
+    /** Of the disks, in the order in which the replicas refer to them. */
+    public List<DirectoryHistory> histories() {
+        return histories;
     }
 
     private static ControllerCalls.Kind kind(LogStore.Health state) {
@@ -65,6 +95,6 @@ public final class RecoveredReplicas {
         List<byte[]> ids = directories.all().stream()
                 .map(directory -> DirectoryIds.bytes(directory.id()))
                 .toList();
-        return new BrokerStorage(ids, directories.unusable().size(), all());
+        return new BrokerStorage(ids, directories.unusable().size(), all(), histories);
     }
 }

@@ -81,6 +81,10 @@ public final class DataDirectories implements AutoCloseable {
     /** A disk that was replaced or is not mounted looks like one that was added; what was on it is copied anew. */
     private void sayWhichAreNew() {
         if (usable.stream().allMatch(DataDirectory::isNew)) {
+            LOG.info(
+                    "The data directories {} are empty. If this node has run before, stop it and check that its"
+                            + " disks are mounted.",
+                    usable.stream().map(DataDirectory::path).toList());
             return;
         }
         for (DataDirectory directory : usable) {
@@ -88,7 +92,7 @@ public final class DataDirectories implements AutoCloseable {
                 LOG.warn(
                         "Data directory {} was empty and gets a new identity, {}. If it should have had"
                                 + " data, stop the node and check that its disk is mounted: replicas that were"
-                                + " there are replicated again from other nodes.",
+                                + " there are replicated again from other nodes, or stay offline if no other has them.",
                         directory.path(),
                         directory.id());
             }

@@ -29,6 +29,18 @@ public enum Metric {
             GAUGE,
             "lograft_partitions_offline",
             "Partitions without a leader, according to this node's metadata."),
+    PARTITIONS_DATA_LOST(
+            MetricSection.NODE,
+            GAUGE,
+            "lograft_partitions_data_lost",
+            "Partitions without a leader that wait for their data to return, or for an operator to accept its loss."),
+    LOSSY_ELECTIONS(
+            MetricSection.NODE,
+            COUNTER,
+            "lograft_lossy_elections_total",
+            "Elections of this broker that may have lost acknowledged records. The cause is accepted, unclean,"
+                    + " flush_async or disk_failure.",
+            "cause"),
 
     REPLICAS(MetricSection.REPLICATION, GAUGE, "lograft_replicas", "Replicas on this node."),
     LEADERS(MetricSection.REPLICATION, GAUGE, "lograft_leaders", "Partitions that this node leads."),

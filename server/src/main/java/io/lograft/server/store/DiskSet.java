@@ -6,6 +6,7 @@ import io.lograft.dataplane.log.EpochEnd;
 import io.lograft.dataplane.log.LogConfig;
 import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.log.ReplicaLog;
+import io.lograft.dataplane.log.disk.PartitionDirectory;
 import io.lograft.dataplane.log.store.DiskLogs;
 import java.util.Collection;
 import java.util.Comparator;
@@ -48,15 +49,16 @@ final class DiskSet implements LogStore {
         DiskLogs left = further ? one : other;
         LOG.warn(
                 "Partition {} is in {}, to epoch {} and offset {}, and in {}, to epoch {} and offset {}:"
-                        + " the latter is quarantined as stray.",
+                        + " the latter is renamed ({}) and kept until you delete it.",
                 id,
                 kept.directory(),
                 (further ? second : first).epoch(),
                 (further ? second : first).endOffset(),
                 left.directory(),
                 (further ? first : second).epoch(),
-                (further ? first : second).endOffset());
-        left.setAside(id);
+                (further ? first : second).endOffset(),
+                PartitionDirectory.SUPERSEDED_MARK);
+        left.supersede(id);
         return kept;
     }
 
@@ -119,6 +121,11 @@ final class DiskSet implements LogStore {
     @Override
     public void repair(TopicIdPartition id, Runnable done) {
         homeOf(id).repair(id, done);
+    }
+
+    @Override
+    public void onRegistered() {
+        disks.forEach(LogStore::onRegistered);
     }
 
     @Override

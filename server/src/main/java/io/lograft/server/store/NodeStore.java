@@ -23,7 +23,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -48,6 +51,7 @@ public final class NodeStore {
     private final AtomicInteger working;
     private final List<DiskLogs> disks = new ArrayList<>();
     private final List<LoopThread> loops = new ArrayList<>();
+    private final Map<DiskLogs, LoopThread> ioLoops = new HashMap<>();
     private final List<ThreadWorkerPool> flushers = new ArrayList<>();
 
     private NodeStore(DataDirectories directories, StoreOptions options, Clock clock, FatalHandler fatal) {
@@ -128,6 +132,25 @@ public final class NodeStore {
                 tailCache,
                 rng,
                 this::onDiskFailed));
+        ioLoops.put(disks.get(number), io);
+    }
+
+    /** Records the broker's incarnation on every disk; blocks until that is durable. */
+    public void begin(byte[] incarnation) throws IOException {
+        for (DiskLogs logs : disks) {
+            CompletableFuture<IOException> failure = new CompletableFuture<>();
+            ioLoops.get(logs).execute(() -> {
+                try {
+                    logs.begin(incarnation, disks.size());
+                    failure.complete(null);
+                } catch (IOException failed) {
+                    failure.complete(failed);
+                }
+            });
+            if (failure.join() != null) {
+                throw failure.join();
+            }
+        }
     }
 
     private void onDiskFailed(Path directory, String reason) {

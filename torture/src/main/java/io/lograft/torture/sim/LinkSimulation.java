@@ -222,6 +222,7 @@ final class LinkSimulation {
             source.cluster().nodes().forEach(SimulatedNode::kill);
             source.cluster().nodes().forEach(node -> node.disk().replace(rng));
             source.cluster().nodes().forEach(SimulatedNode::restart);
+            source.acceptLoss();
         }
         source.writeBatches(rng.chance(500) ? 20 : ends.get(0) + ends.get(1));
         copy.alterLink(AlterLinkRequest.newBuilder().setPaused(false).setKeepDeletedKeys(true));

@@ -28,6 +28,8 @@ import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.CreateTopicResponse;
 import io.lograft.proto.v1.DeleteTopicRequest;
 import io.lograft.proto.v1.DeleteTopicResponse;
+import io.lograft.proto.v1.ElectLeadersRequest;
+import io.lograft.proto.v1.ElectLeadersResponse;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.FetchOffsetsRequest;
 import io.lograft.proto.v1.FetchOffsetsResponse;
@@ -190,6 +192,15 @@ final class Region {
                                         .build(),
                                 PromoteLinkResponse::getError)
                         .hasError());
+    }
+
+    /** Once all nodes are in service, accepts what their disks have lost. */
+    void acceptLoss() {
+        await("Progress", () -> cluster.nodes().stream().allMatch(node -> node.isInService(cluster.newestImage())));
+        call(
+                Rpc.ELECT_LEADERS,
+                ElectLeadersRequest.newBuilder().setAcceptLoss(true).build(),
+                ElectLeadersResponse::getError);
     }
 
     void inject(List<Fault> faults) {

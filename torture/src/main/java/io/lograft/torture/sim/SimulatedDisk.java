@@ -1,5 +1,6 @@
 package io.lograft.torture.sim;
 
+import io.lograft.base.DiskFile;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.sim.SimLoop;
 import io.lograft.base.sim.SimNode;
@@ -48,8 +49,10 @@ final class SimulatedDisk {
     private final DurableBatches batches;
     private final int slowSyncsPerMille;
     private UUID directoryId;
+    private Map<Path, ByteBuffer> restoring = Map.of();
     private int replacements;
     private int boots;
+    private DiskLogs real;
     private WitnessedLogs logs;
     private int duplicates;
     private int lossy;
@@ -64,7 +67,7 @@ final class SimulatedDisk {
     }
 
     /** Opens the logs of a new life, on a loop of it. */
-    void open(Consumer<LogStore> opened) {
+    void open(byte[] incarnation, Consumer<LogStore> opened) {
         mend();
         SimLoop io = node.newLoop("io");
         DiskThreads threads = new DiskThreads(
@@ -87,13 +90,15 @@ final class SimulatedDisk {
         node.newLoop("boot").execute(() -> {
             try {
                 node.disk().createDirectories(DIRECTORY);
-                DiskLogs real = DiskLogs.open(
+                restore();
+                real = DiskLogs.open(
                         options,
                         node.disk(),
                         threads,
                         new TailCache(TAIL_BYTES),
                         node.rng("logs"),
                         (directory, reason) -> node.fatal("the only data directory failed: " + reason, null));
+                real.begin(incarnation, 1);
                 logs = new WitnessedLogs(real, node.disk(), DIRECTORY, durableEnds::remove);
                 lossy += real.found().stream().anyMatch(id -> real.health(id) != LogStore.Health.GOOD) ? 1 : 0;
                 opened.accept(logs);
@@ -106,6 +111,11 @@ final class SimulatedDisk {
     /** Every seventh seed defers followers' appends, within limits that suit the small batches. */
     private DirectWrites directWrites() {
         return node.seed() % 7 == 0 ? new DirectWrites(200, 4 << 10) : DirectWrites.off();
+    }
+
+    /** The logs of the latest life, without their witness. */
+    DiskLogs real() {
+        return real;
     }
 
     byte[] directoryIdBytes() {
@@ -141,6 +151,44 @@ final class SimulatedDisk {
         durableEnds.forEach(this::noteLost);
         durableEnds.clear();
         renew(rng);
+    }
+
+    /** The durable contents of the data directory, with its identity. */
+    record Copy(UUID directoryId, Map<Path, ByteBuffer> files) {}
+
+    Copy copy() {
+        Map<Path, ByteBuffer> files = new LinkedHashMap<>();
+        node.disk().files().keySet().stream()
+                .map(Path::getParent)
+                .distinct()
+                .forEach(directory -> node.disk()
+                        .durableFiles(directory)
+                        .forEach((name, content) -> files.put(
+                                directory.resolve(name),
+                                ByteBuffer.allocate(content.remaining())
+                                        .put(content)
+                                        .flip())));
+        return new Copy(directoryId, files);
+    }
+
+    /** The node is down: its next life finds this instead of its data directory. */
+    void replaceBy(Copy copy, SimRng rng) {
+        replace(rng);
+        directoryId = copy.directoryId();
+        restoring = copy.files();
+    }
+
+    private void restore() throws IOException {
+        for (Map.Entry<Path, ByteBuffer> file : restoring.entrySet()) {
+            Path directory = file.getKey().getParent();
+            node.disk().createDirectories(directory);
+            try (DiskFile open = node.disk().open(file.getKey(), true)) {
+                open.write(file.getValue().duplicate(), 0);
+                open.force();
+            }
+            node.disk().syncDirectory(directory);
+        }
+        restoring = Map.of();
     }
 
     /** The node is down: the files of one replica are gone. False if it has none. */

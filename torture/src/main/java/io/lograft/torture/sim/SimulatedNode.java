@@ -205,7 +205,7 @@ final class SimulatedNode {
         RecoveredReplicas replicas = new RecoveredReplicas();
         BrokerSession session = new BrokerSession(
                 profile(),
-                () -> new BrokerStorage(List.of(disk.directoryIdBytes()), 0, replicas.all()),
+                () -> new BrokerStorage(List.of(disk.directoryIdBytes()), 0, replicas.all(), replicas.histories()),
                 cluster.voters(),
                 net,
                 node.newLoop("liveness"),
@@ -228,7 +228,7 @@ final class SimulatedNode {
         nodePort.start();
         view = newView;
         session.startFollowing();
-        disk.open(store -> {
+        disk.open(session.incarnation(), store -> {
             if (node.lives(life)) {
                 serve(store, session, replicas, deferred, data, intake, net);
             }
@@ -265,7 +265,7 @@ final class SimulatedNode {
             List<SimLoop> data,
             SimLoop intake,
             Net net) {
-        replicas.recovered(store);
+        replicas.recovered(store, List.of(disk.real()));
         NodeDataPlane made = new NodeDataPlane(
                 cluster.dataPlaneOptions(id),
                 data,

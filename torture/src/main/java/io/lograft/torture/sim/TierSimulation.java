@@ -182,6 +182,7 @@ final class TierSimulation {
         region.cluster().nodes().forEach(node -> node.disk().replace(rng));
         store.setFaultsPerMille(50);
         region.cluster().nodes().forEach(SimulatedNode::restart);
+        region.acceptLoss();
         scheduler.runFor(2_000);
         region.await("ManifestWins", region.cluster()::isHealed);
         store.setFaultsPerMille(0);

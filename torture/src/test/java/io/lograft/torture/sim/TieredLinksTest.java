@@ -82,6 +82,7 @@ class TieredLinksTest {
         source.cluster().nodes().forEach(SimulatedNode::kill);
 
         copy.cluster().nodes().forEach(this::loseDisk);
+        copy.acceptLoss();
         scheduler.runFor(5_000);
         copy.promote(true);
 
@@ -96,6 +97,7 @@ class TieredLinksTest {
         long uploaded = end(source);
         int epoch = leader(source).orElseThrow().endOffsetFor(Integer.MAX_VALUE).epoch();
         source.cluster().nodes().forEach(this::loseDisk);
+        source.acceptLoss();
         source.await("Progress", () -> has(source, log -> log.endOffset() == uploaded));
 
         assertEquals(uploaded, leader(source).orElseThrow().endOfOlderEpoch(epoch));

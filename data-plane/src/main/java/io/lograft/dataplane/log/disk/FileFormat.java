@@ -20,6 +20,7 @@ public final class FileFormat {
     public static final long CHECKPOINT_MAGIC = magic("LGRFTCKP");
     public static final long STATE_MAGIC = magic("LGRFTSTA");
 
+    public static final long INCARNATIONS_MAGIC = magic("LGRFTINC");
     public static final long JOURNAL_MAGIC = magic("LGRFTJNL");
 
     /** Magic and version: what every file begins with. */

@@ -12,6 +12,9 @@ public final class PartitionDirectory {
     /** Ends the name of a directory that nobody claims; the wall-clock time of its renaming, in ms, follows. */
     public static final String STRAY_MARK = ".stray~";
 
+    /** Ends the name of a replica's second copy, which only an operator deletes; the time follows. */
+    public static final String SUPERSEDED_MARK = ".superseded~";
+
     /** Ends the name of a directory whose files are being deleted. */
     public static final String DELETED_MARK = ".deleted~";
 

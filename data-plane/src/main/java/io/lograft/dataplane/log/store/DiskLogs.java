@@ -20,8 +20,10 @@ import io.lograft.dataplane.log.LogStore;
 import io.lograft.dataplane.log.ReplicaLog;
 import io.lograft.dataplane.log.UpkeepFigures;
 import io.lograft.dataplane.log.checkpoint.CheckpointLog;
+import io.lograft.dataplane.log.checkpoint.Incarnations;
 import io.lograft.dataplane.log.checkpoint.StoreState;
 import io.lograft.dataplane.log.compaction.DiskCleaner;
+import io.lograft.dataplane.log.disk.CorruptFileException;
 import io.lograft.dataplane.log.disk.DiskJobs;
 import io.lograft.dataplane.log.disk.PartitionDirectory;
 import io.lograft.dataplane.log.disk.SpaceGuard;
@@ -34,6 +36,7 @@ import io.lograft.dataplane.log.recovery.RecoveredLog;
 import io.lograft.dataplane.log.scrub.DiskScrubber;
 import io.lograft.dataplane.log.segment.DirectWrites;
 import io.lograft.dataplane.log.segment.LogFiles;
+import io.lograft.proto.metadata.v1.LossCause;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -77,6 +80,7 @@ public final class DiskLogs implements LogStore {
     private final AtomicReference<String> failed = new AtomicReference<>();
     private final Latencies syncs = new Latencies();
     private volatile long recoveryMs;
+    private volatile Incarnations incarnations = Incarnations.NONE;
 
     /** The checkpoint is closed. Jobs of logs that are still open are dropped, as after a kill. */
     private volatile boolean closed;
@@ -323,6 +327,51 @@ public final class DiskLogs implements LogStore {
     public void setAside(TopicIdPartition id) {
         refuseIfOpen(id);
         disposal.setAside(id);
+    }
+
+    /** Renames a second copy of a replica that is not open. It may have records that no other has, so it is never deleted. */
+    public void supersede(TopicIdPartition id) {
+        refuseIfOpen(id);
+        disposal.supersede(id);
+    }
+
+    /**
+     * Records the broker's incarnation, which must not register before. Blocks; on the I/O loop.
+     *
+     * @param directories how many data directories are online
+     */
+    public void begin(byte[] incarnation, int directories) throws IOException {
+        Incarnations earlier = Incarnations.NONE;
+        try {
+            earlier = Incarnations.read(disk, directory);
+        } catch (CorruptFileException damaged) {
+            LOG.warn("The replicas in {} count as an older copy: {}", directory, damaged.getMessage());
+        }
+        record(earlier.with(incarnation, directories));
+    }
+
+    @Override
+    public void onRegistered() {
+        if (!incarnations.directoriesOnline().isEmpty()) {
+            context.jobs()
+                    .submit("writing " + directory.resolve(Incarnations.FILE), () -> record(incarnations.registered()));
+        }
+    }
+
+    private void record(Incarnations next) throws IOException {
+        reserve.using(() -> next.write(disk, directory));
+        incarnations = next;
+    }
+
+    /** The incarnations that used the directory; none before {@link #begin}. */
+    public Incarnations incarnations() {
+        return incarnations;
+    }
+
+    /** Why recovery found a replica lossy. Before it is opened only. */
+    public LossCause lossCause(TopicIdPartition id) {
+        RecoveredLog log = idle.get(id);
+        return (log == null ? LogHealth.GOOD : log.health()).cause();
     }
 
     private void refuseIfOpen(TopicIdPartition id) {

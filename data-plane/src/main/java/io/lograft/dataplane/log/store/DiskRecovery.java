@@ -189,7 +189,8 @@ final class DiskRecovery {
             noteAllLossy(stateDamage);
         }
         if (last != null && last.phase() == StoreState.Phase.FAILED) {
-            noteAllLossy("the disk failed in the last run: " + last.detail());
+            List.copyOf(checkpoints.partitions().values())
+                    .forEach(partition -> noteUnlessLossy(partition, LogHealth.diskFailed(last.detail())));
         }
         boolean rebooted =
                 last == null || last.bootId().isEmpty() || !last.bootId().equals(options.bootId());
@@ -199,7 +200,7 @@ final class DiskRecovery {
         for (PartitionCheckpoint partition :
                 List.copyOf(checkpoints.partitions().values())) {
             if (partition.flushAsync()) {
-                noteLossy(partition, "flush=async, and the operating system restarted without a clean stop before");
+                noteUnlessLossy(partition, LogHealth.POWER_CUT);
             }
         }
     }
@@ -225,6 +226,13 @@ final class DiskRecovery {
         for (PartitionCheckpoint partition :
                 List.copyOf(checkpoints.partitions().values())) {
             noteLossy(partition, why);
+        }
+    }
+
+    /** A cause that needs no operator must not replace one that does. */
+    private void noteUnlessLossy(PartitionCheckpoint partition, LogHealth lossy) {
+        if (partition.health().state() != LogStore.Health.LOSSY) {
+            checkpoints.amend(new CheckpointRecord.HealthNoted(partition.id(), lossy));
         }
     }
 

@@ -62,6 +62,12 @@ final class PartitionDisposal {
         });
     }
 
+    /** Renames a partition, and keeps it. */
+    void supersede(TopicIdPartition id) {
+        Removal removal = new Removal(id, PartitionDirectory.SUPERSEDED_MARK);
+        submit(id, "setting aside partition " + id, removal::run);
+    }
+
     /** Goes on with what an earlier run left: half deleted or stray. */
     void takeLeftovers(List<String> names) {
         for (String name : names) {

@@ -1,0 +1,106 @@
+package io.lograft.dataplane.log.checkpoint;
+
+import io.lograft.base.Disk;
+import io.lograft.dataplane.log.disk.CorruptFileException;
+import io.lograft.dataplane.log.disk.FileFormat;
+import io.lograft.dataplane.log.disk.WholeFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The latest incarnations of the broker that used a data directory, by which the controller tells the directory from a
+ * replacement or an older copy. Those that registered are counted apart, so that failing starts cannot displace them. Immutable.
+ */
+@NullMarked
+public final class Incarnations {
+    public static final String FILE = "incarnations";
+    public static final Incarnations NONE = new Incarnations(List.of());
+
+    private static final int KEPT = 100;
+    private static final int ID_BYTES = 16;
+    private static final int ENTRY_BYTES = ID_BYTES + Integer.BYTES + 1;
+    private static final int FRAME_BYTES = FileFormat.PREAMBLE_BYTES + 2 * Integer.BYTES;
+
+    /** The newest first. */
+    private final List<Entry> entries;
+
+    private record Entry(String id, int directories, boolean registered) {}
+
+    private Incarnations(List<Entry> entries) {
+        this.entries = entries;
+    }
+
+    /** @throws CorruptFileException if the file is damaged */
+    public static Incarnations read(Disk disk, Path directory) throws IOException {
+        Path path = directory.resolve(FILE);
+        if (!disk.exists(path)) {
+            return NONE;
+        }
+        ByteBuffer source = WholeFile.read(disk, path, FRAME_BYTES + 2 * KEPT * ENTRY_BYTES);
+        FileFormat.check(source, FileFormat.INCARNATIONS_MAGIC, path);
+        FileFormat.need(source, Integer.BYTES, path);
+        List<Entry> entries = new ArrayList<>();
+        for (int left = source.getInt(); left > 0; left--) {
+            FileFormat.need(source, ENTRY_BYTES, path);
+            byte[] id = new byte[ID_BYTES];
+            source.get(id);
+            entries.add(new Entry(text(id), source.getInt(), source.get() != 0));
+        }
+        return new Incarnations(entries);
+    }
+
+    public void write(Disk disk, Path directory) throws IOException {
+        ByteBuffer target = ByteBuffer.allocate(FRAME_BYTES + entries.size() * ENTRY_BYTES);
+        FileFormat.putPreamble(target, FileFormat.INCARNATIONS_MAGIC);
+        target.putInt(entries.size());
+        for (Entry entry : entries) {
+            target.put(Base64.getUrlDecoder().decode(entry.id()))
+                    .putInt(entry.directories())
+                    .put((byte) (entry.registered() ? 1 : 0));
+        }
+        FileFormat.putCrc(target);
+        WholeFile.replace(disk, directory.resolve(FILE), target.flip());
+        disk.syncDirectory(directory);
+    }
+
+    /** With a new incarnation of 16 bytes, in which this many data directories are online. */
+    public Incarnations with(byte[] id, int directories) {
+        return withNewest(new Entry(text(id), directories, false));
+    }
+
+    /** With the newest incarnation marked as registered. */
+    public Incarnations registered() {
+        return entries.isEmpty()
+                ? this
+                : withNewest(new Entry(entries.get(0).id(), entries.get(0).directories(), true));
+    }
+
+    /** By incarnation (URL-safe base64), how many data directories were online in it. */
+    public Map<String, Integer> directoriesOnline() {
+        Map<String, Integer> online = new LinkedHashMap<>();
+        entries.forEach(entry -> online.put(entry.id(), entry.directories()));
+        return online;
+    }
+
+    private Incarnations withNewest(Entry newest) {
+        List<Entry> kept = new ArrayList<>(List.of(newest));
+        int alike = 1;
+        for (Entry entry : entries) {
+            if (!entry.id().equals(newest.id()) && (entry.registered() != newest.registered() || alike++ < KEPT)) {
+                kept.add(entry);
+            }
+        }
+        return new Incarnations(kept);
+    }
+
+    private static String text(byte[] id) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(id);
+    }
+}

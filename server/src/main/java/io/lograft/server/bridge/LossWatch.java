@@ -1,0 +1,81 @@
+package io.lograft.server.bridge;
+
+import io.lograft.base.TopicId;
+import io.lograft.broker.metadata.MetadataWatcher;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.ImageDelta;
+import io.lograft.metadata.image.PartitionImage;
+import io.lograft.metadata.image.TopicImage;
+import io.lograft.metadata.op.Losses;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicLongArray;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Logs this broker's partitions that wait for an operator, and counts its elections that may have lost records. The elected
+ * broker counts, because it is certain to see the election. Runs on the intake loop; any thread reads the counts.
+ */
+@NullMarked
+public final class LossWatch implements MetadataWatcher {
+    private static final Logger LOG = LogManager.getLogger(LossWatch.class);
+
+    private final int self;
+    private final AtomicLongArray elections = new AtomicLongArray(Losses.Election.values().length);
+
+    public LossWatch(int self) {
+        this.self = self;
+    }
+
+    /** The value of the metric's label. */
+    public static String label(Losses.Election cause) {
+        return cause.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Takes the image that there is when the watch begins. */
+    public void begin(ClusterImage image) {
+        onImage(ImageDelta.between(ClusterImage.EMPTY, image));
+    }
+
+    @Override
+    public void onImage(ImageDelta delta) {
+        for (TopicId id : delta.changedTopics()) {
+            TopicImage before = delta.from().topic(id);
+            for (int index : delta.changedPartitions(id)) {
+                onChange(delta.to().topic(id), index, before == null ? null : before.partition(index));
+            }
+        }
+    }
+
+    /** Elections of this broker since its start. */
+    public long elections(Losses.Election cause) {
+        return elections.get(cause.ordinal());
+    }
+
+    private void onChange(TopicImage topic, int index, @Nullable PartitionImage before) {
+        PartitionImage after = topic.partition(index);
+        if (after.leader() == self && before != null) {
+            Losses.election(topic.configs(), before, after).ifPresent(cause -> count(topic, index, cause));
+        } else if (Losses.awaitsOperator(topic.configs(), after) && after.hasReplicaOn(self)) {
+            LOG.error(
+                    "Partition {}-{} has no leader: its data on brokers {} is missing, damaged or older, and no other"
+                            + " replica has all acknowledged records. If a disk is not mounted, stop its node, mount the"
+                            + " disk and start the node. To continue without those records, run: lograft topic"
+                            + " elect-leaders --accept-loss",
+                    topic.name(),
+                    index,
+                    after.lastKnownElr());
+        }
+    }
+
+    private void count(TopicImage topic, int index, Losses.Election cause) {
+        elections.incrementAndGet(cause.ordinal());
+        LOG.warn(
+                "This broker now leads partition {}-{}, and may lack acknowledged records (cause: {}).",
+                topic.name(),
+                index,
+                label(cause));
+    }
+}

@@ -102,6 +102,64 @@ tests:
       - alertname: LograftRaftFollowerBehind
         eval_time: 7m
         exp_alerts: []
+  # LograftPartitionDataLost
+  - interval: 1m
+    input_series:
+      - series: 'lograft_partitions_data_lost{instance="a:9095",job="lograft"}'
+        values: '2x20'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftPartitionDataLost",alertstate="firing"}
+        eval_time: 1m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftPartitionDataLost",alertstate="firing",severity="critical",job="lograft"}'
+            value: 1
+  - interval: 1m
+    input_series:
+      - series: 'lograft_partitions_data_lost{instance="a:9095",job="lograft"}'
+        values: '0x20'
+    alert_rule_test:
+      - alertname: LograftPartitionDataLost
+        eval_time: 2m
+        exp_alerts: []
+  # LograftLossyElection
+  - interval: 1m
+    input_series:
+      - series: 'lograft_lossy_elections_total{instance="a:9095",job="lograft",cause="unclean"}'
+        values: '0x70 1x80'
+      - series: 'process_start_time_seconds{instance="a:9095",job="lograft"}'
+        values: '0x150'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftLossyElection",alertstate="firing"}
+        eval_time: 75m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftLossyElection",alertstate="firing",severity="critical",job="lograft",cause="unclean"}'
+            value: 1
+    alert_rule_test:
+      - alertname: LograftLossyElection
+        eval_time: 140m
+        exp_alerts: []
+  - interval: 1m
+    input_series:
+      - series: 'lograft_lossy_elections_total{instance="a:9095",job="lograft",cause="flush_async"}'
+        values: '1x90'
+      - series: 'process_start_time_seconds{instance="a:9095",job="lograft"}'
+        values: '0x70 4200x19'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftLossyElection",alertstate="firing"}
+        eval_time: 75m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftLossyElection",alertstate="firing",severity="critical",job="lograft",cause="flush_async"}'
+            value: 1
+  - interval: 1m
+    input_series:
+      - series: 'lograft_lossy_elections_total{instance="a:9095",job="lograft",cause="accepted"}'
+        values: '0x20'
+      - series: 'process_start_time_seconds{instance="a:9095",job="lograft"}'
+        values: '0x20'
+    alert_rule_test:
+      - alertname: LograftLossyElection
+        eval_time: 10m
+        exp_alerts: []
   # LograftPartitionsOffline
   - interval: 1m
     input_series:

@@ -64,6 +64,30 @@ groups:
           description: "Clients cannot produce to or consume from them until a replica with all acknowledged records is back online."
           runbook: docs/runbooks/LograftPartitionsOffline.md
 
+      - alert: LograftPartitionDataLost
+        expr: max by (job) (lograft_partitions_data_lost) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value | humanize }} partitions of {{ $labels.job }} have lost data and wait for an operator"
+          description: "Bring their disks back, or accept the loss with: lograft topic elect-leaders --accept-loss"
+          runbook: docs/runbooks/LograftPartitionDataLost.md
+
+      # Such an election often follows a restart, before the first scrape. The second term covers a counter that is new,
+      # or that has the same value as before the restart.
+      - alert: LograftLossyElection
+        expr: >-
+          sum by (job, cause) (
+            increase(lograft_lossy_elections_total[1h]) > 0
+            or lograft_lossy_elections_total > 0 and on (job, instance) time() - process_start_time_seconds < 3600
+          )
+        labels:
+          severity: critical
+        annotations:
+          summary: "Partitions of {{ $labels.job }} may have lost acknowledged records ({{ $labels.cause }})"
+          description: "In the last hour, a replica was elected that was not known to have all acknowledged records."
+          runbook: docs/runbooks/LograftLossyElection.md
+
       - alert: LograftUnderMinIsr
         expr: sum by (job) (lograft_partitions_under_min_isr) > 0
         for: 1m

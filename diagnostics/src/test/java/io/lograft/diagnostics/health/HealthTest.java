@@ -68,6 +68,13 @@ final class HealthTest {
     }
 
     @Test
+    void aPartitionThatLostItsDataNamesTheCommand() {
+        Health health = of(new PartitionDescription(0, -1, 1, 1, ALL, List.of(), List.of(), List.of(), List.of(), true));
+        assertFound("critical", List.of("data-lost"), health);
+        assertEquals("lograft topic elect-leaders --accept-loss", health.findings().get(0).next());
+    }
+
+    @Test
     void nothingIsSaidOfAClusterInOrder() {
         assertFound("healthy", List.of(), of(partition(1, 1, 2, 3)));
     }

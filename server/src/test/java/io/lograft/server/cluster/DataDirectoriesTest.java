@@ -99,12 +99,14 @@ class DataDirectoriesTest {
 
             start(node, 2);
             try (LograftClient client = LograftClient.connect(node.clientAddress())) {
+                assertEquals(onThird.size(), client.admin().acceptLoss("t", List.of(), false).join());
                 sendToAll(client, onThird, "second");
             }
             node.kill();
 
             start(node);
-            assertTrue(node.log().contains("the latter is quarantined as stray"), node.log());
+            assertTrue(node.log().contains("and kept until you delete it"), node.log());
+            await().atMost(PATIENCE).until(() -> superseded(directory(2)) == onThird.size());
             try (LograftClient client = LograftClient.connect(node.clientAddress())) {
                 for (int partition = 0; partition < PARTITIONS; partition++) {
                     String expected = onThird.contains(partition) ? "second" : "first";
@@ -160,6 +162,12 @@ class DataDirectoriesTest {
                     .filter(name -> name.startsWith("t-"))
                     .map(name -> Integer.parseInt(name.substring(2, name.indexOf('.'))))
                     .collect(Collectors.toCollection(TreeSet::new));
+        }
+    }
+
+    private static long superseded(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.filter(entry -> entry.toString().contains(".superseded~")).count();
         }
     }
 

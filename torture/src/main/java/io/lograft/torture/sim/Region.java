@@ -197,10 +197,12 @@ final class Region {
     /** Once all nodes are in service, accepts what their disks have lost. */
     void acceptLoss() {
         await("Progress", () -> cluster.nodes().stream().allMatch(node -> node.isInService(cluster.newestImage())));
-        call(
-                Rpc.ELECT_LEADERS,
-                ElectLeadersRequest.newBuilder().setAcceptLoss(true).build(),
-                ElectLeadersResponse::getError);
+        // The region's own client may have been killed with the nodes.
+        SimulatedClient operator = new SimulatedClient(cluster, (char) writer + "-operator");
+        ElectLeadersRequest request = ElectLeadersRequest.newBuilder().setAcceptLoss(true).build();
+        List<ElectLeadersResponse> response = new ArrayList<>();
+        operator.loop().execute(() -> new RetryingCalls(cluster, operator).call(Rpc.ELECT_LEADERS, request, ElectLeadersResponse::getError, response::add));
+        scheduler.runUntil("the loss is accepted", () -> !response.isEmpty(), WAIT_MS);
     }
 
     void inject(List<Fault> faults) {

@@ -64,7 +64,6 @@ public final class NodeDataPlane implements DataPlane, MirrorLogs {
 
     private final CatchUpThrottle catchUp = new CatchUpThrottle();
     private final DataPlaneOptions options;
-    private final LogStore store;
     private final List<EventLoop> loops;
     private final List<LoopReplicas> replicas;
     private final Counters counters = new Counters();
@@ -110,7 +109,6 @@ public final class NodeDataPlane implements DataPlane, MirrorLogs {
         this.loops = List.copyOf(loops);
         List<List<TopicIdPartition>> found = new ArrayList<>();
         this.loops.forEach(loop -> found.add(new ArrayList<>()));
-        this.store = store;
         store.found().forEach(id -> found.get(indexOf(id)).add(id));
         List<LoopReplicas> perLoop = new ArrayList<>();
         for (int i = 0; i < this.loops.size(); i++) {
@@ -149,7 +147,6 @@ public final class NodeDataPlane implements DataPlane, MirrorLogs {
         }
         if (update.complete()) {
             leaderships.clear();
-            store.onRegistered();
         }
         update.removed().forEach(leaderships::remove);
         List<List<PartitionState>> changed = new ArrayList<>();

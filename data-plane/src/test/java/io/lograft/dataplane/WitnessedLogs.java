@@ -118,11 +118,6 @@ public final class WitnessedLogs implements LogStore {
     }
 
     @Override
-    public void onRegistered() {
-        real.onRegistered();
-    }
-
-    @Override
     public void enableJournalCopy() {
         real.enableJournalCopy();
     }

@@ -23,6 +23,7 @@ import io.lograft.server.bridge.CatchUpFeed;
 import io.lograft.server.bridge.ControllerMailbox;
 import io.lograft.server.bridge.DataPlaneFeed;
 import io.lograft.server.bridge.DeferredServices;
+import io.lograft.server.bridge.DirectoryMarks;
 import io.lograft.server.bridge.JournalSwitch;
 import io.lograft.server.bridge.ListenerPublisher;
 import io.lograft.server.bridge.LossWatch;
@@ -60,6 +61,7 @@ final class Broker {
     private static final Logger LOG = LogManager.getLogger(Broker.class);
     private static final long LEAVE_LIVE_MS = 3_000;
     private static final long LEAVE_LOST_MS = 1_000;
+    private static final long MARK_MS = 1_000;
     private static final long DRAIN_MS = 1_000;
     private static final long CLOSE_MS = 4_000;
 
@@ -76,6 +78,7 @@ final class Broker {
     private final DeferredServices deferred = new DeferredServices();
     private final RecoveredReplicas replicas = new RecoveredReplicas();
     private final LossWatch losses;
+    private volatile DirectoryMarks marks;
     private volatile DataPlane dataPlane;
     private volatile Consumer<Boolean> onService = inService -> {};
     private volatile IntConsumer onControllerGone = nodeId -> {};
@@ -198,6 +201,8 @@ final class Broker {
         view.watch(topics, topics::begin);
         view.watch(feed, feed::begin);
         view.watch(losses, losses::begin);
+        marks = new DirectoryMarks(options.nodeId().value(), incarnation, disks, session::control, threads.intake());
+        view.watch(marks, marks::check);
         CatchUpFeed catchUp = new CatchUpFeed(options.nodeId().value(), made::throttleCatchUp);
         view.watch(catchUp, catchUp::begin);
         ListenerPublisher listeners = new ListenerPublisher(
@@ -308,6 +313,9 @@ final class Broker {
         if (dataPlane == null) {
             session.stop();
             return;
+        }
+        if (marks != null && session.live()) {
+            await(MARK_MS, done -> threads.intake().execute(() -> marks.markNow(done)));
         }
         await(
                 session.live() ? LEAVE_LIVE_MS : LEAVE_LOST_MS,

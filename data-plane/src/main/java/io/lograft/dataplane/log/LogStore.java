@@ -56,9 +56,6 @@ public interface LogStore {
     /** Stores evicted producer state from now on, also in later runs. Only for a cluster whose feature level allows it. */
     default void enableEvictedFiles() {}
 
-    /** This process is registered with the controller, so the data directories keep its incarnation for longer. */
-    default void onRegistered() {}
-
     /** Renames the data of a replica that metadata does not know to stray; it is deleted a day later. */
     void setAside(TopicIdPartition id);
 

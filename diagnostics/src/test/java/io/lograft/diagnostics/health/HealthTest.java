@@ -69,9 +69,12 @@ final class HealthTest {
 
     @Test
     void aPartitionThatLostItsDataNamesTheCommand() {
-        Health health = of(new PartitionDescription(0, -1, 1, 1, ALL, List.of(), List.of(), List.of(), List.of(), true));
+        Health health =
+                of(new PartitionDescription(0, -1, 1, 1, ALL, List.of(), List.of(), List.of(), List.of(), true));
         assertFound("critical", List.of("data-lost"), health);
-        assertEquals("lograft topic elect-leaders --accept-loss", health.findings().get(0).next());
+        assertEquals(
+                "lograft topic elect-leaders --accept-loss",
+                health.findings().get(0).next());
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.util.Map;
  * @param fenced out of service: leads nothing, is in no ISR, gets no partitions
  * @param shuttingDown about to leave in good order: gets no leaderships and no partitions
  * @param listeners the advertised addresses of its additional client listeners, by name
+ * @param mark the latest that all its data directories have recorded in this incarnation
  */
 public record BrokerImage(
         int id,
@@ -30,7 +31,8 @@ public record BrokerImage(
         long registeredAtMs,
         boolean fenced,
         boolean shuttingDown,
-        Map<String, Address> listeners) {
+        Map<String, Address> listeners,
+        long mark) {
     public BrokerImage {
         directories = List.copyOf(directories);
         listeners = Map.copyOf(listeners);
@@ -53,7 +55,8 @@ public record BrokerImage(
                 registeredAtMs,
                 nowFenced,
                 nowShuttingDown,
-                listeners);
+                listeners,
+                mark);
     }
 
     BrokerImage withListeners(Map<String, Address> named) {
@@ -68,6 +71,28 @@ public record BrokerImage(
                 registeredAtMs,
                 fenced,
                 shuttingDown,
-                named);
+                named,
+                mark);
+    }
+
+    /** What its data directories are known to have recorded. */
+    public DirectoryMark directoryMark() {
+        return new DirectoryMark(incarnation, mark);
+    }
+
+    BrokerImage withMark(long newMark) {
+        return new BrokerImage(
+                id,
+                incarnation,
+                epoch,
+                clientAddress,
+                nodeAddress,
+                rack,
+                directories,
+                registeredAtMs,
+                fenced,
+                shuttingDown,
+                listeners,
+                newMark);
     }
 }

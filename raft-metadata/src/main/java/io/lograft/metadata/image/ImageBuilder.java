@@ -6,6 +6,7 @@ import io.lograft.proto.metadata.v1.BrokerChangeRecord;
 import io.lograft.proto.metadata.v1.BrokerListenersRecord;
 import io.lograft.proto.metadata.v1.BrokerRegistrationRecord;
 import io.lograft.proto.metadata.v1.ConfigRecord;
+import io.lograft.proto.metadata.v1.DirectoryMarkRecord;
 import io.lograft.proto.metadata.v1.Endpoint;
 import io.lograft.proto.metadata.v1.FeatureLevelRecord;
 import io.lograft.proto.metadata.v1.MetadataRecord;
@@ -101,6 +102,7 @@ final class ImageBuilder {
             case BROKER_REGISTRATION -> registerBroker(record.getBrokerRegistration());
             case BROKER_CHANGE -> changeBroker(record.getBrokerChange());
             case BROKER_LISTENERS -> changeListeners(record.getBrokerListeners());
+            case DIRECTORY_MARK -> mark(record.getDirectoryMark());
             case REMOVE_BROKER -> removeBroker(record.getRemoveBroker().getBrokerId());
             case TOPIC -> addTopic(record.getTopic());
             case PARTITIONS -> addPartitions(record.getPartitions());
@@ -144,7 +146,8 @@ final class ImageBuilder {
                 record.getRegisteredAtMs(),
                 true,
                 false,
-                brokers.containsKey(id) ? brokers.get(id).listeners() : Map.of());
+                brokers.containsKey(id) ? brokers.get(id).listeners() : Map.of(),
+                0);
         brokers = brokers.plus(id, broker);
         touchedBrokers.add(id);
     }
@@ -169,6 +172,12 @@ final class ImageBuilder {
                 broker.id(),
                 broker.withListeners(ListenerRecords.addresses(record.getListenersList(), ImageBuilder::address)));
         touchedBrokers.add(broker.id());
+    }
+
+    private void mark(DirectoryMarkRecord record) {
+        BrokerImage broker = brokers.get(record.getBrokerId());
+        check(broker != null, "mark of unknown broker " + record.getBrokerId());
+        brokers = brokers.plus(broker.id(), broker.withMark(record.getMark()));
     }
 
     private void removeBroker(int id) {

@@ -62,8 +62,12 @@ public final class ImageDelta {
         return new ImageDelta(from, to, changedBrokers, changedTopics, removedTopics);
     }
 
+    /** Only the controller reads the mark, which changes too often to wake watchers for it. */
     private static boolean sameBroker(BrokerImage before, BrokerImage after) {
-        return before == after || (before != null && before.equals(after));
+        return before == after
+                || (before != null
+                        && after != null
+                        && before.withMark(after.mark()).equals(after));
     }
 
     /** The image before. */

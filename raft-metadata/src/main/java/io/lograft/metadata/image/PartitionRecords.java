@@ -28,7 +28,8 @@ public final class PartitionRecords {
                     .setLastEpoch(fault.lastEpoch())
                     .setEndOffset(fault.endOffset())
                     .setCause(fault.cause())
-                    .setLastIncarnation(fault.lastIncarnation());
+                    .setLastIncarnation(fault.lastSeen().incarnation())
+                    .setLastMark(fault.lastSeen().mark());
         }
         return change.build();
     }
@@ -129,7 +130,7 @@ public final class PartitionRecords {
                     fault.getLastEpoch(),
                     fault.getEndOffset(),
                     fault.getCause(),
-                    fault.getLastIncarnation()));
+                    new DirectoryMark(fault.getLastIncarnation(), fault.getLastMark())));
         }
         return faults;
     }

@@ -102,7 +102,8 @@ final class SnapshotAssembly {
                         registration.getRegisteredAtMs(),
                         broker.getFenced(),
                         broker.getShuttingDown(),
-                        ListenerRecords.addresses(broker.getListenersList(), SnapshotAssembly::address)));
+                        ListenerRecords.addresses(broker.getListenersList(), SnapshotAssembly::address),
+                        broker.getDirectoryMark()));
     }
 
     private static Address address(Endpoint endpoint) {

@@ -120,6 +120,7 @@ public final class SnapshotWriter {
                         .setRegisteredAtMs(broker.registeredAtMs()))
                 .setEpoch(broker.epoch())
                 .addAllListeners(ListenerRecords.endpoints(broker.listeners()))
+                .setDirectoryMark(broker.mark())
                 .setFenced(broker.fenced())
                 .setShuttingDown(broker.shuttingDown())
                 .build();

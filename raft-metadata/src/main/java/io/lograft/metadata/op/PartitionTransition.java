@@ -181,7 +181,7 @@ final class PartitionTransition {
                 fault.lastEpoch(),
                 fault.endOffset(),
                 keepsCause ? known.cause() : fault.cause(),
-                fault.lastIncarnation());
+                fault.lastSeen());
     }
 
     private ReplicaFault storable(ReplicaFault fault) {
@@ -234,12 +234,7 @@ final class PartitionTransition {
         clearFault(broker);
         if (before.lastKnownElr().contains(broker)) {
             return fault(new ReplicaFault(
-                    broker,
-                    FaultKind.LOSSY,
-                    known.lastEpoch(),
-                    known.endOffset(),
-                    known.cause(),
-                    known.lastIncarnation()));
+                    broker, FaultKind.LOSSY, known.lastEpoch(), known.endOffset(), known.cause(), known.lastSeen()));
         }
         return this;
     }

@@ -3,6 +3,7 @@ package io.lograft.metadata.op;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.metadata.image.DirectoryMark;
 import io.lograft.metadata.image.FaultKind;
 import io.lograft.metadata.image.ReplicaFault;
 import io.lograft.proto.internal.v1.ReplicaHealth;
@@ -50,10 +51,10 @@ final class ReplicaStates {
     /**
      * Tells the transition what the report says.
      *
-     * @param lastIncarnation see {@link ReplicaFault#lastIncarnation()}
+     * @param lastSeen see {@link ReplicaFault#lastSeen()}
      */
     static PartitionTransition apply(
-            PartitionTransition transition, int broker, ReplicaHealth report, String lastIncarnation) {
+            PartitionTransition transition, int broker, ReplicaHealth report, DirectoryMark lastSeen) {
         if (report.getState() == ReplicaState.REPLICA_STATE_GOOD) {
             return transition.good(broker);
         }
@@ -68,7 +69,7 @@ final class ReplicaStates {
                 report.getLastEpoch(),
                 report.getEndOffset(),
                 kind == FaultKind.LOSSY ? cause(report) : LossCause.LOSS_CAUSE_UNSPECIFIED,
-                lastIncarnation));
+                lastSeen));
     }
 
     private static LossCause cause(ReplicaHealth report) {

@@ -3,6 +3,7 @@ package io.lograft.metadata.op;
 import io.lograft.base.Decision;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.DirectoryMark;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.internal.v1.ReplicaHealth;
@@ -45,9 +46,9 @@ public final class ReportReplicas {
             PartitionImage partition = image.partition(id);
             if (partition != null && partition.hasReplicaOn(broker)) {
                 PartitionTransition transition = PartitionTransition.of(partition, topic.configs(), brokers);
-                String last = report.getState() == ReplicaState.REPLICA_STATE_OFFLINE
-                        ? ReturningReplicas.lastIncarnation(image.broker(broker), partition)
-                        : "";
+                DirectoryMark last = report.getState() == ReplicaState.REPLICA_STATE_OFFLINE
+                        ? ReturningReplicas.lastSeen(image.broker(broker), partition)
+                        : DirectoryMark.NONE;
                 edits.add(
                         topic,
                         id.partition(),

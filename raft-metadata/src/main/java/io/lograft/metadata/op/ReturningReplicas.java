@@ -1,6 +1,7 @@
 package io.lograft.metadata.op;
 
 import io.lograft.metadata.image.BrokerImage;
+import io.lograft.metadata.image.DirectoryMark;
 import io.lograft.metadata.image.FaultKind;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.PartitionImage;
@@ -17,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides whether the replicas of a broker's new incarnation are those that the controller knew. Pure.
  *
- * <p>A broker records its incarnation in every data directory before it registers. A directory that lacks the incarnation in
- * which a replica was last seen is therefore a replacement or an older copy, and one that has it is the original.
+ * <p>A broker records its incarnation in every data directory before it registers, and each mark before it publishes
+ * it. A directory that lacks the mark at which a replica was last seen is therefore a replacement or an older copy, and
+ * one that has it is the original.
  */
 @NullMarked
 final class ReturningReplicas {
@@ -36,25 +38,25 @@ final class ReturningReplicas {
         this.directoryLost = directoryLost;
     }
 
-    /** The incarnation whose directory has the replica as the controller knows it; empty if there is none. */
-    static String lastIncarnation(BrokerImage broker, PartitionImage partition) {
+    /** The mark of a directory that has the replica as the controller knows it; {@link DirectoryMark#NONE} if none has. */
+    static DirectoryMark lastSeen(BrokerImage broker, PartitionImage partition) {
         ReplicaFault fault = partition.fault(broker.id());
         if (fault == null || fault.kind() == FaultKind.CUT) {
-            return broker.incarnation();
+            return broker.directoryMark();
         }
         boolean wasPresent = fault.kind() == FaultKind.LOSSY && Losses.hasItsFiles(fault, false);
-        return wasPresent ? broker.incarnation() : fault.lastIncarnation();
+        return wasPresent ? broker.directoryMark() : fault.lastSeen();
     }
 
     /** @param report null if the broker did not find the replica */
     void judge(PartitionImage partition, @Nullable ReplicaHealth report, PartitionTransition transition) {
-        String last = lastIncarnation(old, partition);
+        DirectoryMark last = lastSeen(old, partition);
         if (report == null ? directoryUnusable : report.getState() == ReplicaState.REPLICA_STATE_OFFLINE) {
             transition.fault(
                     new ReplicaFault(old.id(), FaultKind.OFFLINE, -1, 0, LossCause.LOSS_CAUSE_UNSPECIFIED, last));
             return;
         }
-        boolean verifiable = !histories.isEmpty() && !last.isEmpty();
+        boolean verifiable = !histories.isEmpty() && !last.equals(DirectoryMark.NONE);
         boolean original = verifiable && (report == null ? allDirectoriesSaw(last) : directorySaw(report, last));
         if (!original && (verifiable || (report == null && directoryLost))) {
             transition.fault(new ReplicaFault(
@@ -78,21 +80,28 @@ final class ReturningReplicas {
                 transition.reaches(old.id(), report.getLastEpoch(), report.getEndOffset());
             }
         } else {
-            ReplicaStates.apply(transition, old.id(), report, "");
+            ReplicaStates.apply(transition, old.id(), report, DirectoryMark.NONE);
         }
     }
 
-    private boolean directorySaw(ReplicaHealth report, String incarnation) {
+    private boolean directorySaw(ReplicaHealth report, DirectoryMark last) {
         int index = report.getDirectory();
-        return index >= 0 && index < histories.size() && histories.get(index).containsIncarnations(incarnation);
+        return index >= 0 && index < histories.size() && saw(histories.get(index), last);
     }
 
     /** A replica that was never written has no files, so only all directories together show that nothing is missing. */
-    private boolean allDirectoriesSaw(String incarnation) {
-        List<Integer> online = histories.stream()
-                .filter(history -> history.containsIncarnations(incarnation))
-                .map(history -> history.getIncarnationsOrThrow(incarnation))
-                .toList();
-        return !online.isEmpty() && online.size() >= online.get(0);
+    private boolean allDirectoriesSaw(DirectoryMark last) {
+        List<DirectoryHistory> current =
+                histories.stream().filter(history -> saw(history, last)).toList();
+        return !current.isEmpty()
+                && current.size()
+                        >= current.get(0)
+                                .getIncarnationsOrThrow(last.incarnation())
+                                .getDirectories();
+    }
+
+    private static boolean saw(DirectoryHistory history, DirectoryMark last) {
+        return history.containsIncarnations(last.incarnation())
+                && history.getIncarnationsOrThrow(last.incarnation()).getMark() >= last.mark();
     }
 }

@@ -32,6 +32,7 @@ import io.lograft.metadata.op.MirroredSettings;
 import io.lograft.metadata.op.Operation;
 import io.lograft.metadata.op.Outcome;
 import io.lograft.metadata.op.PublishListeners;
+import io.lograft.metadata.op.PublishMark;
 import io.lograft.metadata.op.PublishOptions;
 import io.lograft.metadata.op.RecreatedTopics;
 import io.lograft.metadata.op.ReportReplicas;
@@ -165,6 +166,11 @@ final class ControlCalls {
                     run(
                             (image, asked, nowMs) -> PublishListeners.decide(image, broker, asked),
                             request.getPublishListeners(),
+                            ControlCalls::outcome);
+                case PUBLISH_MARK ->
+                    run(
+                            (image, asked, nowMs) -> PublishMark.decide(image, broker, asked.getMark()),
+                            request.getPublishMark(),
                             ControlCalls::outcome);
                 case PUBLISH_OPTIONS ->
                     run(

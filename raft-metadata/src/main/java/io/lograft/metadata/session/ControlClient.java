@@ -53,6 +53,7 @@ final class ControlClient {
                     ALLOCATE_PRODUCER_IDS,
                     BARRIER,
                     PUBLISH_LISTENERS,
+                    PUBLISH_MARK,
                     PUBLISH_OPTIONS,
                     TIER_CHANGE,
                     CREATE_INTERNAL_TOPIC,

@@ -21,6 +21,7 @@ import io.lograft.proto.metadata.v1.BrokerRegistrationRecord;
 import io.lograft.proto.metadata.v1.ClusterIdRecord;
 import io.lograft.proto.metadata.v1.ConfigRecord;
 import io.lograft.proto.metadata.v1.ControllerRecord;
+import io.lograft.proto.metadata.v1.DirectoryMarkRecord;
 import io.lograft.proto.metadata.v1.Endpoint;
 import io.lograft.proto.metadata.v1.Entry;
 import io.lograft.proto.metadata.v1.FaultKind;
@@ -145,7 +146,7 @@ class MetadataStateMachineTest {
     void everyKindOfRecordStaysWhatItIs() {
         List<MetadataRecord> records = everyKind();
         assertEquals(
-                MetadataRecord.RecordCase.values().length - 8,
+                MetadataRecord.RecordCase.values().length - 9,
                 records.stream().map(MetadataRecord::getRecordCase).distinct().count());
         byte[] bytes = EntryCodec.encode(5, 0, records);
         byte[] expected = Golden.expected("entry-v1", bytes);
@@ -308,6 +309,15 @@ class MetadataStateMachineTest {
                 .build();
         byte[] bytes = EntryCodec.encode(5, 15, List.of(listeners));
         assertArrayEquals(Golden.expected("entry-v1-listeners", bytes), bytes);
+    }
+
+    @Test
+    void aDirectoryMarkStaysWhatItIs() {
+        MetadataRecord mark = record().setDirectoryMark(
+                        DirectoryMarkRecord.newBuilder().setBrokerId(1).setMark(7))
+                .build();
+        byte[] bytes = EntryCodec.encode(5, 15, List.of(mark));
+        assertArrayEquals(Golden.expected("entry-v1-directory-mark", bytes), bytes);
     }
 
     private static MetadataRecord reassignment() {

@@ -122,8 +122,9 @@ class AlterConfigTest {
             assertEquals(2, partition.replicas().size());
             assertFalse(partition.hasReplicaOn(2));
         });
-        String refused = NewPartitions.check(cluster.image(), "wide", 1, 0, 3).message();
-        assertTrue(refused.contains("2 brokers are in service, not counting the cordoned [2]"), refused);
+        String refused =
+                NewPartitions.check(cluster.image(), "wide", Map.of(), 1, 0, 3).message();
+        assertTrue(refused.contains("has 2 brokers, not counting the cordoned [2]"), refused);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.sim.TestCluster;
 import io.lograft.proto.internal.v1.DirectoryHistory;
+import io.lograft.proto.internal.v1.DirectoryUse;
 import io.lograft.proto.internal.v1.Register;
 import io.lograft.proto.internal.v1.ReplicaHealth;
 import io.lograft.proto.internal.v1.ReplicaState;
@@ -30,7 +31,7 @@ class ReturningReplicasTest {
 
     private static final class Directory {
         private final int id;
-        private final Map<String, Integer> incarnations = new HashMap<>();
+        private final Map<String, DirectoryUse> incarnations = new HashMap<>();
         private Optional<ReplicaHealth> replica = Optional.empty();
 
         Directory(int id) {
@@ -72,6 +73,18 @@ class ReturningReplicasTest {
 
         start(original);
         assertWaits();
+    }
+
+    @Test
+    void aSnapshotOfTheSameIncarnationIsOlderThanTheLatestMark() {
+        create("ack");
+        Directory snapshot = original.copy();
+        original.incarnations.replaceAll((id, use) -> use.toBuilder().setMark(2).build());
+        cluster.run((image, mark, nowMs) -> PublishMark.decide(image, cluster.current(1), mark), 2L);
+        start(snapshot);
+        assertWaits();
+        start(original);
+        assertWhole();
     }
 
     @Test
@@ -176,7 +189,9 @@ class ReturningReplicasTest {
                 .setUnusableDirectories(unusable)
                 .clearDirectories();
         for (Directory directory : online) {
-            directory.incarnations.put(RegisterBroker.incarnationText(register.getIncarnation()), online.length);
+            directory.incarnations.put(
+                    RegisterBroker.incarnationText(register.getIncarnation()),
+                    DirectoryUse.newBuilder().setDirectories(online.length).build());
             directory.replica.ifPresent(
                     replica -> register.addReplicas(replica.toBuilder().setDirectory(register.getHistoriesCount())));
             register.addDirectories(TestCluster.bytes16(2, directory.id))

@@ -48,11 +48,7 @@ public final class RecoveredReplicas {
             }
         }
         found = asGood;
-        histories = disks.stream()
-                .map(disk -> DirectoryHistory.newBuilder()
-                        .putAllIncarnations(disk.incarnations().directoriesOnline())
-                        .build())
-                .toList();
+        histories = disks.stream().map(disk -> disk.incarnations().history()).toList();
     }
 
     /** Takes what a replica reports. */

@@ -124,11 +124,6 @@ final class DiskSet implements LogStore {
     }
 
     @Override
-    public void onRegistered() {
-        disks.forEach(LogStore::onRegistered);
-    }
-
-    @Override
     public void enableJournalCopy() {
         disks.forEach(LogStore::enableJournalCopy);
     }

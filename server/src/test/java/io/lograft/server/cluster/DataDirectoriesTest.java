@@ -99,7 +99,9 @@ class DataDirectoriesTest {
 
             start(node, 2);
             try (LograftClient client = LograftClient.connect(node.clientAddress())) {
-                assertEquals(onThird.size(), client.admin().acceptLoss("t", List.of(), false).join());
+                assertEquals(
+                        onThird.size(),
+                        client.admin().acceptLoss("t", List.of(), false).join());
                 sendToAll(client, onThird, "second");
             }
             node.kill();
@@ -167,7 +169,8 @@ class DataDirectoriesTest {
 
     private static long superseded(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
-            return entries.filter(entry -> entry.toString().contains(".superseded~")).count();
+            return entries.filter(entry -> entry.toString().contains(".superseded~"))
+                    .count();
         }
     }
 

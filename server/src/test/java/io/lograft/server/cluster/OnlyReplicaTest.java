@@ -1,13 +1,12 @@
 package io.lograft.server.cluster;
 
-import io.lograft.base.TopicPartition;
-import io.lograft.client.Consumer;
-import java.util.Set;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.base.TopicPartition;
+import io.lograft.client.Consumer;
 import io.lograft.client.LograftClient;
 import io.lograft.client.NewTopic;
 import io.lograft.client.Producer;
@@ -18,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -75,7 +75,9 @@ class OnlyReplicaTest {
     private static long send(NodeProcess node) {
         try (LograftClient client = LograftClient.connect(node.clientAddress());
                 Producer producer = client.producer()) {
-            return producer.send(new ProducerRecord("t", "value".getBytes(UTF_8))).join().offset();
+            return producer.send(new ProducerRecord("t", "value".getBytes(UTF_8)))
+                    .join()
+                    .offset();
         }
     }
 
@@ -98,7 +100,9 @@ class OnlyReplicaTest {
 
     private static void damageFirstBatch(Path volume) throws IOException {
         try (Stream<Path> files = Files.walk(volume)) {
-            Path segment = files.filter(file -> file.endsWith("00000000000000000000.log")).findFirst().orElseThrow();
+            Path segment = files.filter(file -> file.endsWith("00000000000000000000.log"))
+                    .findFirst()
+                    .orElseThrow();
             try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
                 file.seek(DAMAGED_BYTE);
                 int original = file.read();

@@ -199,9 +199,12 @@ final class Region {
         await("Progress", () -> cluster.nodes().stream().allMatch(node -> node.isInService(cluster.newestImage())));
         // The region's own client may have been killed with the nodes.
         SimulatedClient operator = new SimulatedClient(cluster, (char) writer + "-operator");
-        ElectLeadersRequest request = ElectLeadersRequest.newBuilder().setAcceptLoss(true).build();
+        ElectLeadersRequest request =
+                ElectLeadersRequest.newBuilder().setAcceptLoss(true).build();
         List<ElectLeadersResponse> response = new ArrayList<>();
-        operator.loop().execute(() -> new RetryingCalls(cluster, operator).call(Rpc.ELECT_LEADERS, request, ElectLeadersResponse::getError, response::add));
+        operator.loop()
+                .execute(() -> new RetryingCalls(cluster, operator)
+                        .call(Rpc.ELECT_LEADERS, request, ElectLeadersResponse::getError, response::add));
         scheduler.runUntil("the loss is accepted", () -> !response.isEmpty(), WAIT_MS);
     }
 

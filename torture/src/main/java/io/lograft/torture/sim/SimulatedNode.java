@@ -48,6 +48,7 @@ import io.lograft.server.bridge.CatchUpFeed;
 import io.lograft.server.bridge.ControllerMailbox;
 import io.lograft.server.bridge.DataPlaneFeed;
 import io.lograft.server.bridge.DeferredServices;
+import io.lograft.server.bridge.DirectoryMarks;
 import io.lograft.server.bridge.JournalSwitch;
 import io.lograft.server.bridge.RecoveredReplicas;
 import io.lograft.server.bridge.TopicCatalogFeed;
@@ -292,6 +293,8 @@ final class SimulatedNode {
         TopicCatalogFeed topics = new TopicCatalogFeed(made.groups()::apply);
         view.watch(topics, topics::begin);
         view.watch(feed, feed::begin);
+        DirectoryMarks marks = new DirectoryMarks(id, incarnation, List.of(disk.real()), session::control, intake);
+        view.watch(marks, marks::check);
         CatchUpFeed catchUp = new CatchUpFeed(id, made::throttleCatchUp);
         view.watch(catchUp, catchUp::begin);
         dataPlane = made;

@@ -12,6 +12,7 @@ import io.lograft.metadata.op.Losses;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.CreateTopicResponse;
+import io.lograft.server.bridge.DirectoryMarks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -79,14 +80,13 @@ class LostDataTest {
     }
 
     @Test
-    void olderCopiesLeadOnlyOnceTheLossIsAccepted() {
+    void snapshotsOfRunningNodesLeadOnlyOnceTheLossIsAccepted() {
         region.createTopic();
         region.writeBatches(10);
         List<Long> older = leaderEnds();
         List<SimulatedDisk.Copy> disks = copies();
-        restartAll(node -> {});
-        region.await("Progress", cluster::isHealed);
         region.writeBatches(20);
+        scheduler.runFor(2 * DirectoryMarks.INTERVAL_MS);
 
         restartAll(node -> node.disk().replaceBy(disks.get(node.id() - 1), rng));
         assertWaits();

@@ -4,19 +4,20 @@ import io.lograft.base.Disk;
 import io.lograft.dataplane.log.disk.CorruptFileException;
 import io.lograft.dataplane.log.disk.FileFormat;
 import io.lograft.dataplane.log.disk.WholeFile;
+import io.lograft.proto.internal.v1.DirectoryHistory;
+import io.lograft.proto.internal.v1.DirectoryUse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * The latest incarnations of the broker that used a data directory, by which the controller tells the directory from a
- * replacement or an older copy. Those that registered are counted apart, so that failing starts cannot displace them. Immutable.
+ * replacement or an older copy. Those with a mark have registered, and are counted apart
+ * so that failing starts cannot displace them. Immutable.
  */
 @NullMarked
 public final class Incarnations {
@@ -25,13 +26,17 @@ public final class Incarnations {
 
     private static final int KEPT = 100;
     private static final int ID_BYTES = 16;
-    private static final int ENTRY_BYTES = ID_BYTES + Integer.BYTES + 1;
+    private static final int ENTRY_BYTES = ID_BYTES + Integer.BYTES + Long.BYTES;
     private static final int FRAME_BYTES = FileFormat.PREAMBLE_BYTES + 2 * Integer.BYTES;
 
     /** The newest first. */
     private final List<Entry> entries;
 
-    private record Entry(String id, int directories, boolean registered) {}
+    private record Entry(String id, int directories, long mark) {
+        boolean registered() {
+            return mark > 0;
+        }
+    }
 
     private Incarnations(List<Entry> entries) {
         this.entries = entries;
@@ -51,7 +56,7 @@ public final class Incarnations {
             FileFormat.need(source, ENTRY_BYTES, path);
             byte[] id = new byte[ID_BYTES];
             source.get(id);
-            entries.add(new Entry(text(id), source.getInt(), source.get() != 0));
+            entries.add(new Entry(text(id), source.getInt(), source.getLong()));
         }
         return new Incarnations(entries);
     }
@@ -63,7 +68,7 @@ public final class Incarnations {
         for (Entry entry : entries) {
             target.put(Base64.getUrlDecoder().decode(entry.id()))
                     .putInt(entry.directories())
-                    .put((byte) (entry.registered() ? 1 : 0));
+                    .putLong(entry.mark());
         }
         FileFormat.putCrc(target);
         WholeFile.replace(disk, directory.resolve(FILE), target.flip());
@@ -72,21 +77,26 @@ public final class Incarnations {
 
     /** With a new incarnation of 16 bytes, in which this many data directories are online. */
     public Incarnations with(byte[] id, int directories) {
-        return withNewest(new Entry(text(id), directories, false));
+        return withNewest(new Entry(text(id), directories, 0));
     }
 
-    /** With the newest incarnation marked as registered. */
-    public Incarnations registered() {
-        return entries.isEmpty()
-                ? this
-                : withNewest(new Entry(entries.get(0).id(), entries.get(0).directories(), true));
+    /** With a mark, 1 or more, for the newest incarnation. */
+    public Incarnations marked(long mark) {
+        Entry newest = entries.get(0);
+        // A write that is repeated on a full disk can follow a later one.
+        return withNewest(new Entry(newest.id(), newest.directories(), Math.max(mark, newest.mark())));
     }
 
-    /** By incarnation (URL-safe base64), how many data directories were online in it. */
-    public Map<String, Integer> directoriesOnline() {
-        Map<String, Integer> online = new LinkedHashMap<>();
-        entries.forEach(entry -> online.put(entry.id(), entry.directories()));
-        return online;
+    /** As a registration reports them. */
+    public DirectoryHistory history() {
+        DirectoryHistory.Builder history = DirectoryHistory.newBuilder();
+        entries.forEach(entry -> history.putIncarnations(
+                entry.id(),
+                DirectoryUse.newBuilder()
+                        .setDirectories(entry.directories())
+                        .setMark(entry.mark())
+                        .build()));
+        return history.build();
     }
 
     private Incarnations withNewest(Entry newest) {

@@ -350,12 +350,12 @@ public final class DiskLogs implements LogStore {
         record(earlier.with(incarnation, directories));
     }
 
-    @Override
-    public void onRegistered() {
-        if (!incarnations.directoriesOnline().isEmpty()) {
-            context.jobs()
-                    .submit("writing " + directory.resolve(Incarnations.FILE), () -> record(incarnations.registered()));
-        }
+    /** Records a mark for the incarnation that has begun; {@code done} on the I/O loop, and never if the disk fails. */
+    public void mark(long mark, Runnable done) {
+        context.jobs().submit("writing " + directory.resolve(Incarnations.FILE), () -> {
+            record(incarnations.marked(mark));
+            done.run();
+        });
     }
 
     private void record(Incarnations next) throws IOException {

@@ -48,7 +48,7 @@ public final class RecoveredReplicas {
             }
         }
         found = asGood;
-        histories = disks.stream().map(disk -> disk.incarnations().history()).toList();
+        histories = disks.stream().map(DiskLogs::history).toList();
     }
 
     /** Takes what a replica reports. */

@@ -36,6 +36,7 @@ import io.lograft.dataplane.log.recovery.RecoveredLog;
 import io.lograft.dataplane.log.scrub.DiskScrubber;
 import io.lograft.dataplane.log.segment.DirectWrites;
 import io.lograft.dataplane.log.segment.LogFiles;
+import io.lograft.proto.internal.v1.DirectoryHistory;
 import io.lograft.proto.metadata.v1.LossCause;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -364,8 +365,8 @@ public final class DiskLogs implements LogStore {
     }
 
     /** The incarnations that used the directory; none before {@link #begin}. */
-    public Incarnations incarnations() {
-        return incarnations;
+    public DirectoryHistory history() {
+        return incarnations.history();
     }
 
     /** Why recovery found a replica lossy. Before it is opened only. */

@@ -3,10 +3,12 @@ package io.lograft.metadata.op;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
+import io.lograft.metadata.image.DirectoryMark;
 import io.lograft.metadata.image.FaultKind;
 import io.lograft.metadata.image.ReplicaFault;
 import io.lograft.proto.internal.v1.ReplicaHealth;
 import io.lograft.proto.internal.v1.ReplicaState;
+import io.lograft.proto.metadata.v1.LossCause;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -46,8 +48,13 @@ final class ReplicaStates {
         return byPartition;
     }
 
-    /** Tells the transition what the report says. */
-    static PartitionTransition apply(PartitionTransition transition, int broker, ReplicaHealth report) {
+    /**
+     * Tells the transition what the report says.
+     *
+     * @param lastSeen see {@link ReplicaFault#lastSeen()}
+     */
+    static PartitionTransition apply(
+            PartitionTransition transition, int broker, ReplicaHealth report, DirectoryMark lastSeen) {
         if (report.getState() == ReplicaState.REPLICA_STATE_GOOD) {
             return transition.good(broker);
         }
@@ -56,6 +63,19 @@ final class ReplicaStates {
             case REPLICA_STATE_LOSSY -> FaultKind.LOSSY;
             default -> FaultKind.OFFLINE;
         };
-        return transition.fault(new ReplicaFault(broker, kind, report.getLastEpoch(), report.getEndOffset()));
+        return transition.fault(new ReplicaFault(
+                broker,
+                kind,
+                report.getLastEpoch(),
+                report.getEndOffset(),
+                kind == FaultKind.LOSSY ? cause(report) : LossCause.LOSS_CAUSE_UNSPECIFIED,
+                lastSeen));
+    }
+
+    private static LossCause cause(ReplicaHealth report) {
+        return switch (report.getCause()) {
+            case LOSS_CAUSE_POWER_CUT, LOSS_CAUSE_DISK_FAILURE -> report.getCause();
+            default -> LossCause.LOSS_CAUSE_MISSING_DATA;
+        };
     }
 }

@@ -28,6 +28,8 @@ import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.CreateTopicResponse;
 import io.lograft.proto.v1.DeleteTopicRequest;
 import io.lograft.proto.v1.DeleteTopicResponse;
+import io.lograft.proto.v1.ElectLeadersRequest;
+import io.lograft.proto.v1.ElectLeadersResponse;
 import io.lograft.proto.v1.Error;
 import io.lograft.proto.v1.FetchOffsetsRequest;
 import io.lograft.proto.v1.FetchOffsetsResponse;
@@ -190,6 +192,20 @@ final class Region {
                                         .build(),
                                 PromoteLinkResponse::getError)
                         .hasError());
+    }
+
+    /** Once all nodes are in service, accepts what their disks have lost. */
+    void acceptLoss() {
+        await("Progress", () -> cluster.nodes().stream().allMatch(node -> node.isInService(cluster.newestImage())));
+        // The region's own client may have been killed with the nodes.
+        SimulatedClient operator = new SimulatedClient(cluster, (char) writer + "-operator");
+        ElectLeadersRequest request =
+                ElectLeadersRequest.newBuilder().setAcceptLoss(true).build();
+        List<ElectLeadersResponse> response = new ArrayList<>();
+        operator.loop()
+                .execute(() -> new RetryingCalls(cluster, operator)
+                        .call(Rpc.ELECT_LEADERS, request, ElectLeadersResponse::getError, response::add));
+        scheduler.runUntil("the loss is accepted", () -> !response.isEmpty(), WAIT_MS);
     }
 
     void inject(List<Fault> faults) {

@@ -48,6 +48,7 @@ import io.lograft.server.bridge.CatchUpFeed;
 import io.lograft.server.bridge.ControllerMailbox;
 import io.lograft.server.bridge.DataPlaneFeed;
 import io.lograft.server.bridge.DeferredServices;
+import io.lograft.server.bridge.DirectoryMarks;
 import io.lograft.server.bridge.JournalSwitch;
 import io.lograft.server.bridge.RecoveredReplicas;
 import io.lograft.server.bridge.TopicCatalogFeed;
@@ -205,7 +206,7 @@ final class SimulatedNode {
         RecoveredReplicas replicas = new RecoveredReplicas();
         BrokerSession session = new BrokerSession(
                 profile(),
-                () -> new BrokerStorage(List.of(disk.directoryIdBytes()), 0, replicas.all()),
+                () -> new BrokerStorage(List.of(disk.directoryIdBytes()), 0, replicas.all(), replicas.histories()),
                 cluster.voters(),
                 net,
                 node.newLoop("liveness"),
@@ -228,7 +229,7 @@ final class SimulatedNode {
         nodePort.start();
         view = newView;
         session.startFollowing();
-        disk.open(store -> {
+        disk.open(session.incarnation(), store -> {
             if (node.lives(life)) {
                 serve(store, session, replicas, deferred, data, intake, net);
             }
@@ -265,7 +266,7 @@ final class SimulatedNode {
             List<SimLoop> data,
             SimLoop intake,
             Net net) {
-        replicas.recovered(store);
+        replicas.recovered(store, List.of(disk.real()));
         NodeDataPlane made = new NodeDataPlane(
                 cluster.dataPlaneOptions(id),
                 data,
@@ -292,6 +293,8 @@ final class SimulatedNode {
         TopicCatalogFeed topics = new TopicCatalogFeed(made.groups()::apply);
         view.watch(topics, topics::begin);
         view.watch(feed, feed::begin);
+        DirectoryMarks marks = new DirectoryMarks(id, incarnation, List.of(disk.real()), session::control, intake);
+        view.watch(marks, marks::check);
         CatchUpFeed catchUp = new CatchUpFeed(id, made::throttleCatchUp);
         view.watch(catchUp, catchUp::begin);
         dataPlane = made;

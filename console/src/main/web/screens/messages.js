@@ -15,7 +15,10 @@ const LIMIT = 100;
 /** @type {[string, string][]} */
 const STARTS = [['newest', 'Newest'], ['earliest', 'Oldest'], ['offset', 'From offset'], ['time', 'From time'], ['tail', 'Live tail']];
 
-const linked = () => ({ from: parameter('from') || 'newest', at: parameter('at'), partition: parameter('partition'), filter: parameter('filter') });
+/** @type {[string, string][]} */
+const ISOLATIONS = [['', 'Committed only'], ['read_uncommitted', 'Also uncommitted']];
+
+const linked = () => ({ from: parameter('from') || 'newest', at: parameter('at'), partition: parameter('partition'), filter: parameter('filter'), isolation: parameter('isolation') });
 
 /** @param {string | undefined} base64 @param {Decoded | undefined} decoded */
 const line = (base64, decoded) => (base64 === undefined ? muted('null') : decoded?.json?.slice(0, 300) ?? preview(base64));
@@ -39,7 +42,7 @@ function details({ partition, record, bytes, truncated }, decodedOf, close) {
 
 /** @param {string} topic @param {() => number} produced changes when this page has produced a record */
 export function messageBrowser(topic, produced) {
-  const values = reactive({ from: '', offset: '', time: '', partition: '', filter: '' });
+  const values = reactive({ from: '', offset: '', time: '', partition: '', filter: '', isolation: '' });
   const found = shallowReactive({
     messages: /** @type {Message[]} */ ([]),
     progress: /** @type {Progress | null} */ (null),
@@ -63,8 +66,8 @@ export function messageBrowser(topic, produced) {
   }
 
   function search() {
-    const { from, at, partition, filter } = linked();
-    Object.assign(values, { from, partition, filter, offset: from === 'offset' ? at : '', time: from === 'time' ? time(Number(at)).slice(0, 19) : '' });
+    const { from, at, partition, filter, isolation } = linked();
+    Object.assign(values, { from, partition, filter, isolation, offset: from === 'offset' ? at : '', time: from === 'time' ? time(Number(at)).slice(0, 19) : '' });
     Object.assign(found, { messages: [], progress: null, warning: '', selected: null, stopped: false });
     void task.run((signal) => stream('records', { query: { topic, ...linked(), limit: LIMIT }, signal }, take));
   }
@@ -73,7 +76,7 @@ export function messageBrowser(topic, produced) {
   function submit() {
     const before = key();
     const at = values.from === 'time' ? new Date(values.time).getTime() : values.from === 'offset' ? values.offset : '';
-    setParameters({ from: values.from, at, partition: values.partition, filter: values.filter });
+    setParameters({ from: values.from, at, partition: values.partition, filter: values.filter, isolation: values.isolation });
     if (key() === before) search();
   }
   function stop() {
@@ -112,6 +115,7 @@ export function messageBrowser(topic, produced) {
       values.from === 'time' && input('Time', values, 'time', { type: 'datetime-local', step: 1, required: true }),
       input('Partition', values, 'partition', { type: 'number', min: 0, placeholder: 'All' }),
       input('Contains', values, 'filter', { type: 'search', maxlength: 200, placeholder: 'Text in key, value or header' }),
+      select('Transactions', values, 'isolation', ISOLATIONS),
       h('button', { class: 'primary' }, values.from === 'tail' ? 'Start tail' : 'Search'),
       task.busy && button('Stop', stop),
     ], { class: 'toolbar' }),

@@ -1,6 +1,6 @@
 # The image of Lograft's nodes, Connect, SQL and commands. Built from an unpacked distribution:
 #   docker build -f docker/Dockerfile -t lograft:0.3.0 -t lograft .
-#   docker run -p 9092:9092 lograft dev
+#   docker run -p 127.0.0.1:9092:9092 lograft dev
 # Runs without root and with a read-only file system; data go to the volume, and /tmp must allow programs (native libraries are
 # unpacked there).
 ARG JAVA=eclipse-temurin:25.0.5_8-jre-noble@sha256:23481dc33a759b79d62814ceb1ec27a0d1a84da9d7aab0609577427176fbb1b7

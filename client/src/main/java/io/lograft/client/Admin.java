@@ -595,12 +595,17 @@ public final class Admin {
 
     /** For each partition the first offset that its log holds. */
     public CompletableFuture<Map<TopicPartition, Long>> beginningOffsets(Collection<TopicPartition> partitions) {
-        return offsets(partitions, OffsetSpec.EARLIEST);
+        return offsets(offsets, partitions, OffsetSpec.EARLIEST);
     }
 
     /** For each partition the offset that follows its last committed record, once its leader knows that. */
     public CompletableFuture<Map<TopicPartition, Long>> endOffsets(Collection<TopicPartition> partitions) {
-        return offsets(partitions, OffsetSpec.LATEST);
+        return offsets(offsets, partitions, OffsetSpec.LATEST);
+    }
+
+    /** As {@link #endOffsets}, but not beyond the first record of an open transaction: how far a consumer reads by default. */
+    public CompletableFuture<Map<TopicPartition, Long>> lastStableOffsets(Collection<TopicPartition> partitions) {
+        return offsets(offsets.readCommitted(), partitions, OffsetSpec.LATEST);
     }
 
     /** For each partition the first record whose time stamp (ms since 1970 UTC) is this or later; none without one. */
@@ -612,10 +617,10 @@ public final class Admin {
     }
 
     private CompletableFuture<Map<TopicPartition, Long>> offsets(
-            Collection<TopicPartition> partitions, OffsetSpec spec) {
+            PartitionOffsets lookup, Collection<TopicPartition> partitions, OffsetSpec spec) {
         Map<TopicPartition, OffsetSpec> wanted = new LinkedHashMap<>();
         partitions.forEach(partition -> wanted.put(partition, spec));
-        return offsets.ask(wanted, timeoutMs).thenApply(found -> {
+        return lookup.ask(wanted, timeoutMs).thenApply(found -> {
             Map<TopicPartition, Long> result = new LinkedHashMap<>();
             found.forEach((partition, offset) -> result.put(partition, offset.offset()));
             return result;

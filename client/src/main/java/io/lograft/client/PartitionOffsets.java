@@ -30,6 +30,11 @@ final class PartitionOffsets {
         this.topics = topics;
     }
 
+    /** The same lookups, for which a partition ends at its last stable offset. */
+    PartitionOffsets readCommitted() {
+        return new PartitionOffsets(lookup.withReadCommitted(true), topics);
+    }
+
     /** The offset of each partition that the position means. */
     Map<TopicPartition, Long> find(Collection<TopicPartition> partitions, OffsetSpec spec, long timeoutMs) {
         Map<TopicPartition, OffsetSpec> wanted = new LinkedHashMap<>();

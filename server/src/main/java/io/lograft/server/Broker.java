@@ -231,7 +231,8 @@ final class Broker {
                         options.get(GroupOptions.CONSUMER_SESSION),
                         options.get(GroupOptions.CONSUMER_HEARTBEAT)),
                 options.get(GroupOptions.CLASSIC_SIZE),
-                options.get(GroupOptions.CONSUMER_SIZE));
+                options.get(GroupOptions.CONSUMER_SIZE),
+                !live.isSet(GroupOptions.OFFSETS_RETENTION));
     }
 
     /** Registers, and keeps the session from then on. */

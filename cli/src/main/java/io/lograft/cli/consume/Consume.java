@@ -14,8 +14,10 @@ import io.lograft.cli.output.Progress;
 import io.lograft.cli.output.RecordOutput;
 import io.lograft.cli.records.Position;
 import io.lograft.cli.schema.RegistryOptions;
+import io.lograft.client.Admin;
 import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
+import io.lograft.diagnostics.lag.LogRanges;
 import io.lograft.serde.RecordDecoder;
 import io.lograft.service.command.ExitCode;
 import io.lograft.service.command.Terminal;
@@ -23,7 +25,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,6 +60,8 @@ import picocli.CommandLine.Spec;
             "  lograft consume flights --from-beginning --format '%%p %%o %%d %%k=%%v\\n'"
         })
 public final class Consume implements Callable<Integer> {
+    private static final long LOOKUP_S = 2;
+
     private final Clock clock = new SystemClock();
 
     @Spec
@@ -189,6 +195,7 @@ public final class Consume implements Callable<Integer> {
             List<TopicPartition> partitions = partitions(connection, consumer);
             if (exitAtEnd) {
                 reading.toTheEnd(partitions, start);
+                reportOpenTransactions(connection.admin(), partitions, terminal);
             } else {
                 reading.onAndOn(partition == null ? topics : List.of(), partitions, start);
             }
@@ -204,6 +211,26 @@ public final class Consume implements Callable<Integer> {
             GroupEnd end = exitAtEnd ? GroupEnd.now(connection.admin(), group, consumer.endOffsets(partitions)) : null;
             groupReading = new GroupReading(consumer, writing, clock, limits(), terminal, true);
             groupReading.read(topics, end);
+            if (exitAtEnd) {
+                reportOpenTransactions(connection.admin(), partitions, terminal);
+            }
+        }
+    }
+
+    /** Otherwise the output would look complete. The reading has succeeded, so a lookup that fails is no error. */
+    private void reportOpenTransactions(Admin admin, List<TopicPartition> partitions, Terminal terminal) {
+        if (isolationLevel.equalsIgnoreCase("read_uncommitted")) {
+            return;
+        }
+        long heldBack = admin.endOffsets(partitions)
+                .thenApply(ends -> new LogRanges(Map.of(), ends))
+                .thenCompose(all -> all.committed(admin).thenApply(stable -> all.total() - stable.total()))
+                .exceptionally(unknown -> 0L)
+                .completeOnTimeout(0L, LOOKUP_S, TimeUnit.SECONDS)
+                .join();
+        if (heldBack > 0) {
+            terminal.say("offsets that were not read, because an open transaction holds them back: " + heldBack
+                    + "; see `lograft transaction list --open`");
         }
     }
 

@@ -29,7 +29,10 @@ public final class FirstUnread implements AutoCloseable {
 
     public FirstUnread(LograftClient client, Clock clock) {
         // Where the record is deleted already, the first that is left is the first unread one.
-        this.consumer = client.consumer(ConsumerConfig.defaults().with(ConsumerConfig.AUTO_OFFSET_RESET, "earliest"));
+        this.consumer = client.consumer(ConsumerConfig.defaults()
+                .with(ConsumerConfig.AUTO_OFFSET_RESET, "earliest")
+                // Only timestamps are read, and the lag counts records behind an open transaction too.
+                .with(ConsumerConfig.ISOLATION_LEVEL, "read_uncommitted"));
         this.clock = clock;
     }
 

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
             "Clients connect to 127.0.0.1:9092, and the web console and the schema registry are on port 9095. LOGRAFT_* variables set options."
         },
         footerHeading = "%nExamples:%n",
-        footer = {"  lograft dev", "  docker run -p 9092:9092 lograft dev"})
+        footer = {"  lograft dev", "  docker run -p 127.0.0.1:9092:9092 lograft dev"})
 public final class Dev implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {

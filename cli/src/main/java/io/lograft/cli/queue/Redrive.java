@@ -6,6 +6,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
 import io.lograft.cli.common.Connection;
+import io.lograft.cli.consume.GapNotices;
 import io.lograft.client.Consumer;
 import io.lograft.client.ConsumerConfig;
 import io.lograft.client.ConsumerRecord;
@@ -65,9 +66,10 @@ final class Redrive implements AutoCloseable {
         this.warnings = warnings;
         this.letters = client.consumer(
                 config.with(ConsumerConfig.GROUP_ID, DeadLetterHeaders.REDRIVE_GROUP_PREFIX + this.queue)
-                        .with(ConsumerConfig.ENABLE_AUTO_COMMIT, false));
-        this.originals = client.consumer(config);
-        this.committed = client.consumer(config.with(ConsumerConfig.ISOLATION_LEVEL, "read_committed"));
+                        .with(ConsumerConfig.ENABLE_AUTO_COMMIT, false)
+                        .withInterceptor(new GapNotices(warnings)));
+        this.originals = client.consumer(config.with(ConsumerConfig.ISOLATION_LEVEL, "read_uncommitted"));
+        this.committed = client.consumer(config);
         ProducerConfig sending = ProducerConfig.defaults()
                 .with(ProducerConfig.LINGER_MS, 0)
                 .with(ProducerConfig.MAX_REQUEST_SIZE, BatchSizes.BYTES_MAX)

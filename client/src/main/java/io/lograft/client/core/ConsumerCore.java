@@ -636,7 +636,10 @@ public final class ConsumerCore implements MetadataListener {
     private String whyItWaits(PartitionFetch fetch) {
         if (fetch.state() == PartitionFetch.State.WAITING && !fetch.isPaused()) {
             PartitionView partition = metadata.view().partition(fetch.id());
-            return partition == null || !partition.hasLeader() ? "no leader" : pauses.unreachable(partition.leader());
+            if (partition == null) {
+                return "no leader";
+            }
+            return partition.hasLeader() ? pauses.unreachable(partition.leader()) : partition.whyNoLeader();
         }
         boolean connecting = fetch.state() == PartitionFetch.State.SUBSCRIBED
                 && !fetch.connection().isConnected();

@@ -226,6 +226,11 @@ final class PartitionSender {
         settleIfAllAnswered(nowMs);
     }
 
+    /** Notes why nobody leads, for the errors of batches that expire. */
+    void onNoLeader(String why) {
+        lastRefusal = why;
+    }
+
     /** Fails what is out of time. */
     void expire(long nowMs) {
         long createdBefore = nowMs - settings.deliveryTimeoutMs() + 1;

@@ -525,6 +525,10 @@ public final class ProducerCore implements MetadataListener {
         }
         long nowMs = loop.clock().monotonicMs();
         for (PartitionSender sender : List.copyOf(active)) {
+            PartitionView partition = metadata.view().partition(sender.id());
+            if (partition != null && partition.dataLost()) {
+                sender.onNoLeader(partition.whyNoLeader());
+            }
             sender.expire(nowMs);
             if (sender.hasWork()) {
                 check(sender, nowMs);
@@ -581,7 +585,7 @@ public final class ProducerCore implements MetadataListener {
     private String whyItWaits(PartitionSender sender) {
         PartitionView partition = metadata.view().partition(sender.id());
         if (partition == null || !partition.hasLeader()) {
-            return "no leader";
+            return partition == null ? "no leader" : partition.whyNoLeader();
         }
         ProduceConnection connection = connections.get(partition.leader());
         return connection != null && (connection.heard() || connection.isReady())

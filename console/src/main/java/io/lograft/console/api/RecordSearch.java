@@ -52,6 +52,12 @@ final class RecordSearch implements LinkHandler<SubscribeResponse> {
         if (ranges.offline() > 0) {
             out.send(ApiJson.of(Map.of("warning", "partitions without a leader are not read: " + ranges.offline())));
         }
+        if (ranges.heldBack() > 0) {
+            out.send(ApiJson.of(Map.of(
+                    "warning",
+                    "offsets that an open transaction holds back: " + ranges.heldBack()
+                            + "; include uncommitted records to see them")));
+        }
         if (ranges.start().getPartitionsCount() == 0) {
             finish(null);
             return;

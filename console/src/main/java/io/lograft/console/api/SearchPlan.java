@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * @param partition -1 for all
  * @param at the offset or time to start from
  */
-record SearchPlan(String topic, int partition, String from, long at, String filter, int limit) {
+record SearchPlan(String topic, int partition, String from, long at, String filter, int limit, boolean readCommitted) {
     /** Shared evenly by the partitions. */
     static final int SCANNED_MAX = 100_000;
 
@@ -33,11 +33,12 @@ record SearchPlan(String topic, int partition, String from, long at, String filt
      *
      * @param partial whether it leaves out some of the requested records
      * @param offline how many partitions have no leader
+     * @param heldBack how many offsets it leaves out because of open transactions
      */
-    record Ranges(SubscribeStart start, boolean partial, int offline) {}
+    record Ranges(SubscribeStart start, boolean partial, int offline, long heldBack) {}
 
     static SearchPlan of(Query query) {
-        String from = query.only("topic", "partition", "from", "at", "filter", "limit")
+        String from = query.only("topic", "partition", "from", "at", "filter", "limit", "isolation")
                 .choice("from", "newest", "earliest", "offset", "time", "tail");
         String filter = query.optional("filter");
         if (filter.length() > FILTER_LENGTH_MAX) {
@@ -49,7 +50,8 @@ record SearchPlan(String topic, int partition, String from, long at, String filt
                 from,
                 from.equals("offset") || from.equals("time") ? query.number("at", 0, Long.MAX_VALUE) : 0,
                 filter,
-                (int) query.number("limit", 1, LIMIT_MAX, 50));
+                (int) query.number("limit", 1, LIMIT_MAX, 50),
+                query.choice("isolation", "read_committed", "read_uncommitted").equals("read_committed"));
     }
 
     boolean isTail() {
@@ -70,8 +72,11 @@ record SearchPlan(String topic, int partition, String from, long at, String filt
                                 + (count - 1));
             }
             return LogRanges.of(admin, List.of(described), id -> partition < 0 || id.partition() == partition)
-                    .thenCompose(logs ->
-                            times(admin, logs).thenApply(times -> ranges(logs, times, partition < 0 ? count : 1)));
+                    .thenCompose(all -> (readCommitted ? all.committed(admin) : CompletableFuture.completedFuture(all))
+                            .thenCombine(
+                                    times(admin, all),
+                                    (logs, times) -> ranges(
+                                            logs, times, partition < 0 ? count : 1, all.total() - logs.total())));
         });
     }
 
@@ -81,11 +86,13 @@ record SearchPlan(String topic, int partition, String from, long at, String filt
                 : CompletableFuture.completedFuture(Map.of());
     }
 
-    private Ranges ranges(LogRanges logs, Map<TopicPartition, OffsetAndTimestamp> times, int partitions) {
+    private Ranges ranges(
+            LogRanges logs, Map<TopicPartition, OffsetAndTimestamp> times, int partitions, long heldBack) {
         long share = Math.max(1, SCANNED_MAX / partitions);
         // Transaction markers take offsets too.
         long window = filter.isEmpty() ? Math.min(share, 2L * limit) : share;
-        SubscribeStart.Builder start = SubscribeStart.newBuilder().setTopic(topic);
+        SubscribeStart.Builder start =
+                SubscribeStart.newBuilder().setTopic(topic).setReadUncommitted(!readCommitted);
         boolean partial = false;
         for (Map.Entry<TopicPartition, Long> log : logs.ends().entrySet()) {
             long end = log.getValue();
@@ -103,7 +110,7 @@ record SearchPlan(String topic, int partition, String from, long at, String filt
                 partial |= count < end - first;
             }
         }
-        return new Ranges(start.build(), partial, partitions - logs.ends().size());
+        return new Ranges(start.build(), partial, partitions - logs.ends().size(), isTail() ? 0 : heldBack);
     }
 
     private static Position offset(long offset) {

@@ -42,6 +42,9 @@ final class GroupShard implements ShardHost.Tenant {
     private static final Logger LOG = LogManager.getLogger(GroupShard.class);
     private static final long WARN_EVERY_MS = 60_000;
     private static final long EXPIRE_EVERY_MS = 600_000;
+
+    /** Of the limits on groups. Well below the share at which new groups are refused. */
+    private static final double KEPT_SHARE = 0.75;
     /** Far longer than offsets can be on their way after their transaction has ended. */
     private static final long FENCE_MS = 3_600_000;
 
@@ -293,11 +296,34 @@ final class GroupShard implements ShardHost.Tenant {
             // A clock that jumped ahead makes groups look idle for longer than they are.
             long aheadMs = Math.max(0, loop.clock().wallMs() - ages.wallMs());
             long retentionMs = limits().offsetsRetentionMs() + aheadMs;
-            repeat(new ExpireGroups(retentionMs));
-            repeat((image, nowMs) -> new ExpireOffsets(retentionMs, subscribedTopics.catalog()).decide(image, nowMs));
+            boolean keepsOffsets = limits().keepsOffsets() && hasRoomForOldOffsets();
+            repeat(new ExpireGroups(retentionMs, keepsOffsets));
+            if (!keepsOffsets) {
+                repeat((image, nowMs) ->
+                        new ExpireOffsets(retentionMs, subscribedTopics.catalog()).decide(image, nowMs));
+            }
             repeat(new ExpireFences(ages.wallMs() - FENCE_MS));
             loop.schedule(EXPIRE_EVERY_MS, this::expireGroups);
         }
+    }
+
+    /** A group that lost its offsets would start over, by default at the end, so they go only to make room for other groups. */
+    private boolean hasRoomForOldOffsets() {
+        int groups = shard.committed().groups().size();
+        boolean room =
+                counters.stateBytes() < KEPT_SHARE * limits().stateBytes() && groups < KEPT_SHARE * limits().groups();
+        if (!room && groups > 0) {
+            LOG.warn(
+                    "Groups take {} of group.state.bytes.max={}, and partition {} of the offsets topic has {} of at most {}."
+                            + " Offsets that were unused for {} ms are deleted; raise the limit, or delete unused groups.",
+                    counters.stateBytes(),
+                    limits().stateBytes(),
+                    shard.partition(),
+                    groups,
+                    limits().groups(),
+                    limits().offsetsRetentionMs());
+        }
+        return room;
     }
 
     /** Submits an operation again and again until it says that there is no more to do. */

@@ -72,7 +72,7 @@ class KafkaMembersTest {
 
     @Test
     void eachProtocolHasItsOwnSizeLimit() {
-        world.limits = new GroupLimits(100, 100, 1 << 20, 1_000_000, KafkaTimeouts.DEFAULTS, 1, 2);
+        world.limits = new GroupLimits(100, 100, 1 << 20, 1_000_000, KafkaTimeouts.DEFAULTS, 1, 2, false);
         Identity classic = leader();
         assertEquals(MemberError.GROUP_MAX_SIZE_REACHED, call(join(NEW)).error());
         call(new MemberRequest.Leave(GROUP, List.of(classic)));

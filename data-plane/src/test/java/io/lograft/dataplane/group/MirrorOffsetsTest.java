@@ -102,7 +102,7 @@ class MirrorOffsetsTest {
 
         assertEquals(
                 List.of(),
-                new ExpireGroups(TimeUnit.DAYS.toMillis(7))
+                new ExpireGroups(TimeUnit.DAYS.toMillis(7), false)
                         .decide(image, TimeUnit.DAYS.toMillis(9))
                         .records());
     }

@@ -9,6 +9,7 @@ import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.GroupPhase;
 import io.lograft.dataplane.api.group.GroupReply;
 import io.lograft.dataplane.api.group.GroupSubscription;
+import io.lograft.dataplane.api.group.KafkaTimeouts;
 import io.lograft.dataplane.api.group.MemberRequest;
 import io.lograft.dataplane.api.group.MemberRequest.Commit;
 import io.lograft.dataplane.api.group.MemberRequest.ConsumerHeartbeat;
@@ -46,6 +47,17 @@ final class OffsetExpiryTest {
         commit(ORDERS, 0);
         commit(FORMER, 0);
         commit(FORMER, 1);
+    }
+
+    @Test
+    void unlessARetentionIsSetOffsetsExpireOnlyToMakeRoom() {
+        world.limits = new GroupLimits(100, 100, 1 << 20, 25 * 60_000, KafkaTimeouts.DEFAULTS, 100, 100, true);
+        repeatFor(60, () -> {});
+        assertEquals("orders former", topicsWithOffsets());
+
+        world.limits = new GroupLimits(100, 100, 100, 25 * 60_000, KafkaTimeouts.DEFAULTS, 100, 100, true);
+        repeatFor(11, () -> {});
+        assertEquals("", topicsWithOffsets());
     }
 
     @ParameterizedTest

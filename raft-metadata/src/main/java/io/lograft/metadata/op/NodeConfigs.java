@@ -38,7 +38,7 @@ public final class NodeConfigs {
             "offsets.retention.ms",
             "604800000",
             new ConfigType.Whole(60_000, Integer.MAX_VALUE * 60_000L, false),
-            "A consumer group and its offsets are deleted after it has been empty for this long, and so are a Kafka group's offsets in a topic that it no longer uses.");
+            "A consumer group and its offsets are deleted after it has been empty for this long, and so are a Kafka group's offsets in a topic that it no longer uses. Unless it is set, offsets are kept beyond this time while groups take less than 75% of group.state.bytes.max.");
     public static final ConfigKey GROUP_MEMBERS_MAX = new ConfigKey(
             "group.members.max",
             "10000",

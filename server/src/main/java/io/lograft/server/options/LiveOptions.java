@@ -41,6 +41,11 @@ public final class LiveOptions {
         return live == null ? started.get(option) : (T) live;
     }
 
+    /** Whether an operator has chosen the value, in the metadata or for the node's start. */
+    public boolean isSet(Option<?> option) {
+        return set.containsKey(option.name()) || started.source(option).isPresent();
+    }
+
     /** Takes over what the metadata says. */
     public void apply(ClusterImage image) {
         Map<String, String> now = new HashMap<>();

@@ -9,6 +9,7 @@ package io.lograft.dataplane.api.group;
  * @param offsetsRetentionMs for how long a group without members keeps its offsets
  * @param classicMembers up to which size Kafka consumers may join a classic group
  * @param consumerMembers up to which size they may join any other group
+ * @param keepsOffsets whether offsets outlive their retention while there is room for them, because nobody has set it
  */
 public record GroupLimits(
         int members,
@@ -17,7 +18,8 @@ public record GroupLimits(
         long offsetsRetentionMs,
         KafkaTimeouts kafka,
         int classicMembers,
-        int consumerMembers) {
+        int consumerMembers,
+        boolean keepsOffsets) {
     /** Topics that a member may name. */
     public static final int TOPICS = 10_000;
 
@@ -51,7 +53,8 @@ public record GroupLimits(
                 offsetsRetentionMs,
                 KafkaTimeouts.DEFAULTS,
                 Integer.MAX_VALUE,
-                Integer.MAX_VALUE);
+                Integer.MAX_VALUE,
+                false);
     }
 
     /** Every record's key repeats the group's name, so a limit on records per batch is lower for the long names that Kafka allows. */

@@ -14,7 +14,7 @@ import java.util.Map;
 /**
  * Forgets groups that have been without members and commits for too long, some at a time. Replies whether those were all.
  */
-public record ExpireGroups(long retentionMs) implements Operation<GroupsImage, Boolean> {
+public record ExpireGroups(long retentionMs, boolean keepsOffsets) implements Operation<GroupsImage, Boolean> {
     @Override
     public Decision<StateRecord, Boolean> decide(GroupsImage image, long nowMs) {
         List<StateRecord> records = new ArrayList<>();
@@ -35,7 +35,7 @@ public record ExpireGroups(long retentionMs) implements Operation<GroupsImage, B
     private boolean isExpired(GroupImage group, long nowMs) {
         long since = group.record().getEmptySinceMs();
         // A queue that started over would skip its waiting records, or repeat its finished ones.
-        boolean kept = group.isShare() && group.offsets().size() > 0;
+        boolean kept = (keepsOffsets || group.isShare()) && group.offsets().size() > 0;
         return !kept && group.members().isEmpty() && since > 0 && nowMs - since > retentionMs;
     }
 }

@@ -8,7 +8,8 @@ import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.Losses;
 import java.util.Locale;
-import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 import org.jspecify.annotations.NullMarked;
@@ -23,7 +24,7 @@ public final class LossWatch implements MetadataWatcher {
     private static final Logger LOG = LogManager.getLogger(LossWatch.class);
 
     private final int self;
-    private final AtomicLongArray elections = new AtomicLongArray(Losses.Election.values().length);
+    private final Map<Losses.Election, Long> elections = new ConcurrentHashMap<>();
 
     public LossWatch(int self) {
         this.self = self;
@@ -51,7 +52,7 @@ public final class LossWatch implements MetadataWatcher {
 
     /** Elections of this broker since its start. */
     public long elections(Losses.Election cause) {
-        return elections.get(cause.ordinal());
+        return elections.getOrDefault(cause, 0L);
     }
 
     private void onChange(TopicImage topic, int index, @Nullable PartitionImage before) {
@@ -71,7 +72,7 @@ public final class LossWatch implements MetadataWatcher {
     }
 
     private void count(TopicImage topic, int index, Losses.Election cause) {
-        elections.incrementAndGet(cause.ordinal());
+        elections.merge(cause, 1L, Long::sum);
         LOG.warn(
                 "This broker now leads partition {}-{}, and may lack acknowledged records (cause: {}).",
                 topic.name(),

@@ -300,7 +300,7 @@ public final class Admin {
         return elect(
                 topic,
                 partitions,
-                ElectLeadersRequest.newBuilder().setAcceptLoss(true).setUnclean(force));
+                ElectLeadersRequest.newBuilder().setAcceptLoss(true).setForce(force));
     }
 
     private CompletableFuture<Integer> elect(

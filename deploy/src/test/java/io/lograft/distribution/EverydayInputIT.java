@@ -79,7 +79,8 @@ final class EverydayInputIT {
                 lograft group lag runs >&2
                 lograft consume runs --group runs --exit-at-end | sort
                 """).expect(0);
-        assertEquals("added\nbetween\n", result.out());
+        assertEquals("earlier\nadded\nbetween\n", result.out());
+        assertSays(result, "runs-0: records deleted before they were read: 1");
         assertSays(result, "2 records behind");
     }
 

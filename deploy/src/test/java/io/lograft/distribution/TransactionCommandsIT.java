@@ -48,8 +48,12 @@ final class TransactionCommandsIT {
     @Test
     void anOpenTransactionIsReportedAndAborted() throws IOException, InterruptedException {
         long producerId = commitOneAndLeaveOneOpen();
-        assertEquals("committed\nopen\n", run(CONSUME, 0).out());
-        assertEquals("committed\n", run(READ_COMMITTED, 0).out());
+        assertEquals(
+                "committed\nopen\n",
+                run(CONSUME + " --isolation-level read_uncommitted", 0).out());
+        assertEquals("committed\n", run(CONSUME, 0).out());
+        assertContains(
+                "an open transaction holds them back: 1", run(READ_COMMITTED, 0).err());
         assertEquals("committed\n", run(READ_COMMITTED + " --group readers", 0).out());
         assertContains("billing", run("transaction list --open", 0).out());
         assertContains(

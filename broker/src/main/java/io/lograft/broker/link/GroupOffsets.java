@@ -53,7 +53,7 @@ record GroupOffsets(LocalCluster cluster, Source source) {
                                 }))));
     }
 
-    /** An offset beyond the copy's high watermark is lowered to it. Leader epochs differ between the clusters, so none is stored. */
+    /** An offset beyond the copy's high watermark is lowered to it. Leader epochs differ between the clusters, so none is sent. */
     CompletableFuture<Void> write(
             Source.Group group, Map<TopicPartition, Source.Committed> offsets, Progress progress, boolean last) {
         List<GroupOffset> copies = new ArrayList<>();

@@ -153,11 +153,11 @@ public final class ProducerCore implements MetadataListener {
         senders.values().forEach(PartitionSender::resetSequence);
     }
 
-    /** Begins to follow the metadata. On the loop. */
     public FailedRecords failures() {
         return failures;
     }
 
+    /** Begins to follow the metadata. On the loop. */
     public void start() {
         metadata.addListener(this);
         counters.producerBegins(usedBytes);

@@ -13,9 +13,11 @@ import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.ConfigEntry;
 import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.CreateTopicResponse;
+import io.lograft.proto.v1.ErrorCode;
 import io.lograft.proto.v1.ReplicaAssignment;
 import io.lograft.proto.v1.Topic;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
@@ -28,33 +30,53 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Creates topics; each succeeds or fails separately. */
 final class CreateTopicsHandler implements KafkaHandler<CreateTopicsRequestData> {
+    private static final long WAIT_MAX_MS = 15_000;
+    private static final long RETRY_MS = 250;
+    private static final Set<ErrorCode> BROKERS_MISSING =
+            Set.of(ErrorCode.ERROR_CODE_NOT_READY, ErrorCode.ERROR_CODE_NOT_ENOUGH_REPLICAS);
+
     @Override
     public CompletableFuture<CreateTopicsResponseData> handle(CreateTopicsRequestData message, KafkaRequest request) {
+        long untilMs = request.loop().clock().monotonicMs() + Math.min(message.timeoutMs() / 2, WAIT_MAX_MS);
         return AdminRequests.each(
                         request,
                         AdminRequests.grouped(message.topics(), CreatableTopic::name),
-                        named -> create(named, message.validateOnly(), request))
+                        named -> create(named, message.validateOnly(), request, untilMs))
                 .thenApply(results -> new CreateTopicsResponseData()
                         .setTopics(new CreatableTopicResultCollection(results.iterator())));
     }
 
     private static CompletableFuture<CreatableTopicResult> create(
-            List<CreatableTopic> named, boolean validateOnly, KafkaRequest request) {
+            List<CreatableTopic> named, boolean validateOnly, KafkaRequest request, long untilMs) {
         CreatableTopic topic = named.get(0);
         AdminError refused =
                 named.size() > 1 ? AdminError.invalid("the request names the topic twice; name it once") : check(topic);
         if (refused.failed()) {
             return CompletableFuture.completedFuture(result(topic, refused, request));
         }
-        return AdminRequests.call(
-                        request,
-                        Rpc.CREATE_TOPIC,
-                        translate(topic, request).setValidateOnly(validateOnly).build(),
-                        CreateTopicResponse.getDefaultInstance())
+        return whenBrokersAreReady(
+                        translate(topic, request).setValidateOnly(validateOnly).build(), request, untilMs)
                 .thenApply(response -> {
                     CreatableTopicResult result = result(topic, AdminError.ofTopic(response.getError()), request);
                     return response.hasError() ? result : describe(result, response.getTopic(), request);
                 });
+    }
+
+    /** Kafka's admin client does not retry a creation, so the node waits for brokers that are starting. */
+    private static CompletableFuture<CreateTopicResponse> whenBrokersAreReady(
+            CreateTopicRequest creation, KafkaRequest request, long untilMs) {
+        return AdminRequests.call(request, Rpc.CREATE_TOPIC, creation, CreateTopicResponse.getDefaultInstance())
+                .thenComposeAsync(
+                        response -> {
+                            if (!BROKERS_MISSING.contains(response.getError().getCode())
+                                    || request.loop().clock().monotonicMs() >= untilMs) {
+                                return CompletableFuture.completedFuture(response);
+                            }
+                            CompletableFuture<Void> pause = new CompletableFuture<>();
+                            request.loop().schedule(RETRY_MS, () -> pause.complete(null));
+                            return pause.thenCompose(over -> whenBrokersAreReady(creation, request, untilMs));
+                        },
+                        request.loop());
     }
 
     /** Refuses what the broker's request cannot express. */

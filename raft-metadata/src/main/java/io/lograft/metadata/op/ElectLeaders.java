@@ -91,7 +91,7 @@ public final class ElectLeaders {
                 edits.add(
                         topic,
                         index,
-                        (request.getUnclean() ? transition.allowUnclean() : transition.acceptLoss()).next());
+                        (request.getForce() ? transition.allowUnclean() : transition.acceptLoss()).next());
             }
         }
     }

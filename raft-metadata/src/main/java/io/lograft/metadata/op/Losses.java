@@ -40,7 +40,7 @@ public final class Losses {
             Map<String, String> configs, PartitionImage before, PartitionImage after) {
         int leader = after.leader();
         boolean hadEverything = before.isr().contains(leader) || before.elr().contains(leader);
-        if (!after.hasLeader() || !after.recovering() || hadEverything) {
+        if (!after.hasLeader() || !after.recovering() || (hadEverything && before.recovering())) {
             return Optional.empty();
         }
         if (!before.isr().isEmpty() || !before.elr().isEmpty() || TopicConfigs.allowsUncleanElection(configs)) {
@@ -59,8 +59,11 @@ public final class Losses {
         List<ReplicaFault> last = faults.stream()
                 .filter(fault -> lastKnownElr.contains(fault.brokerId()))
                 .toList();
+        // A failed disk may have lost records that a replica on an unmounted one still has.
+        boolean missing = last.stream().anyMatch(fault -> fault.cause() == LossCause.LOSS_CAUSE_MISSING_DATA);
         return last.stream()
                 .filter(fault -> hasItsFiles(fault, flushAsync))
+                .filter(fault -> !missing || fault.cause() != LossCause.LOSS_CAUSE_DISK_FAILURE)
                 .anyMatch(fault -> last.stream().noneMatch(other -> other.reachesFurtherThan(fault)));
     }
 

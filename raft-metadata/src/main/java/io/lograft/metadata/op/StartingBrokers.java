@@ -39,6 +39,9 @@ public final class StartingBrokers {
 
     private static long wanted(ClusterImage image, ControlRequest request) {
         CreateTopicRequest creation = request.getCreateTopic();
+        if (request.hasCreateTopic() && image.topic(creation.getName()) != null) {
+            return 0;
+        }
         if (creation.getReplicationFactor() != 0) {
             return Integer.toUnsignedLong(creation.getReplicationFactor());
         }

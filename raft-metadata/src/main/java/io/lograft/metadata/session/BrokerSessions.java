@@ -54,6 +54,7 @@ final class BrokerSessions {
     private final Map<Integer, Session> open = new HashMap<>();
     private final ConcurrentHashMap<Integer, Contact> contacts = new ConcurrentHashMap<>();
     private final NodeLevels levels;
+    private final VoterRoles roles;
 
     private Controller controller;
     private SessionTable table;
@@ -83,6 +84,7 @@ final class BrokerSessions {
     BrokerSessions(int nodeId, EventLoop loop, Clock clock, Net net, SessionSettings settings, Signpost signpost) {
         this.nodeId = nodeId;
         this.levels = new NodeLevels(nodeId, net, loop);
+        this.roles = new VoterRoles(net, loop);
         this.loop = loop;
         this.clock = clock;
         this.net = net;
@@ -103,11 +105,11 @@ final class BrokerSessions {
                 .collect(Collectors.toSet());
     }
 
-    /** Which feature levels the nodes know. */
     VoterRoles roles() {
-        return new VoterRoles(net, loop);
+        return roles;
     }
 
+    /** Which feature levels the nodes know. */
     NodeLevels levels() {
         return levels;
     }

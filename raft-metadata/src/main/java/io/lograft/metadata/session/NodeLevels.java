@@ -125,13 +125,17 @@ final class NodeLevels {
         TreeSet<Integer> ids = new TreeSet<>();
         image.brokers().stream().map(BrokerImage::id).forEach(ids::add);
         quorum.voters().forEach(voter -> ids.add(voter.nodeId()));
-        return ids.stream().map(id -> node(id, asked)).toList();
+        return ids.stream().map(id -> node(id, image.broker(id) != null, asked)).toList();
     }
 
-    private NodeFeatures node(int id, Map<Integer, NodeFeatures> asked) {
+    private NodeFeatures node(int id, boolean isBroker, Map<Integer, NodeFeatures> asked) {
         Told known = told.get(id);
         if (known != null) {
             return known.features;
+        }
+        if (isBroker) {
+            // Its voter may answer already, but the metadata still has the incarnation of the release before.
+            return NodeFeatures.newBuilder().setNodeId(id).build();
         }
         return id == self
                 ? own()

@@ -11,7 +11,9 @@ import io.lograft.proto.Rpc;
 import io.lograft.proto.internal.v1.ProbeRequest;
 import io.lograft.proto.internal.v1.ProbeResponse;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -23,13 +25,16 @@ final class VoterRoles {
     private final Net net;
     private final EventLoop loop;
 
+    /** The voters that had no broker when they last answered. */
+    private final Set<Integer> onlyControllers = new HashSet<>();
+
     VoterRoles(Net net, EventLoop loop) {
         this.net = net;
         this.loop = loop;
     }
 
     /**
-     * Probes the unregistered voters; a node without the role {@code broker} does not serve probes. One that does not answer
+     * Probes the unregistered voters; a node without the role {@code broker} does not serve probes. One that has never answered
      * counts as a broker if another voter is one. From any thread; {@code then} runs on the loop within half a second.
      */
     void unregisteredBrokers(ClusterImage image, List<Voter> voters, Consumer<List<Integer>> then) {
@@ -61,12 +66,16 @@ final class VoterRoles {
             net.call(voter.node(), Rpc.PROBE, ProbeRequest.getDefaultInstance(), ANSWER_MS, loop, new CallHandler<>() {
                 @Override
                 public void onReply(ProbeResponse reply) {
+                    onlyControllers.remove(voter.id());
                     answered(voter, true);
                 }
 
                 @Override
                 public void onFailure(Closed cause) {
-                    answered(voter, votersAreBrokers && cause.code() != ErrorCode.UNSUPPORTED_VERSION);
+                    if (cause.code() == ErrorCode.UNSUPPORTED_VERSION) {
+                        onlyControllers.add(voter.id());
+                    }
+                    answered(voter, votersAreBrokers && !onlyControllers.contains(voter.id()));
                 }
             });
         }

@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.metadata.image.DirectoryMark;
+import io.lograft.metadata.image.FaultKind;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.PartitionImage;
+import io.lograft.metadata.image.ReplicaFault;
 import io.lograft.metadata.sim.TestCluster;
 import io.lograft.proto.internal.v1.DirectoryHistory;
 import io.lograft.proto.internal.v1.DirectoryUse;
@@ -14,6 +17,7 @@ import io.lograft.proto.internal.v1.ReplicaHealth;
 import io.lograft.proto.internal.v1.ReplicaState;
 import io.lograft.proto.metadata.v1.LossCause;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -118,6 +122,16 @@ class ReturningReplicasTest {
         assertFalse(now().hasLeader() || Losses.awaitsOperator(configs(), now()));
         start(second, original);
         assertWhole();
+    }
+
+    @Test
+    void aFailedDiskWaitsForTheOperatorWhileAnotherReplicaIsMissing() {
+        ReplicaFault failed =
+                new ReplicaFault(1, FaultKind.LOSSY, 0, 50, LossCause.LOSS_CAUSE_DISK_FAILURE, DirectoryMark.NONE);
+        ReplicaFault unmounted =
+                new ReplicaFault(2, FaultKind.LOSSY, -1, 0, LossCause.LOSS_CAUSE_MISSING_DATA, DirectoryMark.NONE);
+        assertTrue(Losses.needsNoOperator(List.of(failed), List.of(1), false));
+        assertFalse(Losses.needsNoOperator(List.of(failed, unmounted), List.of(1, 2), false));
     }
 
     @ParameterizedTest

@@ -17,10 +17,12 @@ import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.log.QuorumStatus;
 import io.lograft.metadata.log.QuorumStatus.VoterStatus;
+import io.lograft.metadata.sim.TestCluster;
 import io.lograft.proto.v1.NodeFeatures;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What the controller knows of voters that are no brokers. */
@@ -83,5 +85,13 @@ class NodeLevelsTest {
                 nodes.stream().map(NodeFeatures::getConnected).toList());
         assertEquals(FeatureLevel.NEWEST.number(), nodes.get(1).getNewestLevel());
         assertEquals(nodes.get(0).getRelease(), nodes.get(1).getRelease());
+
+        // A broker counts only once it has registered with its new release.
+        ClusterImage brokers = TestCluster.ofBrokers(2).image();
+        assertEquals(
+                List.of(false, false, false),
+                levels.nodes(brokers, quorum, Map.of(2, nodes.get(1))).stream()
+                        .map(NodeFeatures::getConnected)
+                        .toList());
     }
 }

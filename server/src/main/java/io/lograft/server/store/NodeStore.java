@@ -135,7 +135,7 @@ public final class NodeStore {
         ioLoops.put(disks.get(number), io);
     }
 
-    /** Records the broker's incarnation on every disk; blocks until that is durable. */
+    /** Records the broker's incarnation on every disk; blocks until that is durable. A disk that refuses fails, unless it is the last. */
     public void begin(byte[] incarnation) throws IOException {
         for (DiskLogs logs : disks) {
             CompletableFuture<IOException> failure = new CompletableFuture<>();
@@ -147,8 +147,10 @@ public final class NodeStore {
                     failure.complete(failed);
                 }
             });
-            if (failure.join() != null) {
+            if (failure.join() != null && working.get() == 1) {
                 throw failure.join();
+            } else if (failure.join() != null) {
+                logs.fail("recording the start", failure.join());
             }
         }
     }

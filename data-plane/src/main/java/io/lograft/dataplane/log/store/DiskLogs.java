@@ -351,6 +351,11 @@ public final class DiskLogs implements LogStore {
         record(earlier.with(incarnation, directories));
     }
 
+    /** Takes the directory out of service, as after a failed write. */
+    public void fail(String what, IOException why) {
+        new DiskEvents().onDiskFailed(what, why);
+    }
+
     /** Records a mark for the incarnation that has begun; {@code done} on the I/O loop, and never if the disk fails. */
     public void mark(long mark, Runnable done) {
         context.jobs().submit("writing " + directory.resolve(Incarnations.FILE), () -> {

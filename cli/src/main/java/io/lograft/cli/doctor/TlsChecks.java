@@ -2,6 +2,7 @@ package io.lograft.cli.doctor;
 
 import io.lograft.base.Address;
 import io.lograft.security.tls.Certificates;
+import io.lograft.security.tls.ServedHosts;
 import io.lograft.security.tls.Tls;
 import io.lograft.security.tls.TlsErrors;
 import java.io.IOException;
@@ -92,19 +93,12 @@ final class TlsChecks {
         List<String> hosts = List.of(node.getOrDefault("certificate.hosts", "").split(",", -1));
         return List.of(
                 expiry("certificate", "it", Instant.parse(expiry), now, RENEW),
-                hosts.stream().anyMatch(name -> covers(name, advertisedHost))
+                ServedHosts.covers(hosts, advertisedHost)
                         ? Finding.pass("certificate hosts", "it is for " + hosts)
                         : Finding.fail(
                                 "certificate hosts",
                                 "it is for " + hosts + ", not for the advertised host " + advertisedHost,
                                 "correct advertised.host, or add the name: lograft tls issue --node HOST --alt-name NAME"));
-    }
-
-    private static boolean covers(String name, String host) {
-        if (name.contains(":") && host.contains(":")) {
-            return new InetSocketAddress(name, 0).equals(new InetSocketAddress(host, 0));
-        }
-        return name.equalsIgnoreCase(host) || name.equalsIgnoreCase(host.replaceFirst("^[^.]+\\.", "*."));
     }
 
     private static Finding expiry(String check, X509Certificate certificate, Instant now, String fix) {

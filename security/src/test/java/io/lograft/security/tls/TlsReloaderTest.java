@@ -45,8 +45,32 @@ final class TlsReloaderTest {
         }
     }
 
+    @Test
+    void aServiceKeepsItsCertificateIfTheNewOneSharesNoHostWithIt(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("service.pem");
+        X509Certificate kept = issue(file, "a.example.org", "::1");
+        TlsFiles files = new TlsFiles(null, KeyFile.of(file), null);
+        Tls tls = Tls.load(files, ServedHosts.unknown(files));
+        try (TlsReloader reloader = new TlsReloader(List.of(tls))) {
+            issue(file, "b.example.org");
+            reloader.check();
+            reloader.check();
+            assertEquals(kept, tls.material().chain().get(0));
+            assertTrue(reloader.isStale());
+
+            X509Certificate wildcard = issue(file, "*.example.org");
+            reloader.check();
+            assertEquals(wildcard, tls.material().chain().get(0));
+            assertFalse(reloader.isStale());
+        }
+    }
+
     private X509Certificate issue(Path file) throws IOException {
-        CertifiedKey key = ca.issueService("kafka", List.of("localhost"), DAY);
+        return issue(file, "localhost");
+    }
+
+    private X509Certificate issue(Path file, String... hosts) throws IOException {
+        CertifiedKey key = ca.issueService("kafka", List.of(hosts), DAY);
         Files.deleteIfExists(file);
         key.write(file);
         return key.certificate();

@@ -2,7 +2,10 @@ package io.lograft.server.security;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.base.LograftException;
 import io.lograft.security.tls.CertificateAuthority;
 import io.lograft.security.tls.CertifiedKey;
 import io.lograft.security.tls.Tls;
@@ -16,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class NodeCertificatesTest {
     private static final Duration DAY = Duration.ofDays(1);
@@ -52,6 +57,43 @@ final class NodeCertificatesTest {
         } finally {
             certificates.close();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "in.a.org raft.a.org out.a.org proxy.b.org, ''",
+        "in.a.org raft.a.org out.a.org, ''",
+        "*.a.org, ''",
+        "raft.a.org out.a.org, [in.a.org]",
+        "in.a.org out.a.org, [raft.a.org]",
+        "in.a.org raft.a.org, [out.a.org]"
+    })
+    void aReloadedCertificateMustCoverTheHostsThatClientsVerify(String hosts, String lost, @TempDir Path directory)
+            throws Exception {
+        CertificateAuthority ca = CertificateAuthority.create(DAY);
+        CertifiedKey first = ca.issueNode("node", List.of("in.a.org", "raft.a.org", "out.a.org", "proxy.b.org"), DAY);
+        CertifiedKey next = ca.issueNode("node", List.of(hosts.split(" ")), DAY);
+        Path node = first.write(directory.resolve("node.pem"));
+        List<String> overrides = List.of(
+                "tls.certificate=" + node,
+                "tls.ca="
+                        + Files.writeString(
+                                directory.resolve("ca.pem"), ca.own().certificatePem()),
+                "quorum.voters=1@raft.a.org:9094",
+                "advertised.listeners=IN://in.a.org:9092,OUT://out.a.org:9192,PROXY://proxy.b.org:9292,UNCOVERED://c.org:9392",
+                "tls.proxied.listeners=proxy",
+                "allow.plaintext=true");
+        Tls tls = new NodeCertificates(NodeOptions.read(null, Map.of(), overrides, directory)).tls();
+
+        Files.move(next.write(directory.resolve("next.pem")), node, StandardCopyOption.ATOMIC_MOVE);
+
+        if (lost.isEmpty()) {
+            assertTrue(tls.reload());
+        } else {
+            String message = assertThrows(LograftException.class, tls::reload).getMessage();
+            assertTrue(message.contains("not for " + lost), message);
+        }
+        assertEquals((lost.isEmpty() ? next : first).certificate(), presented(tls));
     }
 
     private static X509Certificate presented(Tls tls) {

@@ -3,6 +3,7 @@ package io.lograft.service.access;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.security.tls.KeyFile;
+import io.lograft.security.tls.ServedHosts;
 import io.lograft.security.tls.Tls;
 import io.lograft.security.tls.TlsFiles;
 import io.lograft.security.tls.TlsReloader;
@@ -39,10 +40,11 @@ public final class ServiceTls {
             }
             return Optional.empty();
         }
-        Tls tls = Tls.load(new TlsFiles(
+        TlsFiles files = new TlsFiles(
                 settings.containsKey(CA) ? file(settings, CA, CA_PASSWORD_FILE) : clusterCa(settings),
                 file(settings, CERTIFICATE, PASSWORD_FILE),
-                file(settings, KEY, PASSWORD_FILE)));
+                file(settings, KEY, PASSWORD_FILE));
+        Tls tls = Tls.load(files, ServedHosts.unknown(files));
         new TlsReloader(List.of(tls)).start();
         return Optional.of(tls);
     }

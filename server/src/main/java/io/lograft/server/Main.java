@@ -47,10 +47,6 @@ public final class Main {
             options = NodeOptions.read(arguments.config, environment, arguments.overrides, home);
             if (arguments.dryRun) {
                 options.notice().ifPresent(System.err::println);
-                if (options.ignoresOptions()) {
-                    System.err.println("a node would start, but ignore these options; correct or remove them");
-                    return USAGE;
-                }
                 System.err.println("the options are valid; the node was not started");
                 return 0;
             }

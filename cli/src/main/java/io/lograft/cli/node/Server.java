@@ -42,10 +42,7 @@ public final class Server implements Callable<Integer> {
             description = "Set an option, overriding the file and the environment. May be repeated.")
     private List<String> overrides = new ArrayList<>();
 
-    @Option(
-            names = "--dry-run",
-            description =
-                    "Validate the options, and exit without starting the node. Also fails for options that a node would ignore.")
+    @Option(names = "--dry-run", description = "Validate the options, and exit without starting the node.")
     private boolean dryRun;
 
     @Override

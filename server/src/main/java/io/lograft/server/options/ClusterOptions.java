@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -45,13 +44,23 @@ public final class ClusterOptions {
             return option.name() + "=" + value + " " + invalid;
         }
         int allowed = options.machine().batchBytesMax();
-        return option.name().equals(DefaultConfigs.MESSAGE_MAX_BYTES) && Long.parseLong(value) > allowed
+        return options.isBroker()
+                        && option.name().equals(DefaultConfigs.MESSAGE_MAX_BYTES)
+                        && Long.parseLong(value) > allowed
                 ? BatchSizes.tooLargeForHeap(option.name(), Long.parseLong(value), "this node", allowed)
                 : null;
     }
 
     static boolean enablesTiering(NodeOptions options) {
         return Boolean.parseBoolean(valid(options).get(TierConfigs.DEFAULT_ENABLE));
+    }
+
+    static int minInsyncReplicas(NodeOptions options) {
+        Option<String> option = ALL.stream()
+                .filter(candidate -> candidate.name().equals("min.insync.replicas"))
+                .findFirst()
+                .orElseThrow();
+        return Integer.parseInt(valid(options).getOrDefault(option.name(), option.defaultText()));
     }
 
     /** The values that cannot be honoured. */
@@ -64,13 +73,6 @@ public final class ClusterOptions {
             }
         }
         return problems;
-    }
-
-    /** Earlier releases ignored these options, so they do not keep a node that has data from starting. */
-    static boolean hasData(NodeOptions options) {
-        return options.dataDirs().stream()
-                .map(directory -> directory.toFile().list())
-                .anyMatch(names -> names != null && Stream.of(names).anyMatch(name -> !name.equals("lost+found")));
     }
 
     /** What the controller must know of these options. */

@@ -13,10 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Translates the keys of Kafka's {@code server.properties}. A key becomes an option, is listed as having no effect, or
- * is refused if ignoring it would leave the node unprotected or outside its cluster.
+ * is refused. Only the keys that {@link KafkaKeys} and {@link KafkaGuarantees} name can be without effect.
  */
 final class KafkaNames {
     /** Options whose values mean the same. */
@@ -34,14 +35,21 @@ final class KafkaNames {
     private static final Pattern SECURITY = Pattern.compile(
             "(ssl|sasl|security|authorizer|principal|delegation|super|allow\\.everyone|listener\\.name)\\..+");
 
-    /** Kafka's families of keys. They leave out those of Lograft's options, so that typing errors are still refused. */
-    private static final Pattern WITHOUT_EFFECT = Pattern.compile(
-            "(log|num|socket|zookeeper|transaction|transactional|share|controller|controlled|inter|listener|auto"
-                    + "|default|delete|min|max|unclean|leader|broker|reserved|background|queued|compression|quota"
-                    + "|kafka|confluent|metric|request|offset|offsets\\.(topic|commit|load)|metadata\\.(log|max)"
-                    + "|replica\\.(fetch|socket|selector|high)|group\\.(initial|min|max|consumer|coordinator|share|streams))\\..+"
-                    + "|offsets\\.retention\\.check.+|fetch\\.max\\.bytes"
-                    + "|remote\\.(log|fetch|list|partition)\\..+|remote\\.storage\\.enable|.+\\.purgatory\\..+");
+    /** Every key of Kafka's that is not an option's name, sorted. */
+    static final List<String> ALL = Stream.of(
+                    SAME.keySet().stream(),
+                    Stream.of(
+                            "log.dir",
+                            "log.dirs",
+                            "offsets.retention.minutes",
+                            "connections.max.idle.ms",
+                            "controller.quorum.voters",
+                            "controller.quorum.bootstrap.servers"),
+                    KafkaKeys.all(),
+                    KafkaGuarantees.KEYS.stream())
+            .flatMap(keys -> keys)
+            .sorted()
+            .toList();
 
     private final Map<String, OptionSource> written;
     private final Map<String, OptionSource> options;
@@ -83,10 +91,7 @@ final class KafkaNames {
             try {
                 if (key.equals("listeners") || key.equals("advertised.listeners")) {
                     names.translateListeners(key, source);
-                } else if (isUnusableGroupSize(key, source)) {
-                    names.withoutEffect.add(key);
-                    sources.remove(key);
-                } else if (table.find(key).isEmpty() && names.translate(key, source)) {
+                } else if (table.find(key).isEmpty() && isKafkas(table, key) && names.translate(key, source)) {
                     sources.remove(key);
                 }
             } catch (IllegalArgumentException refused) {
@@ -97,9 +102,14 @@ final class KafkaNames {
         return names;
     }
 
-    /** Earlier releases ignored these options, whatever their values. */
-    private static boolean isUnusableGroupSize(String key, OptionSource source) {
-        return key.matches("group\\.(consumer\\.)?max\\.size") && source.text().matches("|0|-\\d+");
+    private static boolean isKafkas(OptionTable table, String key) {
+        String setting = KafkaSecurityNames.withoutListener(key);
+        return ALL.contains(setting) || table.find(setting).isPresent();
+    }
+
+    /** The keys and values as the user gave them. */
+    Map<String, OptionSource> written() {
+        return written;
     }
 
     /** Whether the key is one of Kafka's for security or listeners, whose values are often written on several lines. */
@@ -111,8 +121,8 @@ final class KafkaNames {
     private boolean translate(String key, OptionSource source) {
         switch (key) {
             case "log.dir", "log.dirs" -> directories(key, source);
-            case "offsets.retention.minutes" -> offsetsRetention(key, source);
-            case "connections.max.idle.ms" -> idleTimeout(key, source);
+            case "offsets.retention.minutes" -> offsetsRetention(source);
+            case "connections.max.idle.ms" -> idleTimeout(source);
             case "controller.quorum.voters", "controller.quorum.bootstrap.servers" -> quorum(key, source);
             default -> {
                 return simple(key, source);
@@ -138,7 +148,8 @@ final class KafkaNames {
         if (key.equals("zookeeper.connect") && !written.containsKey("quorum.voters")) {
             remarks.add("There is no ZooKeeper: without quorum.voters this node is a cluster of its own.");
         }
-        return (security || WITHOUT_EFFECT.matcher(key).matches()) && withoutEffect.add(key);
+        return (security || KafkaGuarantees.KEYS.contains(key) || KafkaKeys.isHarmless(key, source.text()))
+                && withoutEffect.add(key);
     }
 
     ClientListeners listeners() {
@@ -214,26 +225,24 @@ final class KafkaNames {
         }
     }
 
-    private void offsetsRetention(String key, OptionSource source) {
+    private void offsetsRetention(OptionSource source) {
         long minutes = Quantity.COUNT.tryParse(source.text()).orElse(0);
-        if (minutes < 1 || minutes > Integer.MAX_VALUE || written.containsKey("offsets.retention.ms")) {
-            withoutEffect.add(key);
-        } else {
-            set("offsets.retention.ms", minutes + "m", source);
+        if (minutes < 1 || minutes > Integer.MAX_VALUE) {
+            throw new IllegalArgumentException(
+                    "'" + source.text() + "' is not allowed; write 1 to " + Integer.MAX_VALUE + " minutes");
         }
+        set("offsets.retention.ms", minutes + "m", source);
     }
 
-    /** Earlier releases ignored the key, so a value that the option cannot take must not keep a node from starting. */
-    private void idleTimeout(String key, OptionSource source) {
-        String option = LimitOptions.CONNECTION_IDLE_MAX.name();
+    private void idleTimeout(OptionSource source) {
         long ms = source.text().equals("-1")
                 ? Long.MAX_VALUE
                 : Quantity.COUNT.tryParse(source.text()).orElse(0);
-        if (ms < LimitOptions.IDLE_MS_MIN || written.containsKey(option)) {
-            withoutEffect.add(key);
-        } else {
-            set(option, Long.toString(ms), source);
+        if (ms < LimitOptions.IDLE_MS_MIN) {
+            throw new IllegalArgumentException("'" + source.text() + "' is not allowed; write "
+                    + LimitOptions.IDLE_MS_MIN + " or more milliseconds, or -1 for no limit");
         }
+        set(LimitOptions.CONNECTION_IDLE_MAX.name(), Long.toString(ms), source);
     }
 
     private void directories(String key, OptionSource source) {
@@ -305,10 +314,6 @@ final class KafkaNames {
     private static IllegalArgumentException unprotected() {
         return new IllegalArgumentException(
                 "Kafka's security setting is not supported, or the node has no certificate; use tls.certificate, tls.ca, acl.enable and the oauth options, or those of Kafka's settings that docs/operations/security.md lists");
-    }
-
-    boolean ignoresKeys() {
-        return !withoutEffect.isEmpty();
     }
 
     /** Lists the keys without effect. */

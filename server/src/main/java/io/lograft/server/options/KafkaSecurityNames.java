@@ -116,6 +116,12 @@ final class KafkaSecurityNames {
         return text.replaceAll("\\\\([\\\\=:])", "$1");
     }
 
+    /** The key without its prefix for a listener and a mechanism, if it has one. */
+    static String withoutListener(String key) {
+        Matcher prefixed = PREFIXED.matcher(key);
+        return prefixed.matches() ? String.valueOf(prefixed.group(3)) : key;
+    }
+
     boolean hasTls() {
         return written.containsKey("tls.certificate") || nodeOrigin(KEY_STORE).isPresent();
     }

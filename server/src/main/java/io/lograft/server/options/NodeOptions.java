@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /** A node's options, checked one by one and against each other. Immutable. */
 public final class NodeOptions {
@@ -80,8 +79,9 @@ public final class NodeOptions {
         if (options.isBroker()) {
             TierOptions.check(options, problems);
             problems.addAll(options.memory.problems());
-            problems.addAll(ClusterOptions.hasData(options) ? List.of() : ClusterOptions.problems(options));
         }
+        problems.addAll(ClusterOptions.problems(options));
+        KafkaGuarantees.check(options, problems);
         if (!problems.isEmpty()) {
             throw new OptionsException(problems);
         }
@@ -201,17 +201,9 @@ public final class NodeOptions {
         return values.find(option).map(this::inHome);
     }
 
-    /** Whether the {@link #notice} names an option that a node would ignore. */
-    public boolean ignoresOptions() {
-        return values.ignoresKeys() || !ClusterOptions.problems(this).isEmpty();
-    }
-
     /** Names the keys of a Kafka configuration that have no effect, if there are any. */
     public Optional<String> notice() {
-        return Stream.concat(
-                        values.notice().stream(),
-                        ClusterOptions.problems(this).stream().map(problem -> "Ignored: " + problem + "."))
-                .reduce((first, next) -> first + " " + next);
+        return values.notice();
     }
 
     public MemoryPlan memory() {

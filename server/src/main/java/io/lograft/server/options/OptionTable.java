@@ -1,11 +1,14 @@
 package io.lograft.server.options;
 
 import io.lograft.base.Alike;
+import io.lograft.base.text.Values;
+import io.lograft.metadata.image.InheritedSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** All options of a node, in sections, in the order of the reference page. Immutable. */
 public final class OptionTable {
@@ -39,9 +42,36 @@ public final class OptionTable {
         return Optional.ofNullable(byName.get(name));
     }
 
-    /** The option that was probably meant by an unknown name, if one is close. */
+    /** The option or Kafka setting that was probably meant by an unknown name, if one is close. */
     Optional<String> closest(String name) {
-        return Alike.closest(name, byName.keySet());
+        String ofBrokers = InheritedSettings.brokerKey(name);
+        if (byName.containsKey(ofBrokers)) {
+            return Optional.of(ofBrokers);
+        }
+        String setting = KafkaSecurityNames.withoutListener(name);
+        String prefix = name.substring(0, name.length() - setting.length());
+        List<String> known = knownNames().toList();
+        return Alike.closest(setting, known)
+                .or(() -> Alike.to(setting, known).stream().findFirst())
+                .map(meant -> prefix + meant);
+    }
+
+    /**
+     * Whether the variable begins with the same word as an option or a Kafka setting, or names a topic setting. Other
+     * variables with the prefix belong to the command line and to scripts.
+     */
+    boolean looksLikeOption(String variable) {
+        String name =
+                Values.keyword(variable.substring(ENVIRONMENT_PREFIX.length())).replace('_', '.');
+        String family = name.substring(0, name.indexOf('.') + 1);
+        return byName.containsKey(InheritedSettings.brokerKey(name))
+                || (!family.isEmpty()
+                        && !family.equals("kafka.")
+                        && knownNames().anyMatch(known -> known.startsWith(family)));
+    }
+
+    private Stream<String> knownNames() {
+        return Stream.concat(byName.keySet().stream(), KafkaNames.ALL.stream());
     }
 
     /** The environment variable that was probably meant by an unknown one, if one is very close. */

@@ -10,12 +10,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The values of a table's options: the command line over the environment over the file over the defaults. Immutable.
  * What is not set and has no fixed default is absent.
  */
 public final class OptionValues {
+    /** Variables of the command line whose names look like those of options. */
+    private static final Set<String> OF_COMMANDS = Set.of("LOGRAFT_SCHEMA_REGISTRY_LOGIN");
+
     private final Map<Option<?>, Object> values;
     private final Map<String, OptionSource> sources;
     private final List<String> ignoredVariables;
@@ -60,10 +64,6 @@ public final class OptionValues {
         return values;
     }
 
-    boolean ignoresKeys() {
-        return kafkaNames.ignoresKeys();
-    }
-
     private static void fromEnvironment(
             OptionTable table,
             Map<String, String> environment,
@@ -85,13 +85,24 @@ public final class OptionValues {
                         sources.put(
                                 option,
                                 new OptionSource(entry.getValue().strip(), OptionSource.Place.ENVIRONMENT, where));
+                    } else if (isServiceLink(variable, entry.getValue()) || OF_COMMANDS.contains(variable)) {
+                        ignored.add(variable);
                     } else if (meant.isPresent()) {
                         problems.add("environment variable " + variable + ": no option has this name; did you mean "
                                 + meant.get() + "?");
+                    } else if (table.looksLikeOption(variable)) {
+                        problems.add("environment variable " + variable + ": no option has this name; use one from"
+                                + " docs/reference/options.md, and put Kafka's settings into the file or --override");
                     } else {
                         ignored.add(variable);
                     }
                 });
+    }
+
+    /** Kubernetes sets such variables for every service whose name begins with "lograft". */
+    private static boolean isServiceLink(String variable, String value) {
+        return variable.matches(".*_(SERVICE_(HOST|PORT.*)|PORT_\\d+_(TCP|UDP|SCTP).*)")
+                || (variable.endsWith("_PORT") && value.matches("(tcp|udp|sctp)://.*"));
     }
 
     private static void fromOverrides(

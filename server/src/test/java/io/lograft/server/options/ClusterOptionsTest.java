@@ -16,18 +16,14 @@ class ClusterOptionsTest {
     private Path home;
 
     @Test
-    void aValueBeyondTheHeapStopsANewNodeButNotOneThatAReleaseHasRun() throws Exception {
+    void aValueBeyondTheHeapStopsANodeWithOrWithoutData() throws Exception {
         String refusal = assertThrows(OptionsException.class, this::read).getMessage();
         assertTrue(
                 refusal.contains("message.max.bytes=33554432 is more than") && refusal.contains("-Xmx513m"), refusal);
 
         Files.writeString(
                 Files.createDirectories(home.resolve(".lograft/server/data")).resolve("store.state"), "");
-        NodeOptions options = read();
-        assertTrue(options.notice().orElseThrow().startsWith("Ignored: --override: message.max.bytes"));
-        assertEquals(
-                Map.of("log.retention.ms", "86400000"),
-                ClusterOptions.published(options).getSettingsMap());
+        assertEquals(refusal, assertThrows(OptionsException.class, this::read).getMessage());
     }
 
     private NodeOptions read() throws OptionsException {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class KafkaNamesTest {
     @TempDir
@@ -120,6 +121,29 @@ final class KafkaNamesTest {
                 "broker.id=1 node.id=2 | keep one",
                 "max.connections.per.ip.overrides=10.0.0.5 | write HOST:NUMBER",
                 "remote.storage.ulr=s3://a | did you mean remote.storage.url",
+                "log.retention.hour=8760 | did you mean log.retention.hours?",
+                "min.insync.replica=3 | did you mean min.insync.replicas?",
+                "retention.ms=-1 | did you mean log.retention.ms?",
+                "num.io.thread=8 | did you mean num.io.threads?",
+                "ssl.keystore.pasword=secret | did you mean ssl.keystore.password?",
+                "listener.name.controller.ssl.client.aut= | did you mean listener.name.controller.ssl.client.auth?",
+                "log.anything.at.all=1 | no option is called",
+                "num.io.threads=many | is not a number",
+                "log.preallocate=yes | is not true or false",
+                "roles=controller log.retention.hours=-5 | log.retention.hours=-5",
+                "group.max.size=-1 | group.max.size=-1",
+                "offsets.retention.minutes=0 | write 1 to",
+                "offsets.retention.minutes=5 offsets.retention.ms=1d | keep one",
+                "connections.max.idle.ms=5 | write 1000 or more",
+                "log.cleaner.enable=false | line 1: log.cleaner.enable=false cannot be honoured",
+                "log.cleaner.threads=0 | always compacts",
+                "log.flush.scheduler.interval.ms=10 | use log.flush.interval.ms",
+                "log.retention.check.interval.ms=9223372036854775807 | does not postpone deletion",
+                "offsets.topic.replication.factor=3 | internal topics get 3 replicas",
+                "quorum.voters=1@a:9094,2@b:9094,3@c:9094 transaction.state.log.replication.factor=1 | internal topics get 3",
+                "quorum.voters=1@a:9094,2@b:9094,3@c:9094 transaction.state.log.min.isr=3 | use min.insync.replicas",
+                "remote.log.storage.system.enable=true | remote.storage.url",
+                "create.topic.policy.class.name=Strict | loads no plugins",
                 "group.member.max=5 | did you mean group.members.max"
             })
     void whatCannotBeIgnoredIsRefused(String settings, String expected) {
@@ -137,21 +161,50 @@ final class KafkaNamesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "connections.max.idle.ms=30000, 30000, ''",
-        "connections.max.idle.ms=-1, 9223372036854775807, ''",
-        "connections.max.idle.ms=9223372036854775807, 9223372036854775807, ''",
-        "group.max.size=-1, 600000, group.max.size",
-        "connections.max.idle.ms=5, 600000, connections.max.idle.ms",
-        "connections.max.idle.ms=30000 connection.idle.max.ms=2000, 2000, connections.max.idle.ms"
-    })
-    void keysThatEarlierReleasesIgnoredApplyOrAreReported(String settings, long ms, String reported) throws Exception {
-        assertEquals(ms, read(settings).get(LimitOptions.CONNECTION_IDLE_MAX));
-        String notice = OptionValues.read(
-                        NodeOptions.TABLE, directory.resolve("server.properties"), Map.of(), List.of())
+    @CsvSource({"30000, 30000", "-1, 9223372036854775807", "9223372036854775807, 9223372036854775807"})
+    void theIdleTimeoutApplies(String value, long ms) throws Exception {
+        assertEquals(ms, read("connections.max.idle.ms=" + value).get(LimitOptions.CONNECTION_IDLE_MAX));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "log.cleaner.enable=TRUE",
+                "offsets.topic.replication.factor=3",
+                "transaction.state.log.min.isr=2",
+                "log.flush.scheduler.interval.ms=5000"
+            })
+    void aValueThatSaysWhatANodeDoesAnywayIsAccepted(String setting) throws Exception {
+        String notice = read("quorum.voters=1@a:9094,2@b:9094,3@c:9094 " + setting)
                 .notice()
-                .orElse("");
-        assertEquals(reported, notice.replaceAll("^.*no effect: |\\. `lograft.*", ""));
+                .orElseThrow();
+        assertTrue(notice.contains(setting.substring(0, setting.indexOf('='))), notice);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LOGRAFT_LOG_CLEANER_ENABLE", "LOGRAFT_RETENTION_MS", "LOGRAFT_TLS_CERT"})
+    void aVariableThatLooksLikeAnOptionIsRefused(String variable) {
+        String message = assertThrows(
+                        OptionsException.class,
+                        () -> NodeOptions.read(null, Map.of(variable, "1"), List.of(), directory))
+                .getMessage();
+        assertTrue(message.contains(variable + ": no option has this name"), message);
+    }
+
+    @Test
+    void theVariablesOfKubernetesAndOfCommandsAreIgnored() throws Exception {
+        Map<String, String> environment = Map.of(
+                "LOGRAFT_CONSOLE_PORT", "tcp://10.0.0.1:80",
+                "LOGRAFT_CONSOLE_PORT_80_TCP_ADDR", "10.0.0.1",
+                "LOGRAFT_CONTROLLER_SERVICE_HOST", "10.0.0.1",
+                "LOGRAFT_SCHEMA_REGISTRY_LOGIN", "a:b",
+                "LOGRAFT_CONNECT_URL", "http://a",
+                "LOGRAFT_COMMAND_CONFIG", "a",
+                "LOGRAFT_HEAP_OPTS", "-Xmx1g",
+                "LOGRAFT_KAFKA_CLIENT", "4");
+        assertEquals(
+                environment.keySet().stream().sorted().toList(),
+                NodeOptions.read(null, environment, List.of(), directory).ignoredVariables());
     }
 
     private NodeOptions read(String settings, String... overrides) throws IOException, OptionsException {

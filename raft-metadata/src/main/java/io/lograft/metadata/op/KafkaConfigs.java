@@ -108,8 +108,8 @@ final class KafkaConfigs {
                     "delete",
                     new ConfigType.Matching(
                             "list",
-                            "(compact,)?delete(,compact)?",
-                            "a list with delete, because topics keep deleting records"),
+                            "delete",
+                            "delete, because another policy can be set only for the cluster or a topic"),
                     "set it for the cluster, not for one broker"));
 
     private KafkaConfigs() {}

@@ -36,6 +36,14 @@ class TopicDefaultsTest {
     private TestCluster cluster = TestCluster.ofBrokers(3);
 
     @Test
+    void aSingleBrokerCannotBeToldToCompact() {
+        Map<String, String> compact = Map.of("log.cleanup.policy", "compact,delete");
+        assertFalse(ClusterConfigs.BROKER.check(compact, List.of()).done());
+        assertEquals(Outcome.DONE, ClusterConfigs.BROKER.check(Map.of("log.cleanup.policy", "delete"), List.of()));
+        assertEquals(Outcome.DONE, ClusterConfigs.CLUSTER.check(compact, List.of()));
+    }
+
+    @Test
     void oldAndNewTopicsInheritADefaultUnlessTheyOverrideIt() throws IOException {
         cluster.createTopic("old", 1, 3);
         cluster.createTopic("own", 1, 3, Map.of("retention.ms", "5"));

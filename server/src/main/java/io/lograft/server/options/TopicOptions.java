@@ -24,7 +24,7 @@ public final class TopicOptions {
             "default.replication.factor",
             OptionTypes.integer(-1, 100),
             "-1",
-            "Default replication factor for topics that Kafka clients create; below 1 means 3, or the number of brokers in service if lower."
+            "Default replication factor for topics that Kafka clients create; below 1 means 3, or the number of registered brokers if lower."
                     + OVERRIDDEN);
 
     static final OptionSection SECTION =

@@ -67,7 +67,7 @@ public final class PublishOptions {
         for (ConfigKey setting : DefaultConfigs.ofFiles()) {
             String key = InheritedSettings.FILE_PREFIX + setting.name();
             String value = request.getSettingsMap().get(setting.name());
-            if (value != null && setting.type().problem(value) == null) {
+            if (value != null && setting.type().problem(value) == null && isUnderstood(image, setting, value)) {
                 file.put(key, value);
             }
             change(own, image.brokerConfigs(broker), key, file.get(key));
@@ -99,6 +99,12 @@ public final class PublishOptions {
         }
         records.addAll(AlterConfig.partitionChanges(image, records));
         return records;
+    }
+
+    /** No limit for queues is the default, so it loses nothing by being left out while an older node would misread it. */
+    private static boolean isUnderstood(ClusterImage image, ConfigKey setting, String value) {
+        return QueueConfigs.levelOf(setting.name(), value)
+                <= Math.max(FeatureLevel.QUEUES, image.level().number());
     }
 
     /** Leaves out the values that would be refused as cluster settings. */

@@ -9,6 +9,7 @@ import io.lograft.base.TopicId;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.ImageDelta;
+import io.lograft.metadata.image.QueueSettings;
 import io.lograft.metadata.image.SnapshotReader;
 import io.lograft.metadata.image.SnapshotWriter;
 import io.lograft.metadata.sim.TestCluster;
@@ -155,6 +156,20 @@ class TopicDefaultsTest {
         cluster = new TestCluster(new FeatureLevel(9, "0.2.0")).withBrokers(1);
         assertTrue(setForCluster("group.share.delivery.count.limit", "-1").contains("needs feature level 10"));
         assertEquals("", setForCluster("group.share.delivery.count.limit", "5"));
+    }
+
+    @Test
+    void aLimitOfMinusOneInTheFilesIsPublishedOnlyFromLevelTen() {
+        String option = "group.share.delivery.count.limit";
+        cluster = TestCluster.ofBrokers(1);
+        publish(1, options(option, "-1"));
+        assertEquals("-1", QueueSettings.inForce(cluster.image(), "q").get(QueueSettings.DELIVERY_LIMIT));
+
+        cluster = new TestCluster(new FeatureLevel(9, "0.2.0")).withBrokers(1);
+        publish(1, options(option, "7"));
+        assertEquals(7, QueueSettings.of(cluster.image(), "q").deliveryLimit());
+        publish(1, options(option, "-1"));
+        assertFalse(QueueSettings.inForce(cluster.image(), "q").containsKey(QueueSettings.DELIVERY_LIMIT));
     }
 
     @Test

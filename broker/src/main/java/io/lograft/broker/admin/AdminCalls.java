@@ -182,7 +182,7 @@ public final class AdminCalls {
                         "dead letters with copies reveal the records of every topic that the queue reads, so setting them up needs Alter on the cluster; ask an administrator, or set "
                                 + QueueSettings.DEAD_LETTER_COPY + "=false");
             } else if (topic.isEmpty() || request.allows(RequestKind.PRODUCE, new Resource.Topic(topic))) {
-                alter.handle(topic.isEmpty() ? message : withoutLateCopies(message, request), request, reply);
+                alter.handle(withoutLateCopies(message, topic, request), request, reply);
             } else {
                 reply.fail(
                         ErrorCode.NOT_ALLOWED,
@@ -192,13 +192,24 @@ public final class AdminCalls {
         };
     }
 
-    /** Copies may have been turned on by a change that this node has not seen yet. */
-    private static AlterConfigRequest withoutLateCopies(AlterConfigRequest change, Request request) {
-        return request.allows(RequestKind.ELECT_LEADERS, new Resource.Cluster())
-                ? change
+    /** Copies may have been turned on, or a topic named, by a change that this node has not seen yet. */
+    private static AlterConfigRequest withoutLateCopies(AlterConfigRequest change, String topic, Request request) {
+        if ((topic.isEmpty() && !onlyRestoresCopies(change))
+                || request.allows(RequestKind.ELECT_LEADERS, new Resource.Cluster())) {
+            return change;
+        }
+        return topic.isEmpty()
+                ? change.toBuilder().addRemove(QueueSettings.DEAD_LETTER_TOPIC).build()
                 : change.toBuilder()
                         .putSet(QueueSettings.DEAD_LETTER_COPY, "false")
                         .build();
+    }
+
+    /** Whether the change returns copies to their default, and leaves the dead-letter topic as it is. */
+    private static boolean onlyRestoresCopies(AlterConfigRequest change) {
+        return change.getRemoveList().contains(QueueSettings.DEAD_LETTER_COPY)
+                && !change.getRemoveList().contains(QueueSettings.DEAD_LETTER_TOPIC)
+                && !change.containsSet(QueueSettings.DEAD_LETTER_TOPIC);
     }
 
     /** Whether the change turns copies on, or sends them to another topic. They are on by default. */
@@ -208,7 +219,10 @@ public final class AdminCalls {
         }
         boolean restoresDefault = change.getRemoveList().contains(QueueSettings.DEAD_LETTER_COPY);
         if (!change.containsSet(QueueSettings.DEAD_LETTER_TOPIC)) {
-            return restoresDefault && !change.getRemoveList().contains(QueueSettings.DEAD_LETTER_TOPIC);
+            return onlyRestoresCopies(change)
+                    && !QueueSettings.of(view.image(), change.getResource().getGroup())
+                            .deadLetterTopic()
+                            .isEmpty();
         }
         return !Values.strip(change.getSetOrThrow(QueueSettings.DEAD_LETTER_TOPIC))
                         .isEmpty()

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.google.protobuf.TextFormat;
 import io.lograft.base.TopicId;
+import io.lograft.client.ConfigTarget;
 import io.lograft.compat.WireClient;
 import io.lograft.kafka.KafkaFrontEnd;
 import io.lograft.kafka.wire.KafkaApi;
@@ -211,6 +212,29 @@ class AccessMatrixIT {
                     KafkaApi.LIST_TRANSACTIONS.maxVersion(),
                     ListTransactionsResponseData.class);
             assertEquals(new ListTransactionsResponseData(), response);
+        }
+    }
+
+    @Test
+    void restoringCopiesNeedsAlterOnTheClusterOnceAQueueHasADeadLetterTopic() throws Exception {
+        ConfigTarget queue = ConfigTarget.group("billing");
+        String topicKey = "errors.deadletterqueue.topic.name";
+        cluster.nodes
+                .admin()
+                .alterConfig(queue, Map.of(topicKey, "orders"), List.of())
+                .join();
+        setAcls(Stream.of(SecureCluster.acl(USER, "Alter_Configs group")));
+        try (GrpcProbe probe = new GrpcProbe(cluster.nodes.bootstrapServers(), user);
+                var call = probe.start(
+                        "AdminService/AlterConfig",
+                        "resource { group: 'billing' } remove: 'errors.deadletterqueue.copy.record.enable'")) {
+            String answer = call.next(any -> true);
+            assertTrue(answer.contains("needs Alter on the cluster"), answer);
+        } finally {
+            cluster.nodes
+                    .admin()
+                    .alterConfig(queue, Map.of(), List.of(topicKey))
+                    .join();
         }
     }
 

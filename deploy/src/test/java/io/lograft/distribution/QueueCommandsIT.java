@@ -62,7 +62,7 @@ final class QueueCommandsIT {
     @Test
     void aBlockedPipeCostsNoRecordAnAttempt() throws IOException, InterruptedException {
         List<String> lines =
-                IntStream.range(0, 100).mapToObj(i -> i + "x".repeat(2_000)).toList();
+                IntStream.range(0, 3).mapToObj(i -> i + "x".repeat(200_000)).toList();
         run("queue config slow share.delivery.count.limit=1", 0);
         client.admin().createTopic(new NewTopic("slow", 1, 1)).join();
         try (Producer producer = client.producer()) {
@@ -73,24 +73,26 @@ final class QueueCommandsIT {
         }
 
         shell.bash("mkfifo ~/pipe").expect(0);
-        Running blocked = shell.startBash("exec \"$LOGRAFT\" consume slow --queue slow 1<> ~/pipe");
-        try {
-            await().atMost(LIMIT).ignoreExceptions().until(() -> startOffset("slow") > 0);
-        } finally {
-            ProcessHandle.of(blocked.pid()).ifPresent(ProcessHandle::destroy);
-            blocked.await(LIMIT);
+        // The first end is a crash, which makes the record a suspect. Only a suspect can lose an attempt.
+        for (boolean crashes : List.of(true, false)) {
+            Running blocked = shell.startBash("exec \"$LOGRAFT\" consume slow --queue slow 1<> ~/pipe");
+            try {
+                assertEquals("0", shell.bash("head -c 1 ~/pipe").expect(0).out());
+            } finally {
+                ProcessHandle.of(blocked.pid())
+                        .ifPresent(crashes ? ProcessHandle::destroyForcibly : ProcessHandle::destroy);
+                blocked.await(LIMIT);
+            }
         }
 
-        int printed = (int) startOffset("slow");
-        assertTrue(printed < lines.size(), "all records are finished, although the pipe cannot hold them");
         assertEquals(
-                lines.subList(printed, lines.size()),
-                run("consume slow --queue slow --exit-at-end", 0).out().lines().toList());
+                lines,
+                run("consume slow --queue slow --exit-at-end", 0)
+                        .out()
+                        .lines()
+                        .sorted()
+                        .toList());
         assertEquals(0, firstPartition("slow").getDiscarded());
-    }
-
-    private long startOffset(String queue) {
-        return firstPartition(queue).getStartOffset();
     }
 
     private QueuePartition firstPartition(String queue) {
@@ -119,7 +121,7 @@ final class QueueCommandsIT {
 
     @Test
     void recordsAsLargeAsTheTopicAllowsReturnAlsoIfTheyOnlyFitCompressed() throws IOException, InterruptedException {
-        run("queue config large --dead-letter-topic large-dead errors.deadletterqueue.copy.record.enable=false", 0);
+        run("queue config large --dead-letter-topic large-dead", 0);
         reject(new ProducerRecord("large", noise(1_500_000)), new ProducerRecord("large", new byte[2_500_000]));
         run("topic config set large max.message.bytes=2000000", 0);
 
@@ -151,7 +153,8 @@ final class QueueCommandsIT {
 
     @Test
     void withoutCopiesOnlyADeletedRecordIsMissing() throws IOException, InterruptedException {
-        run("queue config jobs --dead-letter-topic jobs-dead errors.deadletterqueue.copy.record.enable=false", 0);
+        run("queue config jobs errors.deadletterqueue.copy.record.enable=false", 0);
+        run("queue config jobs --dead-letter-topic jobs-dead", 0);
         long tomorrowMs = System.currentTimeMillis() + Duration.ofDays(1).toMillis();
         reject(
                 new ProducerRecord("jobs", bytes("deleted")),

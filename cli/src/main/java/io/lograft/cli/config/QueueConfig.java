@@ -11,6 +11,7 @@ import io.lograft.client.ConfigSetting;
 import io.lograft.client.ConfigTarget;
 import io.lograft.client.NewTopic;
 import io.lograft.metadata.image.QueueSettings;
+import io.lograft.proto.batch.BatchSizes;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.ExitCode;
 import io.lograft.service.command.Terminal;
@@ -41,9 +42,6 @@ import picocli.CommandLine.Spec;
         })
 @NullMarked
 public final class QueueConfig implements Callable<Integer> {
-    private static final Map<String, String> DEAD_LETTER_SETTINGS =
-            Map.of(QueueSettings.DEAD_LETTER_CONSENT, "true", "cleanup.policy", "delete");
-
     @Spec
     private CommandSpec spec;
 
@@ -82,7 +80,6 @@ public final class QueueConfig implements Callable<Integer> {
         List<String> words = new ArrayList<>();
         if (deadLetterTopic != null) {
             words.add(QueueSettings.DEAD_LETTER_TOPIC + "=" + deadLetterTopic);
-            words.add(QueueSettings.DEAD_LETTER_COPY + "=true");
         }
         words.addAll(settings);
         if (!deleted.isEmpty() && !words.isEmpty()) {
@@ -117,12 +114,29 @@ public final class QueueConfig implements Callable<Integer> {
                 return true;
             }
             change.check(connection);
-            NewTopic wanted = new NewTopic(topic, NewTopic.DEFAULT, NewTopic.DEFAULT, DEAD_LETTER_SETTINGS);
+            NewTopic wanted = new NewTopic(topic, NewTopic.DEFAULT, NewTopic.DEFAULT, deadLetterSettings(admin));
             (dryRun.isSet() ? admin.validateTopic(wanted) : admin.createTopic(wanted)).join();
             terminal.say(dryRun.told(
                     "created topic " + topic, "create topic " + topic + ", and change the queue's settings"));
             return !dryRun.isSet();
         }
+    }
+
+    /** A letter is not compressed, and is larger than its record, so the topic needs more room than the default. A higher default is kept. */
+    private static Map<String, String> deadLetterSettings(Admin admin) {
+        long bytesMax =
+                admin.describeConfig(ConfigTarget.cluster()).exceptionally(unreadable -> List.of()).join().stream()
+                        .filter(setting -> setting.name().equals("message.max.bytes")
+                                && !setting.value().isEmpty())
+                        .mapToLong(setting -> Long.parseLong(setting.value()))
+                        .reduce(BatchSizes.BYTES_PORTABLE, Math::max);
+        return Map.of(
+                QueueSettings.DEAD_LETTER_CONSENT,
+                "true",
+                "cleanup.policy",
+                "delete",
+                "max.message.bytes",
+                Long.toString(bytesMax));
     }
 
     /** A user who may not read the topic's settings learns of a problem from {@code queue describe}. */

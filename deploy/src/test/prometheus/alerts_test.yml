@@ -378,6 +378,44 @@ tests:
       - alertname: LograftQueueRecordsWaiting
         eval_time: 25m
         exp_alerts: []
+  # LograftQueueRecordsFailing
+  - interval: 1m
+    input_series:
+      - series: 'lograft_queue_failing_records{instance="a:9095",job="lograft",queue="q",topic="t"}'
+        values: '1x30'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftQueueRecordsFailing",alertstate="firing"}
+        eval_time: 20m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftQueueRecordsFailing",alertstate="firing",severity="warning",job="lograft",queue="q",topic="t"}'
+            value: 1
+  - interval: 1m
+    input_series:
+      - series: 'lograft_queue_failing_records{instance="a:9095",job="lograft",queue="q",topic="t"}'
+        values: '1x5 0x25'
+    alert_rule_test:
+      - alertname: LograftQueueRecordsFailing
+        eval_time: 20m
+        exp_alerts: []
+  # LograftQueueRecordsDiscarded
+  - interval: 1m
+    input_series:
+      - series: 'lograft_queue_discarded_records{instance="a:9095",job="lograft",queue="q",topic="t"}'
+        values: '4x10 5x20'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftQueueRecordsDiscarded",alertstate="firing"}
+        eval_time: 20m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftQueueRecordsDiscarded",alertstate="firing",severity="warning",job="lograft",queue="q",topic="t"}'
+            value: 1
+  - interval: 1m
+    input_series:
+      - series: 'lograft_queue_discarded_records{instance="a:9095",job="lograft",queue="q",topic="t"}'
+        values: '4x10 0x20'
+    alert_rule_test:
+      - alertname: LograftQueueRecordsDiscarded
+        eval_time: 20m
+        exp_alerts: []
   # LograftGarbageCollection
   - interval: 1m
     input_series:

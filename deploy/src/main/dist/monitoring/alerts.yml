@@ -182,6 +182,25 @@ groups:
           summary: "Records of {{ $labels.topic }} wait in queue {{ $labels.queue }}"
           description: "The oldest one has waited for a worker for {{ $value | humanizeDuration }}."
           runbook: docs/runbooks/LograftQueueRecordsWaiting.md
+      - alert: LograftQueueRecordsFailing
+        expr: max by (job, queue, topic) (lograft_queue_failing_records) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Records of {{ $labels.topic }} keep failing in queue {{ $labels.queue }}"
+          description: "{{ $value }} records are retried without success. Retention deletes them if that continues."
+          runbook: docs/runbooks/LograftQueueRecordsFailing.md
+      - alert: LograftQueueRecordsDiscarded
+        expr: >-
+          max by (job, queue, topic) (lograft_queue_discarded_records)
+            - min by (job, queue, topic) (min_over_time(lograft_queue_discarded_records[1h])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "Queue {{ $labels.queue }} has discarded records of {{ $labels.topic }}"
+          description: "In the last hour, {{ $value }} records ended without being accepted and without a dead letter."
+          runbook: docs/runbooks/LograftQueueRecordsDiscarded.md
       - alert: LograftTransactionOpenTooLong
         expr: lograft_transaction_oldest_open_seconds > 900
         for: 1m

@@ -6,6 +6,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.Link;
 import io.lograft.base.LinkHandler;
 import io.lograft.base.LograftException;
+import io.lograft.base.Timer;
 import io.lograft.broker.memory.MemoryPool;
 import io.lograft.broker.request.RequestKind;
 import io.lograft.client.core.Failures;
@@ -40,6 +41,9 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
     /** What a record is assumed to take before it is seen. The transport charges the real size. */
     private static final long RECORD_BYTES = 16 << 10;
 
+    /** A worker that has been silent for this many lock durations loses its stream, so that it does not wait for records unawares. */
+    private static final int SILENT_LOCKS_MAX = 10;
+
     private final Gateway gateway;
     private final LoopGateway here;
     private final Link<ReceiveResponse> link;
@@ -53,6 +57,12 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
 
     /** Results since the link was last ready. */
     private int unsentResults;
+
+    /** Runs from the first delivery after the worker's last request. */
+    private @Nullable Timer silence;
+
+    /** The worker may hang. Further records would lose attempts without being tried. */
+    private boolean silent;
 
     private boolean started;
     private boolean pumpDue;
@@ -82,6 +92,7 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
         if (ended) {
             return;
         }
+        endSilence();
         if (started && request.equals(ReceiveRequest.getDefaultInstance())) {
             unsentResults++;
             link.send(ReceiveResponse.getDefaultInstance());
@@ -163,11 +174,37 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
 
     @Override
     public int onRecords(Lease from, List<LeasedRecord> records) {
-        int taken = ending != null || stopping ? 0 : (int) Math.min(credit, records.size());
+        int taken = ending != null || stopping || silent ? 0 : (int) Math.min(credit, records.size());
         credit -= taken;
         records.subList(0, taken).forEach(record -> outgoing.addRecords(message(record)));
+        if (taken > 0 && silence == null) {
+            awaitRequest(records.get(0).lockMs());
+        }
         send();
         return taken;
+    }
+
+    /** The pause begins shortly before the lock ends, because the leader offers the record again at that moment. */
+    private void awaitRequest(long lockMs) {
+        silence = here.loop().schedule(lockMs - lockMs / 10, () -> {
+            silent = true;
+            pumpSoon();
+            silence = here.loop()
+                    .schedule(
+                            (SILENT_LOCKS_MAX - 1) * lockMs,
+                            () -> end(
+                                    ErrorCode.TIMED_OUT,
+                                    "the worker has sent nothing for about " + SILENT_LOCKS_MAX * lockMs
+                                            + " ms after a delivery; acknowledge or renew every record, and receive again"));
+        });
+    }
+
+    private void endSilence() {
+        if (silence != null) {
+            silence.cancel();
+        }
+        silence = null;
+        silent = false;
     }
 
     private static QueueRecord.Builder message(LeasedRecord record) {
@@ -240,7 +277,7 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
         link.setReading(unanswered + unsentResults < GatewayLimits.RECORDS_MAX);
         Leases leases = member == null ? null : member.leases();
         if (leases != null) {
-            long usable = ending == null && !stopping && link.isReady() ? credit : 0;
+            long usable = ending == null && !stopping && !silent && link.isReady() ? credit : 0;
             boolean pulls = leases.wouldPull(usable);
             if (!pulls && leases.promised() == 0) {
                 permit.release();
@@ -296,6 +333,7 @@ final class ReceiveStream implements LinkHandler<ReceiveRequest>, GatewayStream,
             return;
         }
         ended = true;
+        endSilence();
         here.ended(this);
         permit.release();
         if (member == null) {

@@ -99,8 +99,7 @@ final class DeadLetters {
                 return;
             }
             target().ifPresent(target -> {
-                LetterBatch letters = new LetterBatch(
-                        led, source.name(), target, window.settings().copiesDeadLetters());
+                LetterBatch letters = new LetterBatch(led, source.name(), target, window.settings());
                 absent.forEach(letters::onAbsent);
                 if (!read.failed()) {
                     QueueRecords.decode(led.here.cursor(), read.batches(), read.found(), letters);

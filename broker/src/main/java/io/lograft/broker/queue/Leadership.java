@@ -46,6 +46,7 @@ final class Leadership {
 
     void end() {
         over = true;
+        node().starts().endTurn(this);
     }
 
     /** Runs the task later, unless the window has closed by then. */

@@ -3,6 +3,7 @@ package io.lograft.broker.queue;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lograft.broker.queue.window.Taken;
+import io.lograft.metadata.image.QueueSettings;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.TopicSettings;
 import io.lograft.proto.batch.BatchBuilder;
@@ -36,6 +37,7 @@ final class LetterBatch implements QueueRecords.Visitor {
     private final Leadership led;
     private final String source;
     private final TopicImage target;
+    private final QueueSettings settings;
     private final boolean copies;
     private final BatchBuilder builder;
     private final List<Taken.Delivery> included = new ArrayList<>();
@@ -44,11 +46,12 @@ final class LetterBatch implements QueueRecords.Visitor {
     private boolean closed;
     private String problem = "";
 
-    LetterBatch(Leadership led, String source, TopicImage target, boolean copies) {
+    LetterBatch(Leadership led, String source, TopicImage target, QueueSettings settings) {
         this.led = led;
         this.source = source;
         this.target = target;
-        this.copies = copies;
+        this.settings = settings;
+        this.copies = settings.copiesDeadLetters();
         this.letterBytesMax = TopicSettings.of(target.configs()).maxMessageBytes();
         this.builder = new BatchBuilder(1 << 10, Math.min(BYTES_MAX, letterBytesMax));
     }
@@ -125,9 +128,7 @@ final class LetterBatch implements QueueRecords.Visitor {
         headers.add(text(DeadLetterHeaders.OFFSET, dead.offset()));
         headers.add(text(DeadLetterHeaders.GROUP, led.group));
         headers.add(text(DeadLetterHeaders.DELIVERY_COUNT, dead.count()));
-        headers.add(text(
-                DeadLetterHeaders.MESSAGE,
-                dead.rejected() ? "Offset rejected by client." : "Offset delivery count exceeded the threshold."));
+        headers.add(text(DeadLetterHeaders.MESSAGE, cause(dead, record != null)));
         if (!origins.isEmpty()) {
             headers.add(text(DeadLetterHeaders.ORIGINS, String.join(",", origins)));
         }
@@ -149,6 +150,15 @@ final class LetterBatch implements QueueRecords.Visitor {
             included.add(dead);
         }
         return !closed;
+    }
+
+    private String cause(Taken.Delivery dead, boolean found) {
+        if (dead.rejected()) {
+            return "Offset rejected by client.";
+        }
+        return found || (settings.hasDeliveryLimit() && dead.count() >= settings.deliveryLimit())
+                ? "Offset delivery count exceeded the threshold."
+                : "Offset deleted from its topic after failed deliveries.";
     }
 
     private static RecordHeader text(String name, Object value) {

@@ -27,7 +27,8 @@ record QueueNode(
         Net net,
         NodeMemory memory,
         AtomicInteger windows,
-        AtomicLong grownBytes) {
+        AtomicLong grownBytes,
+        QueueStarts starts) {
     /** An unfinished record with its batch and its entry by key. */
     static final int SLOT_BYTES = 128;
 

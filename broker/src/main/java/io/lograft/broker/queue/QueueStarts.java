@@ -1,5 +1,6 @@
 package io.lograft.broker.queue;
 
+import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.broker.partition.EndOffsets;
 import io.lograft.metadata.image.ClusterImage;
@@ -9,22 +10,38 @@ import io.lograft.proto.internal.v1.ShareStart;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Asks the leaders of a topic where a new queue begins, if that is not at the earliest record. Runs on the partition's loop. */
+/** Asks the leaders of a topic where a new queue begins, if that is not at the earliest record. Thread-safe; a search runs on its partition's loop. */
 final class QueueStarts {
-    private QueueStarts() {}
+    private record Key(String group, TopicId topic) {}
 
-    /** Gives the start of every partition in order, or none if a leader has not answered. */
-    static void find(Leadership led, String reset, Consumer<List<ShareStart>> then) {
+    private final Map<Key, Leadership> searching = new ConcurrentHashMap<>();
+
+    /** Whether this window is the one that searches for its queue and topic on this node. The others find the result at the coordinator. */
+    boolean takeTurn(Leadership led) {
+        return searching
+                .computeIfAbsent(new Key(led.group, led.id.topicId()), free -> led)
+                .equals(led);
+    }
+
+    void endTurn(Leadership led) {
+        searching.remove(new Key(led.group, led.id.topicId()), led);
+    }
+
+    /** Gives the start of every partition in order, or only that of the window's own; none if a leader has not answered. */
+    static void find(Leadership led, String reset, boolean wholeTopic, Consumer<List<ShareStart>> then) {
         ClusterImage image = led.node().image();
         TopicImage topic = image.topic(led.id.topicId());
         if (topic == null) {
             then.accept(List.of());
             return;
         }
-        List<TopicIdPartition> all = IntStream.range(0, topic.partitions().size())
+        List<TopicIdPartition> all = (wholeTopic
+                        ? IntStream.range(0, topic.partitions().size())
+                        : IntStream.of(led.id.partition()))
                 .mapToObj(index -> new TopicIdPartition(topic.id(), index))
                 .toList();
         EndOffsets leaders = new EndOffsets(led.node().net(), led.loop());

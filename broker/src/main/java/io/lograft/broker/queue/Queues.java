@@ -40,7 +40,8 @@ public final class Queues {
     /** {@code net} reaches node ports as this node. */
     public Queues(RequestChain chain, DataPlane dataPlane, MetadataView view, TransactionPeers steps, Net net) {
         this.chain = chain;
-        this.node = new QueueNode(dataPlane, view, steps, net, chain.memory(), new AtomicInteger(), new AtomicLong());
+        this.node = new QueueNode(
+                dataPlane, view, steps, net, chain.memory(), new AtomicInteger(), new AtomicLong(), new QueueStarts());
         view.watch(delta -> inOrder.forEach(LoopQueues::reviewSoon), from -> {});
     }
 

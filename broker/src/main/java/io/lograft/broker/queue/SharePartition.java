@@ -377,6 +377,7 @@ final class SharePartition {
         } else if (open != null) {
             Window window = open.window();
             open.scan().goOn();
+            window.resumeFailedSuspects(attached.stream().map(worker -> worker.holder), led.nowMs());
             window.advance(led.nowMs());
             open.letters().goOn();
             charge(grownBytes(window));

@@ -3,6 +3,7 @@ package io.lograft.broker.queue;
 import com.google.protobuf.ByteString;
 import io.lograft.base.ErrorCode;
 import io.lograft.dataplane.api.transaction.TransactionResponses;
+import io.lograft.metadata.image.QueueSettings;
 import io.lograft.proto.group.v1.ShareClaim;
 import io.lograft.proto.internal.v1.ShareState;
 import io.lograft.proto.internal.v1.TransactionResponse;
@@ -158,6 +159,11 @@ final class StateWrites {
                     .setWindow(now.window())
                     .clearSuspectHolders()
                     .addAllSuspectHolders(now.suspectHolders())
+                    .setLockMs(
+                            now.suspectHolders().isEmpty()
+                                    ? 0
+                                    : QueueSettings.of(led.node().image(), led.group)
+                                            .lockMs())
                     .build();
             startOffset = now.startOffset();
             nextLeaseEndMs = led.nowMs() + LEASE_MS;

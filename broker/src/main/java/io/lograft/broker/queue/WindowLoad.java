@@ -55,25 +55,38 @@ final class WindowLoad {
                 lastFailure = response.getError().getMessage();
                 led.schedule(REFUSED_RETRY_MS, () -> claim(reset, initial));
             } else if (response.hasShare()) {
+                led.node().starts().endTurn(led);
                 fit(response.getShare());
             } else {
-                QueueStarts.find(led, reset, starts -> led.schedule(0, () -> begin(reset, starts)));
+                search(reset);
             }
         });
     }
 
+    /** An older coordinator stores only the start of the partition that claims. */
+    private void search(String reset) {
+        boolean wholeTopic = led.node().hasRetryFormats();
+        if (wholeTopic && !led.node().starts().takeTurn(led)) {
+            begin(reset, List.of(), true);
+        } else {
+            QueueStarts.find(led, reset, wholeTopic, starts -> led.schedule(0, () -> begin(reset, starts, wholeTopic)));
+        }
+    }
+
     /** Proposes where the queue begins. The coordinator keeps the first proposal for a topic. */
-    private void begin(String reset, List<ShareStart> starts) {
+    private void begin(String reset, List<ShareStart> starts, boolean wholeTopic) {
         if (starts.isEmpty()) {
-            lastFailure = "a queue that begins at " + reset + " needs an answer from the leader of every partition";
+            lastFailure = "a queue that begins at " + reset + " needs an answer from the leader of "
+                    + (wholeTopic ? "every" : "the") + " partition";
             led.schedule(REFUSED_RETRY_MS, this::start);
             return;
         }
         claim(
                 reset,
                 ShareState.newBuilder()
-                        .setOffset(starts.get(led.id.partition()).getOffset())
-                        .addAllStarts(led.node().hasRetryFormats() ? starts : List.of()));
+                        .setOffset(
+                                starts.get(wholeTopic ? led.id.partition() : 0).getOffset())
+                        .addAllStarts(wholeTopic ? starts : List.of()));
     }
 
     /**

@@ -35,8 +35,15 @@ class StateWritesTest {
 
     private Leadership leadership() {
         StepsOnly coordinator = (step, on, reply) -> unanswered.add(reply);
-        QueueNode node =
-                new QueueNode(null, null, coordinator, null, new NodeMemory(4_000, 4_000, 4_000, 4_000), null, null);
+        QueueNode node = new QueueNode(
+                null,
+                null,
+                coordinator,
+                null,
+                new NodeMemory(4_000, 4_000, 4_000, 4_000),
+                null,
+                null,
+                new QueueStarts());
         return new Leadership(new LoopQueues(node, loop), "jobs", new TopicIdPartition(new TopicId(1, 1), 0), 0);
     }
 

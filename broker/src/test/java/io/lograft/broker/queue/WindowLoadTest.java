@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,6 +84,26 @@ class WindowLoadTest {
         assertEquals(0, load("01111111").startOffset());
     }
 
+    @Test
+    void oneWindowOfANodeSearchesForTheStartOfATopicUntilItCloses() {
+        QueueStarts starts = new QueueStarts();
+        LoopQueues here = new LoopQueues(
+                new QueueNode(null, null, null, null, new NodeMemory(4_000, 4_000, 4_000, 4_000), null, null, starts),
+                loop);
+        Leadership first = new Leadership(here, "jobs", new TopicIdPartition(new TopicId(1, 1), 0), 0);
+        Leadership second = new Leadership(here, "jobs", new TopicIdPartition(new TopicId(1, 1), 1), 0);
+        Leadership otherQueue = new Leadership(here, "mail", first.id, 0);
+        assertEquals(
+                List.of(true, false, true, true),
+                Stream.of(first, second, otherQueue, first)
+                        .map(starts::takeTurn)
+                        .toList());
+        first.end();
+        assertEquals(
+                List.of(true, false),
+                Stream.of(second, first).map(starts::takeTurn).toList());
+    }
+
     private void finish(String log) {
         Window window = load(log);
         for (long offset = window.scanOffset(); offset < log.length(); offset++) {
@@ -107,7 +128,8 @@ class WindowLoadTest {
                 null,
                 new NodeMemory(1 << 20, 1 << 20, 1 << 20, 1 << 20),
                 new AtomicInteger(),
-                new AtomicLong());
+                new AtomicLong(),
+                new QueueStarts());
         Leadership led = new Leadership(
                 new LoopQueues(node, loop), "jobs", new TopicIdPartition(new TopicId(1, 1), 0), LEADER_EPOCH);
         List<Window> loaded = new ArrayList<>();

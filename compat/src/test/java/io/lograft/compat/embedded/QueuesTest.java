@@ -11,6 +11,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.StatusException;
+import io.grpc.stub.BlockingClientCall;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.TopicPartition;
@@ -63,6 +64,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -467,25 +469,58 @@ class QueuesTest extends QueueFixture {
         configure("share.delivery.count.limit=1");
         send("a", "b");
         int other = leaderOfFirst() % cluster.brokers() + 1;
-        ManagedChannel channel = channelTo(other);
+        // The first end is a crash, which makes the record a suspect. Only a suspect can lose an attempt.
+        for (boolean crashes : List.of(true, false)) {
+            ManagedChannel channel = channelTo(other);
+            try {
+                assertEquals(
+                        0,
+                        receive(channel, 1)
+                                .read(LIMIT.toSeconds(), TimeUnit.SECONDS)
+                                .getRecords(0)
+                                .getOffset());
+                if (crashes) {
+                    awaitFigures(1, 1, 0, 0);
+                } else {
+                    cluster.stopBroker(other);
+                    cluster.startBroker(other);
+                }
+            } finally {
+                channel.shutdownNow();
+            }
+            awaitFigures(2, 0, 0, 0);
+        }
+    }
+
+    @Test
+    void aSilentStubGetsNoMoreRecordsUntilItsNextRequest() throws Exception {
+        configure("share.delivery.count.limit=1", "share.record.lock.duration.ms=1000");
+        send("a");
+        ManagedChannel channel = channelTo(leaderOfFirst());
         try {
-            var stream = QueueServiceGrpc.newBlockingV2Stub(channel).receive();
-            stream.write(ReceiveRequest.newBuilder()
-                    .setStart(QueueStart.newBuilder().setQueue(topic).setTopic(topic))
-                    .setCredit(1)
-                    .build());
-            assertEquals(
-                    "a",
-                    stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS)
-                            .getRecords(0)
-                            .getValue()
-                            .toStringUtf8());
-            cluster.stopBroker(other);
-            cluster.startBroker(other);
+            var stream = receive(channel, 10);
+            assertEquals(1, stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS).getRecordsCount());
+            assertThrows(TimeoutException.class, () -> stream.read(3, TimeUnit.SECONDS));
+            awaitFigures(1, 0, 0, 0);
+
+            stream.write(ReceiveRequest.newBuilder().setCredit(1).build());
+            assertEquals(1, stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS).getRecordsCount());
+            StatusException ended =
+                    assertThrows(StatusException.class, () -> stream.read(LIMIT.toSeconds(), TimeUnit.SECONDS));
+            assertTrue(ended.getMessage().contains("has sent nothing"), ended.getMessage());
         } finally {
             channel.shutdownNow();
         }
-        awaitFigures(2, 0, 0, 0);
+    }
+
+    private BlockingClientCall<ReceiveRequest, ReceiveResponse> receive(ManagedChannel channel, int credit)
+            throws Exception {
+        var stream = QueueServiceGrpc.newBlockingV2Stub(channel).receive();
+        stream.write(ReceiveRequest.newBuilder()
+                .setStart(QueueStart.newBuilder().setQueue(topic).setTopic(topic))
+                .setCredit(credit)
+                .build());
+        return stream;
     }
 
     @Test

@@ -15,9 +15,6 @@ public final class QueueCauses {
     private static final int CAUSES_MAX = 10;
     private static final int HOT_KEY_RECORDS_MIN = 20;
 
-    /** How a partition's problem begins if its records keep failing. */
-    private static final String FAILING = "failing records";
-
     private QueueCauses() {}
 
     /** The causes that one description shows. */
@@ -47,7 +44,7 @@ public final class QueueCauses {
 
     private static Optional<Cause> of(QueuePartition each) {
         TopicPartition name = QueueSample.name(each);
-        if (each.getProblem().startsWith(FAILING)) {
+        if (each.getProblemIsFailing()) {
             return Optional.of(new Cause(
                     "failing-records",
                     name + " has " + each.getProblem()

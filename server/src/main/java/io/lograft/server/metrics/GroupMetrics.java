@@ -20,6 +20,7 @@ public final class GroupMetrics {
         metrics.bindAll(Metric.QUEUE_WAITING, into -> sum(into, QueuePartition::getWaiting));
         metrics.bindAll(Metric.QUEUE_IN_FLIGHT, into -> sum(into, QueuePartition::getInFlight));
         metrics.bindAll(Metric.QUEUE_DELAYED, into -> sum(into, QueuePartition::getDelayed));
+        metrics.bindAll(Metric.QUEUE_FAILING, into -> sum(into, QueuePartition::getFailing));
         metrics.bindAll(Metric.QUEUE_DEAD_PENDING, into -> sum(into, QueuePartition::getDeadPending));
         metrics.bindAll(Metric.QUEUE_DEAD_LETTERED, into -> sum(into, QueuePartition::getDeadLettered));
         metrics.bindAll(Metric.QUEUE_DISCARDED, into -> sum(into, QueuePartition::getDiscarded));

@@ -371,6 +371,13 @@ public enum Metric {
             "Records whose delay or backoff has not passed.",
             "queue",
             "topic"),
+    QUEUE_FAILING(
+            MetricSection.GROUPS,
+            GAUGE,
+            "lograft_queue_failing_records",
+            "Unfinished records that have failed three attempts or more, or that wait out a long backoff.",
+            "queue",
+            "topic"),
     QUEUE_DEAD_PENDING(
             MetricSection.GROUPS,
             GAUGE,

@@ -10,9 +10,14 @@ public final class Holder {
     /** Stands for more than one record in {@link #unanswered}. */
     private static final Object SEVERAL = new Object();
 
+    /** After its silence about a suspect, a worker has this long to take other records, and to show by an answer that it is not stuck. */
+    private static final long REST_MS = 1_000;
+
     private final long workerId;
     private final Runnable onFreed;
     private int records;
+    private long lockedMs;
+    private long restEndMs;
     private @Nullable Slot suspect;
 
     /** It gets nothing else while it holds its suspect. */
@@ -49,6 +54,16 @@ public final class Holder {
         return suspect == null && !barred;
     }
 
+    /** Suspects that cannot be charged would otherwise follow each other for ever, and keep all other records from the worker. */
+    synchronized boolean restsFrom(Slot slot, long nowMs) {
+        return nowMs < restEndMs && !isCertain(slot);
+    }
+
+    /** Whether it holds no record, and has taken none after this time. */
+    synchronized boolean isIdleSince(long sinceMs) {
+        return records == 0 && lockedMs <= sinceMs;
+    }
+
     synchronized boolean holdsRecords() {
         return records > 0;
     }
@@ -83,8 +98,9 @@ public final class Holder {
         onFreed.run();
     }
 
-    synchronized void onLocked(int count) {
+    synchronized void onLocked(int count, long nowMs) {
         records += count;
+        lockedMs = count > 0 ? nowMs : lockedMs;
     }
 
     synchronized void onUnlocked(Slot slot) {
@@ -98,7 +114,10 @@ public final class Holder {
         }
     }
 
-    synchronized void onExpired(Slot slot) {
+    synchronized void onExpired(Slot slot, long nowMs) {
+        if (exclusive) {
+            restEndMs = nowMs + REST_MS;
+        }
         unanswered = isCertain(slot) ? slot : SEVERAL;
     }
 

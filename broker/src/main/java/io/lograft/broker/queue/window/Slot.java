@@ -53,6 +53,10 @@ final class Slot {
         this.offset = offset;
     }
 
+    boolean isWaiting() {
+        return state == State.AVAILABLE || state == State.DELAYED;
+    }
+
     boolean isDead() {
         return state == State.REJECTED || state == State.EXHAUSTED;
     }

@@ -142,7 +142,8 @@ public final class StoredWindows {
                 .setDeadLettered(stored.getDeadLettered())
                 .setHotKeyRecords(stored.getHotKeyRecords())
                 .setHotKeyOffset(stored.getHotKeyOffset())
-                .setProblem(stored.getProblem().isEmpty() ? failures(startOffset, stored, nowMs) : stored.getProblem());
+                .setProblem(stored.getProblem());
+        addFailures(figures, startOffset, stored, nowMs);
         long unread = Math.max(0, logEndOffset - Math.max(logStartOffset, startOffset + stored.getLength()));
         long waiting = unread;
         // Without a worker, no leader notices what retention deletes.
@@ -168,10 +169,10 @@ public final class StoredWindows {
                 .setWindowFull(stored.getFull() && hasWorkers && unread > 0);
     }
 
-    /** Describes the records that keep failing; empty if there are none. Diagnostics recognizes the text by its first words. */
-    private static String failures(long startOffset, ShareWindow stored, long nowMs) {
+    /** Counts the records that keep failing, and describes them unless the partition has another problem. */
+    private static void addFailures(QueuePartition.Builder figures, long startOffset, ShareWindow stored, long nowMs) {
         long offset = startOffset;
-        long records = 0;
+        int records = 0;
         String oldest = "";
         for (ShareRun run : stored.getRunsList()) {
             offset += run.getGap();
@@ -184,7 +185,10 @@ public final class StoredWindows {
             }
             offset += run.getLength();
         }
-        return records == 0 ? "" : "failing records: " + records + "; " + oldest;
+        figures.setFailing(records);
+        if (records > 0 && stored.getProblem().isEmpty()) {
+            figures.setProblemIsFailing(true).setProblem("failing records: " + records + "; " + oldest);
+        }
     }
 
     public static Oldest oldest(long startOffset, ShareWindow stored, boolean hasWorkers, long nowMs) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,12 @@ public final class Window {
     /** Kafka's protocol has 16 bits for the number of a delivery, so the count stops here. It is far above any delivery limit. */
     private static final short FAILURES_MAX = Short.MAX_VALUE - 1;
 
+    /** Workers that have taken nothing for this long have no other records to handle. */
+    private static final long IDLE_MS = 500;
+
+    /** A suspect that was due at {@code dueMs}, and waits until {@code untilMs} for the sake of other records. */
+    private record Postponed(Slot slot, long dueMs, long untilMs) {}
+
     private static final Comparator<Slot> BY_OFFSET = Comparator.comparingLong(slot -> slot.offset);
 
     /** By offset; finished ones stay until the next {@link #tidy}. */
@@ -44,6 +51,7 @@ public final class Window {
 
     private final Map<Integer, Slot> lastOfKey = new HashMap<>();
     private final Suspects suspects = new Suspects();
+    private final List<Postponed> postponed = new ArrayList<>(0);
     private final ReadEpochs epochs;
     private QueueSettings settings;
     private Slot.Place place = Slot.Place.UNKNOWN;
@@ -56,6 +64,10 @@ public final class Window {
     private long discarded;
     private long nextDueMs = Long.MAX_VALUE;
     private long changes;
+    private long openedMs;
+
+    /** The time of the last {@link #advance}. */
+    private long advancedMs;
 
     /** No slot before this index is deliverable, apart from suspects. */
     private int searchIndex;
@@ -81,11 +93,32 @@ public final class Window {
      * would otherwise always begin with the record that crashes it.
      */
     public void postponeFailedSuspects(long nowMs) {
+        openedMs = nowMs;
         for (Slot slot : unread) {
             if (slot.suspect && slot.deliveries > 0 && !slot.isDead()) {
-                slot.dueMs = Math.max(slot.dueMs, nowMs + settings.backoffAfter(slot.deliveries) / 2);
+                long untilMs = Math.max(slot.dueMs, nowMs + settings.backoffAfter(slot.deliveries) / 2);
+                postponed.add(new Postponed(slot, slot.dueMs, untilMs));
+                slot.dueMs = untilMs;
             }
         }
+    }
+
+    /** Ends the delay of {@link #postponeFailedSuspects} once the workers have nothing else to do. One that never stays long would not get them. */
+    public void resumeFailedSuspects(Stream<Holder> workers, long nowMs) {
+        if (postponed.isEmpty()
+                || hasUnread()
+                || hasRecords()
+                || nowMs < openedMs + IDLE_MS
+                || !workers.allMatch(worker -> worker.isIdleSince(nowMs - IDLE_MS))) {
+            return;
+        }
+        for (Postponed each : postponed) {
+            if (each.slot().state == State.DELAYED && each.slot().dueMs == each.untilMs()) {
+                offer(each.slot(), each.dueMs());
+                changes++;
+            }
+        }
+        postponed.clear();
     }
 
     public QueueSettings settings() {
@@ -212,7 +245,7 @@ public final class Window {
         }
     }
 
-    /** Retention has deleted the records below this offset. Those that workers hold can still be acknowledged. */
+    /** Retention has deleted the records below this offset. Those that workers hold can still be acknowledged, and those that have failed get a dead letter. */
     public void dropBelow(long logStartOffset) {
         int before = unfinished;
         // A queue that has read nothing yet was only to begin at the earliest record.
@@ -220,9 +253,18 @@ public final class Window {
             discarded += logStartOffset - endOffset;
             endEpoch = -1;
         }
+        if (!settings.deadLetterTopic().isEmpty()) {
+            Stream.concat(slots.stream(), unread.stream())
+                    .takeWhile(slot -> slot.offset < logStartOffset)
+                    .filter(slot -> slot.deliveries > 0 && slot.isWaiting())
+                    .forEach(slot -> {
+                        kill(slot, State.EXHAUSTED);
+                        changes++;
+                    });
+        }
         skipTo(logStartOffset);
         for (int i = 0; i < slots.size() && slots.get(i).offset < logStartOffset; i++) {
-            if (slots.get(i).state == State.AVAILABLE || slots.get(i).state == State.DELAYED) {
+            if (slots.get(i).isWaiting()) {
                 finish(slots.get(i));
             }
         }
@@ -253,7 +295,8 @@ public final class Window {
     }
 
     private @Nullable Slot suspectFor(Holder holder) {
-        return holder.mayTakeSuspect() ? suspects.next() : null;
+        Slot next = holder.mayTakeSuspect() ? suspects.next() : null;
+        return next == null || holder.restsFrom(next, advancedMs) ? null : next;
     }
 
     /** The size of the batches that hold deliverable records. */
@@ -278,7 +321,7 @@ public final class Window {
         if (!suspects.give(suspect, holder, settings.hasDeliveryLimit())) {
             return Taken.NONE;
         }
-        holder.onLocked(1);
+        holder.onLocked(1, advancedMs);
         return new Taken(List.of(lock(suspect, holder)), suspect.place.bytes(), true);
     }
 
@@ -301,7 +344,7 @@ public final class Window {
             last = slot.place;
             taken.add(lock(slot, holder));
         }
-        holder.onLocked(taken.size());
+        holder.onLocked(taken.size(), advancedMs);
         return taken.isEmpty() ? Taken.NONE : new Taken(taken, (int) (last.end() - first.position()), false);
     }
 
@@ -482,6 +525,7 @@ public final class Window {
 
     /** Ends the locks and delays that are over. */
     public void advance(long nowMs) {
+        advancedMs = nowMs;
         suspects.review();
         if (nowMs < nextDueMs) {
             return;
@@ -495,7 +539,7 @@ public final class Window {
                 setDue(slot, slot.dueMs);
             } else if (slot.state == State.ACQUIRED) {
                 Holder holder = Objects.requireNonNull(slot.holder);
-                holder.onExpired(slot);
+                holder.onExpired(slot, nowMs);
                 endUnanswered(slot, holder, nowMs);
             } else {
                 makeAvailable(slot);

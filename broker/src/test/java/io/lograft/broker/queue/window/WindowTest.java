@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.metadata.image.QueueSettings;
+import io.lograft.proto.group.v1.ShareRun;
 import io.lograft.proto.group.v1.ShareWindow;
 import io.lograft.proto.v1.QueueOutcome;
 import java.util.ArrayList;
@@ -324,6 +325,7 @@ class WindowTest {
         take("a");
         for (long offset = 0; offset < CAPACITY; offset++) {
             window.advance(SETTINGS.lockMs());
+            window.advance(SETTINGS.lockMs() + 1_000);
             assertEquals(List.of(offset), take("a"));
         }
         window.advance(SETTINGS.lockMs());
@@ -332,6 +334,28 @@ class WindowTest {
         assertEquals(List.of(0L), take("b"));
         window.advance(SETTINGS.lockMs());
         assertEquals(List.of(0L), offsets(window.dead(1 << 20, 0)));
+    }
+
+    @Test
+    void twoRecordsThatGetNoAnswerNeitherStopAWorkerNorEscapeTheLimit() {
+        window.beginBatch(0, 10, 100, false);
+        for (long offset = 0; offset < 10; offset++) {
+            window.add(offset, 0, offset < 2 ? 0 : offset * 50_000, 10);
+        }
+        List<Long> accepted = new ArrayList<>();
+        for (long nowMs = 0; nowMs < 600_000; nowMs += 500) {
+            window.advance(nowMs);
+            Taken taken = window.acquire(holder("a"), ALL);
+            window.settle(holder("a"), taken.records(), QUEUE_OUTCOME_RENEW, nowMs);
+            for (long offset : offsets(taken)) {
+                if (offset >= 2) {
+                    decide("a", offset, 1, QUEUE_OUTCOME_ACCEPT);
+                    accepted.add(offset);
+                }
+            }
+        }
+        assertEquals(List.of(2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L), accepted);
+        assertEquals(List.of(0L, 1L), offsets(window.dead(1 << 20, 0)));
     }
 
     @Test
@@ -363,6 +387,48 @@ class WindowTest {
         assertEquals(List.of(1L, 2L, 3L), take("c"));
         window.advance(300_500);
         assertEquals(List.of(0L), take("c"));
+    }
+
+    @Test
+    void aFailedSuspectIsNotPostponedOnceTheWorkersHaveNothingElse() {
+        ShareWindow stored = ShareWindow.newBuilder()
+                .setLength(9)
+                .addRuns(ShareRun.newBuilder().setLength(1).setDeliveries(9).setSuspect(true))
+                .build();
+        window = new Window(0, stored, 100, QueueSettings.of(Map.of()));
+        window.postponeFailedSuspects(1_000);
+        assertEquals(List.of(9L), take("a"));
+        window.resumeFailedSuspects(Stream.of(holder("a")), 2_000);
+        assertEquals(List.of(), take("a"));
+
+        decide("a", 9, 1, QUEUE_OUTCOME_ACCEPT);
+        window.resumeFailedSuspects(Stream.of(holder("a")), 3_000);
+        assertEquals(List.of(0L), take("a"));
+    }
+
+    @Test
+    void aFailedRecordThatRetentionDeletesGetsALetter() {
+        take("a");
+        decide("a", 1, 1, QUEUE_OUTCOME_RELEASE);
+        window.returnAll(holder("a"));
+        ShareWindow stored = window.store(CAPACITY, true).build();
+        for (Window each : List.of(window, new Window(0, stored, 100, SETTINGS))) {
+            each.dropBelow(4);
+            assertEquals(List.of(1L), offsets(each.dead(1 << 20, 0)));
+            assertEquals(3, each.store(CAPACITY, true).getDiscarded());
+        }
+    }
+
+    @Test
+    void failingRecordsAreCountedAlsoBesideAnotherProblem() {
+        ShareWindow.Builder stored = ShareWindow.newBuilder()
+                .setLength(2)
+                .addRuns(ShareRun.newBuilder().setLength(2).setDeliveries(3));
+        for (String problem : List.of("", "a letter was refused")) {
+            var figures = StoredWindows.describe(0, stored.setProblem(problem).build(), 0, 2, true, 0);
+            assertEquals(2, figures.getFailing());
+            assertEquals(problem.isEmpty(), figures.getProblemIsFailing());
+        }
     }
 
     @Test

@@ -42,7 +42,9 @@ public record StoreShareState(ShareState state, TopicCatalog topics, long token)
             return refused(ErrorCode.NOT_READY, "the coordinator does not know partition " + id + " yet");
         }
         int knownPartitions = CheckedOffsets.knownPartitions(topic, group.offsets(), Map.of());
-        return state.getClaim().getToken() == 0 ? claim(group, id, knownPartitions) : write(group, id, knownPartitions);
+        return state.getClaim().getToken() == 0
+                ? claim(group, id, knownPartitions)
+                : write(group, id, knownPartitions, nowMs);
     }
 
     private Decision<StateRecord, TransactionResponse> claim(
@@ -70,6 +72,8 @@ public record StoreShareState(ShareState state, TopicCatalog topics, long token)
                 .setToken(Math.max(token, before.getToken() + 1))
                 .setSequence(0)
                 .clearSuspectHolders()
+                .clearLockMs()
+                .clearHoldersUntilMs()
                 .build();
         int known = begins ? state.getStartsCount() : knownPartitions;
         List<StateRecord> records = new ArrayList<>(records(group, id, offset, known, claim));
@@ -105,7 +109,7 @@ public record StoreShareState(ShareState state, TopicCatalog topics, long token)
     }
 
     private Decision<StateRecord, TransactionResponse> write(
-            GroupImage group, TopicIdPartition id, int knownPartitions) {
+            GroupImage group, TopicIdPartition id, int knownPartitions, long nowMs) {
         ShareClaim before = group.offsets().claim(id);
         if (before.getToken() != state.getClaim().getToken()) {
             return fenced();
@@ -113,24 +117,28 @@ public record StoreShareState(ShareState state, TopicCatalog topics, long token)
         if (state.getClaim().getSequence() <= before.getSequence()) {
             return Decision.noChange(written(before));
         }
-        ShareClaim claim = withoutBusyHolders(group, id);
+        ShareClaim claim = withoutBusyHolders(group, id, nowMs);
         return new Decision<>(records(group, id, state.getOffset(), knownPartitions, claim), written(claim));
     }
 
-    /** Leaves out the workers that hold a suspect of another partition. Only the coordinator sees all leaders of a queue. */
-    private ShareClaim withoutBusyHolders(GroupImage group, TopicIdPartition id) {
+    /** Leaves out the workers that hold a suspect of another partition. Only the coordinator sees all leaders of a queue. Every renewal is a write, so an older state than the lock duration is that of a failed leader. */
+    private ShareClaim withoutBusyHolders(GroupImage group, TopicIdPartition id, long nowMs) {
         if (state.getClaim().getSuspectHoldersCount() == 0) {
             return state.getClaim();
         }
         Set<Long> free = new LinkedHashSet<>(state.getClaim().getSuspectHoldersList());
         for (GroupOffset other : group.offsets().all()) {
             if (!other.id().equals(id)) {
-                group.offsets().claim(other.id()).getSuspectHoldersList().forEach(free::remove);
+                ShareClaim theirs = group.offsets().claim(other.id());
+                if (nowMs < theirs.getHoldersUntilMs()) {
+                    theirs.getSuspectHoldersList().forEach(free::remove);
+                }
             }
         }
         return state.getClaim().toBuilder()
                 .clearSuspectHolders()
                 .addAllSuspectHolders(free)
+                .setHoldersUntilMs(nowMs + state.getClaim().getLockMs())
                 .build();
     }
 

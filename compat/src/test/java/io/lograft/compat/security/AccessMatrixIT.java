@@ -223,7 +223,7 @@ class AccessMatrixIT {
                 .admin()
                 .alterConfig(queue, Map.of(topicKey, "orders"), List.of())
                 .join();
-        setAcls(Stream.of(SecureCluster.acl(USER, "Alter_Configs group")));
+        setAcls(Stream.of(SecureCluster.acl(USER, "Alter_Configs group billing")));
         try (GrpcProbe probe = new GrpcProbe(cluster.nodes.bootstrapServers(), user);
                 var call = probe.start(
                         "AdminService/AlterConfig",

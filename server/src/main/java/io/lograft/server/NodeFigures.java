@@ -10,6 +10,7 @@ import io.lograft.gateway.Gateway;
 import io.lograft.metadata.controller.Controller;
 import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.LostData;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.Losses;
@@ -111,7 +112,7 @@ final class NodeFigures {
         metrics.bind(Metric.TOPIC_COUNT, () -> image.get().topics().size());
         metrics.bind(
                 Metric.PARTITIONS_OFFLINE, () -> count(image.get(), (configs, partition) -> !partition.hasLeader()));
-        metrics.bind(Metric.PARTITIONS_DATA_LOST, () -> count(image.get(), Losses::awaitsOperator));
+        metrics.bind(Metric.PARTITIONS_DATA_LOST, () -> count(image.get(), LostData::awaitsOperator));
         metrics.bindAll(Metric.LOSSY_ELECTIONS, into -> {
             for (Losses.Election cause : Losses.Election.values()) {
                 into.value((double) broker.losses().elections(cause), LossWatch.label(cause));

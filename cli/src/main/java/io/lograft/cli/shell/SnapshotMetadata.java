@@ -8,9 +8,9 @@ import io.lograft.client.PartitionDescription;
 import io.lograft.client.TopicDescription;
 import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.LostData;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
-import io.lograft.metadata.op.Losses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +74,7 @@ final class SnapshotMetadata implements Metadata {
                     partition.elr(),
                     partition.reassignment().adding(),
                     partition.reassignment().removing(),
-                    Losses.awaitsOperator(topic.configs(), partition)));
+                    LostData.awaitsOperator(topic.configs(), partition)));
         }
         return new TopicDescription(name, topic.id(), partitions, topic.overrides(), topic.inherited());
     }

@@ -2,6 +2,7 @@ package io.lograft.metadata.op;
 
 import io.lograft.metadata.image.FaultKind;
 import io.lograft.metadata.image.FeatureLevel;
+import io.lograft.metadata.image.LostData;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.Reassignment;
 import io.lograft.metadata.image.ReplicaFault;
@@ -86,7 +87,7 @@ final class PartitionTransition {
     /** With the topic's minimum and its {@code unclean.leader.election.enable}. */
     static PartitionTransition of(PartitionImage before, Map<String, String> configs, Brokers brokers) {
         PartitionTransition transition = of(before, TopicConfigs.minInsyncReplicas(configs), brokers);
-        transition.flushAsync = TopicConfigs.flushesAsync(configs);
+        transition.flushAsync = LostData.flushesAsync(configs);
         return TopicConfigs.allowsUncleanElection(configs) ? transition.allowUnclean() : transition;
     }
 
@@ -174,7 +175,7 @@ final class PartitionTransition {
         if (!wasLost) {
             return fault;
         }
-        boolean keepsCause = fault.kind() != FaultKind.LOSSY || !Losses.hasItsFiles(known, flushAsync);
+        boolean keepsCause = fault.kind() != FaultKind.LOSSY || !LostData.hasItsFiles(known, flushAsync);
         return new ReplicaFault(
                 fault.brokerId(),
                 fault.kind() == FaultKind.CUT ? FaultKind.LOSSY : fault.kind(),
@@ -263,7 +264,7 @@ final class PartitionTransition {
         Set<Integer> held = held();
         int leader = leader(held);
         boolean unclean = leader == PartitionImage.NO_LEADER && held.isEmpty();
-        if (unclean && (lossAccepted || Losses.needsNoOperator(faults, lastKnownElr(List.of()), flushAsync))) {
+        if (unclean && (lossAccepted || LostData.needsNoOperator(faults, lastKnownElr(List.of()), flushAsync))) {
             leader = electUncleanly();
         }
         if (leader == PartitionImage.NO_LEADER && uncleanAllowed) {
@@ -486,8 +487,8 @@ final class PartitionTransition {
     private boolean isBetter(ReplicaFault one, ReplicaFault other) {
         return one.reachesFurtherThan(other)
                 || (!other.reachesFurtherThan(one)
-                        && Losses.hasItsFiles(one, flushAsync)
-                        && !Losses.hasItsFiles(other, flushAsync));
+                        && LostData.hasItsFiles(one, flushAsync)
+                        && !LostData.hasItsFiles(other, flushAsync));
     }
 
     /** Whichever reaches furthest, the first in replica order among equals, if it is active; it is good from then on. */

@@ -4,6 +4,7 @@ import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.DirectoryMark;
 import io.lograft.metadata.image.FaultKind;
 import io.lograft.metadata.image.FeatureLevel;
+import io.lograft.metadata.image.LostData;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.ReplicaFault;
 import io.lograft.proto.internal.v1.DirectoryHistory;
@@ -44,7 +45,7 @@ final class ReturningReplicas {
         if (fault == null || fault.kind() == FaultKind.CUT) {
             return broker.directoryMark();
         }
-        boolean wasPresent = fault.kind() == FaultKind.LOSSY && Losses.hasItsFiles(fault, false);
+        boolean wasPresent = fault.kind() == FaultKind.LOSSY && LostData.hasItsFiles(fault, false);
         return wasPresent ? broker.directoryMark() : fault.lastSeen();
     }
 

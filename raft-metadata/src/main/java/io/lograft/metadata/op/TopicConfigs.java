@@ -130,10 +130,6 @@ public final class TopicConfigs {
         return Boolean.parseBoolean(configs.get(UNCLEAN_ELECTION));
     }
 
-    static boolean flushesAsync(Map<String, String> configs) {
-        return "async".equals(configs.get(FLUSH));
-    }
-
     /** The minimum that a topic asks for. */
     static int minInsyncReplicas(Map<String, String> configs) {
         String set = configs.get(MIN_INSYNC_REPLICAS);

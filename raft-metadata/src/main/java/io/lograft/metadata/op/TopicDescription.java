@@ -1,5 +1,6 @@
 package io.lograft.metadata.op;
 
+import io.lograft.metadata.image.LostData;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.RecordIds;
 import io.lograft.metadata.image.TopicImage;
@@ -34,7 +35,7 @@ public final class TopicDescription {
                 .addAllReplicas(partition.replicas())
                 .addAllIsr(partition.isr())
                 .addAllElr(partition.elr())
-                .setDataLost(Losses.awaitsOperator(topic.configs(), partition))
+                .setDataLost(LostData.awaitsOperator(topic.configs(), partition))
                 .addAllAddingReplicas(partition.reassignment().adding())
                 .addAllRemovingReplicas(partition.reassignment().removing())
                 .build();

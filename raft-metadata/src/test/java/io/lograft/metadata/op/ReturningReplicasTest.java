@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lograft.metadata.image.DirectoryMark;
 import io.lograft.metadata.image.FaultKind;
 import io.lograft.metadata.image.FeatureLevel;
+import io.lograft.metadata.image.LostData;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.ReplicaFault;
 import io.lograft.metadata.sim.TestCluster;
@@ -119,7 +120,7 @@ class ReturningReplicasTest {
         Directory second = new Directory(2);
         start(1, second);
         start(1, second);
-        assertFalse(now().hasLeader() || Losses.awaitsOperator(configs(), now()));
+        assertFalse(now().hasLeader() || LostData.awaitsOperator(configs(), now()));
         start(second, original);
         assertWhole();
     }
@@ -130,8 +131,8 @@ class ReturningReplicasTest {
                 new ReplicaFault(1, FaultKind.LOSSY, 0, 50, LossCause.LOSS_CAUSE_DISK_FAILURE, DirectoryMark.NONE);
         ReplicaFault unmounted =
                 new ReplicaFault(2, FaultKind.LOSSY, -1, 0, LossCause.LOSS_CAUSE_MISSING_DATA, DirectoryMark.NONE);
-        assertTrue(Losses.needsNoOperator(List.of(failed), List.of(1), false));
-        assertFalse(Losses.needsNoOperator(List.of(failed, unmounted), List.of(1, 2), false));
+        assertTrue(LostData.needsNoOperator(List.of(failed), List.of(1), false));
+        assertFalse(LostData.needsNoOperator(List.of(failed, unmounted), List.of(1, 2), false));
     }
 
     @ParameterizedTest
@@ -219,7 +220,7 @@ class ReturningReplicasTest {
     }
 
     private void assertWaits() {
-        assertTrue(Losses.awaitsOperator(configs(), now()), now().toString());
+        assertTrue(LostData.awaitsOperator(configs(), now()), now().toString());
     }
 
     private void assertWhole() {

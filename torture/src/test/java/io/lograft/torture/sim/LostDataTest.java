@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.base.sim.SimRng;
 import io.lograft.base.sim.SimScheduler;
+import io.lograft.metadata.image.LostData;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
-import io.lograft.metadata.op.Losses;
 import io.lograft.proto.Rpc;
 import io.lograft.proto.v1.CreateTopicRequest;
 import io.lograft.proto.v1.CreateTopicResponse;
@@ -105,7 +105,7 @@ class LostDataTest {
             cluster.nodes().forEach(SimulatedNode::restart);
             region.await("Progress", cluster::isHealed);
         }
-        assertFalse(Losses.awaitsOperator(topic().configs(), topic().partition(0)));
+        assertFalse(LostData.awaitsOperator(topic().configs(), topic().partition(0)));
     }
 
     @Test
@@ -142,7 +142,7 @@ class LostDataTest {
     private void assertWaits() {
         scheduler.runFor(PATIENCE_MS);
         for (PartitionImage partition : topic().partitions()) {
-            assertTrue(Losses.awaitsOperator(topic().configs(), partition), partition::toString);
+            assertTrue(LostData.awaitsOperator(topic().configs(), partition), partition::toString);
         }
     }
 

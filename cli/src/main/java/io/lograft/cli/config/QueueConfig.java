@@ -135,6 +135,11 @@ public final class QueueConfig implements Callable<Integer> {
                 "true",
                 "cleanup.policy",
                 "delete",
+                // A dead letter may be its record's last copy.
+                "retention.ms",
+                "-1",
+                "retention.bytes",
+                "-1",
                 "max.message.bytes",
                 Long.toString(bytesMax));
     }

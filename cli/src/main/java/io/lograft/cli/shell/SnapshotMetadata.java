@@ -8,7 +8,6 @@ import io.lograft.client.PartitionDescription;
 import io.lograft.client.TopicDescription;
 import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
-import io.lograft.metadata.image.LostData;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
 import java.util.ArrayList;
@@ -74,7 +73,7 @@ final class SnapshotMetadata implements Metadata {
                     partition.elr(),
                     partition.reassignment().adding(),
                     partition.reassignment().removing(),
-                    LostData.awaitsOperator(topic.configs(), partition)));
+                    topic.hasLostData(partition)));
         }
         return new TopicDescription(name, topic.id(), partitions, topic.overrides(), topic.inherited());
     }

@@ -41,4 +41,9 @@ public record TopicImage(
     TopicImage withConfigs(PSortedMap<String, String> settings) {
         return new TopicImage(id, name, partitions, settings);
     }
+
+    /** Whether this partition of the topic waits for its data, or for an operator to accept the loss. */
+    public boolean hasLostData(PartitionImage partition) {
+        return LostData.awaitsOperator(configs(), partition);
+    }
 }

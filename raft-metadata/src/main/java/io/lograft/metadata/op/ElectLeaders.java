@@ -3,7 +3,6 @@ package io.lograft.metadata.op;
 import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
 import io.lograft.metadata.image.ClusterImage;
-import io.lograft.metadata.image.LostData;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.proto.metadata.v1.MetadataRecord;
@@ -88,7 +87,7 @@ public final class ElectLeaders {
                         topic,
                         index,
                         (request.getUnclean() ? transition.allowUnclean() : transition.preferredLeader()).next());
-            } else if (LostData.awaitsOperator(topic.configs(), partition)) {
+            } else if (topic.hasLostData(partition)) {
                 edits.add(
                         topic,
                         index,

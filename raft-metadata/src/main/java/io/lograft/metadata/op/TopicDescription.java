@@ -1,6 +1,5 @@
 package io.lograft.metadata.op;
 
-import io.lograft.metadata.image.LostData;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.RecordIds;
 import io.lograft.metadata.image.TopicImage;
@@ -35,7 +34,7 @@ public final class TopicDescription {
                 .addAllReplicas(partition.replicas())
                 .addAllIsr(partition.isr())
                 .addAllElr(partition.elr())
-                .setDataLost(LostData.awaitsOperator(topic.configs(), partition))
+                .setDataLost(topic.hasLostData(partition))
                 .addAllAddingReplicas(partition.reassignment().adding())
                 .addAllRemovingReplicas(partition.reassignment().removing())
                 .build();

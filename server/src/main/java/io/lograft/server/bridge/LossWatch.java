@@ -4,7 +4,6 @@ import io.lograft.base.TopicId;
 import io.lograft.broker.metadata.MetadataWatcher;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.ImageDelta;
-import io.lograft.metadata.image.LostData;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.Losses;
@@ -60,7 +59,7 @@ public final class LossWatch implements MetadataWatcher {
         PartitionImage after = topic.partition(index);
         if (after.leader() == self && before != null) {
             Losses.election(topic.configs(), before, after).ifPresent(cause -> count(topic, index, cause));
-        } else if (LostData.awaitsOperator(topic.configs(), after) && after.hasReplicaOn(self)) {
+        } else if (topic.hasLostData(after) && after.hasReplicaOn(self)) {
             LOG.error(
                     "Partition {}-{} has no leader: its data on brokers {} is missing, damaged or older, and no other"
                             + " replica has all acknowledged records. If a disk is not mounted, stop its node, mount the"

@@ -101,7 +101,7 @@ final class Broker {
         this.directories = directories;
         this.onFailure = onFailure;
         this.view = new MetadataView(threads.intake());
-        this.losses = new LossWatch(options.nodeId().value());
+        this.losses = new LossWatch(options.nodeId().value(), this::incarnation);
         this.catchUp = new CatchUp(options.nodeId().value());
         this.session = new BrokerSession(
                 profile(),
@@ -187,7 +187,7 @@ final class Broker {
         made.useRemoteStorage(tier.storage());
         dataPlane = made;
         made.serveReplication(deferred);
-        String incarnation = Base64.getUrlEncoder().withoutPadding().encodeToString(session.incarnation());
+        String incarnation = incarnation();
         DataPlaneFeed feed = new DataPlaneFeed(options.nodeId(), incarnation, update -> {
             made.apply(update);
             if (update.complete()) {
@@ -216,6 +216,11 @@ final class Broker {
                 options.nodeId().value(), ClusterOptions.published(options), session::control, threads.intake());
         view.watch(published, published::check);
         return made;
+    }
+
+    /** As the metadata names it. */
+    private String incarnation() {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(session.incarnation());
     }
 
     private GroupLimits groupLimits(LiveOptions live) {

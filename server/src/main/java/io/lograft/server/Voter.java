@@ -113,6 +113,14 @@ final class Voter implements QuorumBootstrap.Listener {
 
     @Override
     public void onOutsider(String why) {
+        if (options.voters().all().size() == 1
+                && options.voters().find(options.nodeId().value()).isPresent()) {
+            LOG.warn(
+                    "metadata.dir={} has no quorum's state, although this node has data and is its only configured voter."
+                            + " If that directory is not mounted, stop the node and mount it: without it or other voters,"
+                            + " the node serves nothing.",
+                    options.metadataDir());
+        }
         LOG.info(
                 "Node {} does not vote in the metadata quorum: {}. To make it a voter, run `lograft"
                         + " quorum add {}` against any node of the cluster.",

@@ -23,13 +23,15 @@ public final class RecordOutput {
 
     private IOException failure;
     private boolean dirty;
-    private boolean unsynced;
+    private long syncedSize;
+    private long unsyncedBytes;
     private boolean closed;
 
     public RecordOutput(OutputStream out) {
         this.out = new BufferedOutputStream(out, BUFFER_BYTES);
-        this.file =
-                out instanceof FileOutputStream stream && isSeekable(stream.getChannel()) ? stream.getChannel() : null;
+        FileChannel channel = out instanceof FileOutputStream stream ? stream.getChannel() : null;
+        this.syncedSize = channel == null ? -1 : sizeOf(channel);
+        this.file = syncedSize < 0 ? null : channel;
     }
 
     /** On standard output. */
@@ -37,11 +39,12 @@ public final class RecordOutput {
         return new RecordOutput(new FileOutputStream(FileDescriptor.out));
     }
 
-    private static boolean isSeekable(FileChannel channel) {
+    /** -1 if it is a pipe, socket or terminal, which have no position. */
+    private static long sizeOf(FileChannel channel) {
         try {
-            return channel.position() >= 0;
+            return Math.max(channel.position(), channel.size());
         } catch (IOException notAFile) {
-            return false;
+            return -1;
         }
     }
 
@@ -54,10 +57,10 @@ public final class RecordOutput {
         if (closed) {
             return;
         }
+        unsyncedBytes += record.size();
         try {
             record.writeTo(out);
             dirty = true;
-            unsynced = true;
         } catch (IOException failed) {
             close(failed);
         }
@@ -76,15 +79,25 @@ public final class RecordOutput {
         }
     }
 
-    /** Flushes, and syncs a file to its disk. */
+    /**
+     * Flushes, and syncs a file to its disk. If the file could not be written, it goes back to the last sync, so that a later
+     * run can append the same records to it.
+     */
     public synchronized void sync() {
         flush();
+        if (file == null || unsyncedBytes == 0) {
+            return;
+        }
         try {
-            // A device such as /dev/null has no size, and cannot be synced.
-            if (file != null && unsynced && !closed && file.size() > 0) {
+            long size = file.size();
+            // A device such as /dev/null has no size. A file that has grown by more has another writer.
+            if (failure == null && size > 0) {
                 file.force(false);
+            } else if (size > syncedSize && size - syncedSize <= unsyncedBytes) {
+                file.truncate(syncedSize);
             }
-            unsynced = false;
+            syncedSize = size;
+            unsyncedBytes = 0;
         } catch (IOException failed) {
             close(failed);
         }

@@ -11,9 +11,12 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 final class RecordOutputTest {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -53,6 +56,28 @@ final class RecordOutputTest {
         assertTrue(broken.isClosed());
         assertFalse(broken.isDirty());
         broken.checkWritten();
+    }
+
+    @Test
+    void aFailedWriteLeavesNoPartOfARecordInTheFile(@TempDir Path directory) throws IOException {
+        Path file = Files.write(directory.resolve("backup"), new byte[] {'0'});
+        try (OutputStream roomForThree = new FileOutputStream(file.toFile(), true) {
+            @Override
+            public void write(byte[] bytes, int from, int length) throws IOException {
+                int room = 3 - (int) getChannel().size();
+                super.write(bytes, from, Math.min(room, length));
+                if (length > room) {
+                    throw new IOException("No space left on device");
+                }
+            }
+        }) {
+            RecordOutput backup = new RecordOutput(roomForThree);
+            write(backup, 'a');
+            backup.sync();
+            write(backup, 'b', 'c');
+            backup.sync();
+            assertArrayEquals(new byte[] {'0', 'a'}, Files.readAllBytes(file));
+        }
     }
 
     @Test

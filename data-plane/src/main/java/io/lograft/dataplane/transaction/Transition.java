@@ -69,6 +69,7 @@ record Transition(@Nullable Transaction next, TransactionResponse response) {
                 ErrorCode.FENCED_PRODUCER,
                 "transactional id '" + known.id() + "' is at epoch "
                         + known.record().getProducer().getEpoch() + ", and the request has epoch "
-                        + sent.getProducerEpoch() + "; another producer has taken over, stop this one");
+                        + sent.getProducerEpoch()
+                        + "; another producer has taken over, stop this one, or the request has the state of a transaction before the last");
     }
 }

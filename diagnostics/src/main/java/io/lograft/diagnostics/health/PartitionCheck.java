@@ -38,7 +38,7 @@ final class PartitionCheck {
                     "data-lost",
                     named(dataLost) + " without a leader, because no replica has all acknowledged records: restart the"
                             + " nodes with their original disks, or accept the loss",
-                    "lograft topic elect-leaders --accept-loss"));
+                    "lograft topic elect-leaders --accept-loss --dry-run"));
         }
         report(
                 Severity.CRITICAL,

@@ -73,7 +73,7 @@ final class HealthTest {
                 of(new PartitionDescription(0, -1, 1, 1, ALL, List.of(), List.of(), List.of(), List.of(), true));
         assertFound("critical", List.of("data-lost"), health);
         assertEquals(
-                "lograft topic elect-leaders --accept-loss",
+                "lograft topic elect-leaders --accept-loss --dry-run",
                 health.findings().get(0).next());
     }
 

@@ -2,6 +2,7 @@ package io.lograft.server.bridge;
 
 import io.lograft.base.TopicId;
 import io.lograft.broker.metadata.MetadataWatcher;
+import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.ImageDelta;
 import io.lograft.metadata.image.PartitionImage;
@@ -10,6 +11,7 @@ import io.lograft.metadata.op.Losses;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 import org.jspecify.annotations.NullMarked;
@@ -24,10 +26,15 @@ public final class LossWatch implements MetadataWatcher {
     private static final Logger LOG = LogManager.getLogger(LossWatch.class);
 
     private final int self;
+    private final Supplier<String> incarnation;
     private final Map<Losses.Election, Long> elections = new ConcurrentHashMap<>();
 
-    public LossWatch(int self) {
+    /** Before that, the metadata describes the directories of an earlier start. */
+    private boolean registered;
+
+    public LossWatch(int self, Supplier<String> incarnation) {
         this.self = self;
+        this.incarnation = incarnation;
     }
 
     /** The value of the metric's label. */
@@ -42,6 +49,15 @@ public final class LossWatch implements MetadataWatcher {
 
     @Override
     public void onImage(ImageDelta delta) {
+        visit(delta);
+        BrokerImage broker = delta.to().broker(self);
+        if (!registered && broker != null && broker.incarnation().equals(incarnation.get())) {
+            registered = true;
+            begin(delta.to());
+        }
+    }
+
+    private void visit(ImageDelta delta) {
         for (TopicId id : delta.changedTopics()) {
             TopicImage before = delta.from().topic(id);
             for (int index : delta.changedPartitions(id)) {
@@ -59,7 +75,7 @@ public final class LossWatch implements MetadataWatcher {
         PartitionImage after = topic.partition(index);
         if (after.leader() == self && before != null) {
             Losses.election(topic.configs(), before, after).ifPresent(cause -> count(topic, index, cause));
-        } else if (topic.hasLostData(after) && after.hasReplicaOn(self)) {
+        } else if (registered && topic.hasLostData(after) && after.hasReplicaOn(self)) {
             LOG.error(
                     "Partition {}-{} has no leader: its data on brokers {} is missing, damaged or older, and no other"
                             + " replica has all acknowledged records. If a disk is not mounted, stop its node, mount the"

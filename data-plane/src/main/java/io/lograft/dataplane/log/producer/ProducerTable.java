@@ -258,7 +258,7 @@ public final class ProducerTable implements ProducerStates {
                 ErrorCode.OUT_OF_ORDER_SEQUENCE,
                 "producer " + batch.producerId() + " (epoch " + batch.producerEpoch() + ") sent sequence "
                         + batch.baseSequence() + ", expected is " + expected
-                        + "; an earlier batch is missing or the producer's state expired; continue with a new producer id");
+                        + "; an earlier batch is missing, the sequence was used for other records, or the producer's state expired; continue with a new producer id");
     }
 
     /** Accepts the batches whose headers are needed for a new replica to recognize a retry. The result is immutable. */

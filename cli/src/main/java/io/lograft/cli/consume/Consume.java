@@ -7,6 +7,7 @@ import io.lograft.cli.common.Connection;
 import io.lograft.cli.common.ConnectionOptions;
 import io.lograft.cli.common.OnSignal;
 import io.lograft.cli.common.QuantityConverters;
+import io.lograft.cli.common.Target;
 import io.lograft.cli.completion.GroupNames;
 import io.lograft.cli.completion.TopicNames;
 import io.lograft.cli.group.GroupEnd;
@@ -26,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -61,6 +63,13 @@ import picocli.CommandLine.Spec;
         })
 public final class Consume implements Callable<Integer> {
     private static final long LOOKUP_S = 2;
+
+    /** Consumer properties that would change which records are read or committed, and what does that here. */
+    private static final Map<String, String> OPTIONS_BY_PROPERTY = new TreeMap<>(Map.of(
+            ConsumerConfig.AUTO_OFFSET_RESET, "--from-beginning or --offset",
+            ConsumerConfig.ENABLE_AUTO_COMMIT, "--group to commit, and leave it out not to",
+            ConsumerConfig.GROUP_ID, "--group",
+            ConsumerConfig.ISOLATION_LEVEL, "--isolation-level"));
 
     private final Clock clock = new SystemClock();
 
@@ -154,6 +163,12 @@ public final class Consume implements Callable<Integer> {
     public Integer call() throws Exception {
         Position start = start();
         Terminal terminal = Terminal.standard();
+        Target cluster = target.resolved();
+        OPTIONS_BY_PROPERTY.forEach((property, option) -> {
+            if (cluster.config().ignores(property)) {
+                terminal.say(property + " in " + cluster.config().origin() + " has no effect here; use " + option);
+            }
+        });
         RecordOutput out = RecordOutput.standard();
         Progress progress = Terminal.isOutputWatched() ? null : new Progress(terminal, clock, "written");
         Writing writing = new Writing(format.writer(), format.filter(), out, progress);
@@ -169,7 +184,7 @@ public final class Consume implements Callable<Integer> {
             out.end();
             terminal.leave();
         });
-        try (Connection connection = Connection.open(target.resolved(), terminal)) {
+        try (Connection connection = Connection.open(cluster, terminal)) {
             if (decode) {
                 writing.convertWith(new RecordDecoder(registry.open(connection.admin()), terminal::say)::decode);
             }

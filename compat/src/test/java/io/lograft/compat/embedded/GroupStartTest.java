@@ -133,6 +133,19 @@ class GroupStartTest {
     }
 
     @Test
+    void aTopicThatIsCreatedAgainUnderARunningGroupStartsAtItsFirstRecord() {
+        cluster.createTopic("again", 1);
+        try (Consumer consumer = consumer("again")) {
+            consumer.subscribe(List.of("again"));
+            pollUntil(() -> consumer.poll(POLL).isEmpty() && offsets("again").size() == 1);
+            cluster.admin().deleteTopic("again").join();
+            cluster.createTopic("again", 1);
+            send("again", 0, 5);
+            assertEquals(0, take(consumer, 5).get(0).offset());
+        }
+    }
+
+    @Test
     void closingDoesNotTakeBackACommitOfTheLastPoll() {
         cluster.createTopic("finished", 1);
         set("finished", "finished", 0);

@@ -405,10 +405,12 @@ final class LiveGroup {
                 committed.record().getTargetEpoch(),
                 readable,
                 assignment.assigned().minus(readable),
-                id -> StartOffsets.assigned(
-                        speculative.offsets(),
-                        id,
-                        rebalancing.firstPartitionCounts().getOrDefault(id.topicId(), 0)));
+                id -> rebalancing.wasCreatedMeanwhile(id.topicId())
+                        ? StartOffsets.orBeginning(speculative.offsets(), id)
+                        : StartOffsets.assigned(
+                                speculative.offsets(),
+                                id,
+                                rebalancing.firstPartitionCounts().getOrDefault(id.topicId(), 0)));
         release(session);
     }
 

@@ -11,6 +11,7 @@ import io.lograft.dataplane.group.op.Outcome;
 import io.lograft.dataplane.group.op.Rebalance;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -36,6 +37,8 @@ final class Rebalancing {
     private long balancedBytes;
     private boolean throttled;
     private Map<TopicId, Integer> firstPartitionCounts = Map.of();
+    private Set<GroupSubscription> balancedSubscriptions = Set.of();
+    private Set<TopicId> createdTopics = Set.of();
 
     Rebalancing(LiveGroup group, GroupShard owner) {
         this.group = group;
@@ -48,6 +51,22 @@ final class Rebalancing {
     /** The partition count of each subscribed topic when this coordinator first assigned it. */
     Map<TopicId, Integer> firstPartitionCounts() {
         return firstPartitionCounts;
+    }
+
+    /** Whether the topic appeared while members were subscribed to its name, so that none of its records precedes them. */
+    boolean wasCreatedMeanwhile(TopicId topic) {
+        return createdTopics.contains(topic);
+    }
+
+    private void noteCreatedTopics(Map<GroupSubscription, List<TopicCatalog.Entry>> topics) {
+        createdTopics = topics.entrySet().stream()
+                .flatMap(subscribed -> subscribed.getValue().stream()
+                        .map(TopicCatalog.Entry::id)
+                        .filter(id -> createdTopics.contains(id)
+                                || (balancedSubscriptions.contains(subscribed.getKey())
+                                        && !firstPartitionCounts.containsKey(id))))
+                .collect(Collectors.toUnmodifiableSet());
+        balancedSubscriptions = Set.copyOf(topics.keySet());
     }
 
     private long membershipBytes() {
@@ -84,6 +103,7 @@ final class Rebalancing {
                     this::onDecided,
                     this::onRefused)) {
                 balancedBytes = membershipBytes();
+                noteCreatedTopics(topics);
                 firstPartitionCounts = topics.values().stream()
                         .flatMap(List::stream)
                         .collect(Collectors.toUnmodifiableMap(

@@ -60,9 +60,15 @@ final class StartOffsets {
         return start(offsets, id, known > 0 ? known : offsets.highestPartition(id.topicId()) + 1);
     }
 
+    /** The start offset in a partition that is newer than the group's subscription. */
+    static GroupOffset orBeginning(Offsets offsets, TopicIdPartition id) {
+        GroupOffset committed = offsets.get(id);
+        return committed != null ? committed : new GroupOffset(id, 0, -1, "", NEVER_COMMITTED);
+    }
+
     private static @Nullable GroupOffset start(Offsets offsets, TopicIdPartition id, int knownPartitions) {
         GroupOffset committed = offsets.get(id);
         boolean added = knownPartitions > 0 && id.partition() >= knownPartitions;
-        return committed == null && added ? new GroupOffset(id, 0, -1, "", NEVER_COMMITTED) : committed;
+        return added ? orBeginning(offsets, id) : committed;
     }
 }

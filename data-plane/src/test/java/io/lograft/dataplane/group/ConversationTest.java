@@ -192,7 +192,7 @@ class ConversationTest {
                         .sorted((a, b) -> Boolean.compare(a.contains("#"), b.contains("#")))
                         .toList());
         talk.world.topics(talk.world.topics.with("shipments", 2));
-        assertEquals(List.of("ben: #2 payments 0,1; shipments 0,1"), talk.heard());
+        assertEquals(List.of("ben: #2 payments 0,1; shipments 0,1, from 0, from 0"), talk.heard());
         talk.world.topics(talk.world.topics.with("payments", 3));
         assertEquals(List.of("ben: #3 payments 0,1,2; shipments 0,1, from 0"), talk.heard());
     }

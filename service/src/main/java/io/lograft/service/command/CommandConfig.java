@@ -15,7 +15,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,7 @@ public final class CommandConfig {
 
     private final String origin;
     private final Map<String, String> settings = new TreeMap<>();
+    private final Set<String> ignored = new TreeSet<>();
     private @Nullable String servers;
 
     /** Takes the last of repeated properties; {@code origin} names their source in messages. */
@@ -45,6 +48,8 @@ public final class CommandConfig {
                 servers = property.value().isEmpty() ? null : property.value();
             } else if (isSecuritySetting(key)) {
                 settings.put(key, LITERAL.matcher(key).matches() ? Values.strip(property.literal()) : property.value());
+            } else {
+                ignored.add(key);
             }
         }
         if (!settings.containsKey(PROTOCOL)) {
@@ -87,6 +92,11 @@ public final class CommandConfig {
 
     public String origin() {
         return origin;
+    }
+
+    /** Whether the properties set this one, which has no effect on commands. */
+    public boolean ignores(String key) {
+        return ignored.contains(key);
     }
 
     /** The value of {@code bootstrap.servers}, if there is one. */

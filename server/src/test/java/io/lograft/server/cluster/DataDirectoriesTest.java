@@ -87,6 +87,32 @@ class DataDirectoriesTest {
     }
 
     @Test
+    void oneThatCannotRecordTheStartTakesOnlyItsPartitionsOffline() throws IOException {
+        try (NodeProcess node = new NodeProcess(1, temp.resolve("node"))) {
+            start(node);
+            try (LograftClient client = LograftClient.connect(node.clientAddress())) {
+                client.admin().createTopic(new NewTopic("t", PARTITIONS, 1)).join();
+                sendToAll(client, IntStream.range(0, PARTITIONS).boxed().collect(Collectors.toSet()), "first");
+            }
+            assertEquals(143, node.stop());
+
+            Path obstacle = Files.createDirectories(directory(1).resolve("incarnations.tmp/obstacle"));
+            start(node);
+            assertFigure(node, "lograft_disks_failed 1.0");
+            assertFigure(node, "lograft_replicas_offline 2.0");
+            node.kill();
+
+            Files.delete(obstacle);
+            start(node);
+            try (LograftClient client = LograftClient.connect(node.clientAddress())) {
+                for (int partition = 0; partition < PARTITIONS; partition++) {
+                    assertEquals(List.of("first"), read(client, partition, 1), "partition " + partition);
+                }
+            }
+        }
+    }
+
+    @Test
     void oneThatWasTakenOutAndComesBackDoesNotReplaceWhatWasMadeAnew() throws IOException {
         try (NodeProcess node = new NodeProcess(1, temp.resolve("node"))) {
             start(node);

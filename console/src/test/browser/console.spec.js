@@ -111,7 +111,7 @@ test('a link holds a search', async ({ page }) => {
 
 test('a group is reset after a preview, and its lag is explained as on the command line', async ({ page }) => {
   const dialog = page.getByRole('dialog');
-  await cluster.run(['consume', 'flights', '--group', `radar/${HTML}`, '--exit-at-end']);
+  await cluster.run(['consume', 'flights', '--group', `radar/${HTML}`, '--exit-at-end', '--format', '%o\\n']);
   await page.goto(`${cluster.url}#/groups`);
   await expect(page.getByRole('link', { name: `radar/${HTML}` })).toBeVisible();
   await review(page, 'groups');

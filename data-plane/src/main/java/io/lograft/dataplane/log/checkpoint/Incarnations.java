@@ -42,7 +42,7 @@ public final class Incarnations {
         this.entries = entries;
     }
 
-    /** @throws CorruptFileException if the file is damaged */
+    /** Reads the file of a directory, if any. Throws {@link CorruptFileException} if it is damaged. */
     public static Incarnations read(Disk disk, Path directory) throws IOException {
         Path path = directory.resolve(FILE);
         if (!disk.exists(path)) {

@@ -83,6 +83,23 @@ class GroupStartTest {
         assertEquals(List.of(3L), offsets("brief"));
     }
 
+    @Test
+    void anOffsetThatWasCommittedBeyondTheLogSkipsNothing() {
+        cluster.createTopic("beyond", 1);
+        send("beyond", 0, 2);
+        TopicPartition partition = new TopicPartition("beyond", 0);
+        try (Consumer consumer = consumer("beyond")) {
+            consumer.assign(List.of(partition));
+            consumer.commitSync(Map.of(partition, new OffsetAndMetadata(9)));
+        }
+        try (Consumer consumer = consumer("beyond")) {
+            consumer.assign(List.of(partition));
+            assertEquals(
+                    List.of(0L, 1L),
+                    take(consumer, 2).stream().map(ConsumerRecord::offset).toList());
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"subscribed", "assigned"})
     void anAddedPartitionStartsAtItsFirstRemainingRecord(String name) {

@@ -172,6 +172,10 @@ final class ReplicaReads {
                     LeaderEpochs.message(subscription.lastEpoch(), leaderEpoch));
             return true;
         }
+        if (subscription.lastEpoch() == leaderEpoch && epochStart != FOLLOWING) {
+            // A leader never truncates its own epoch, so a position beyond its end says nothing about what was read.
+            return false;
+        }
         EpochEnd known = log.endOffsetFor(subscription.lastEpoch());
         boolean belowStart = known.epoch() < 0;
         long agreedEnd = belowStart ? log.endOfOlderEpoch(subscription.lastEpoch()) : known.endOffset();

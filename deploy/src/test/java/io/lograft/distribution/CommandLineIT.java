@@ -491,7 +491,14 @@ final class CommandLineIT {
         Awaitility.await()
                 .atMost(LIMIT)
                 .untilAsserted(() -> shell.lograft("cluster", "health").expect(0));
-        refused(1, "not counting the cordoned [2]", "topic", "create", "wide", "--replication-factor", "3");
+        shell.lograft("topic", "create", "meanwhile", "--partitions", "3").expect(0);
+        assertEquals(
+                List.of(3, 3, 3),
+                replicasOf("meanwhile").stream().map(List::size).toList());
+        assertEquals(
+                0L,
+                broker(shell.lograft("broker", "list", "--output", "json").expect(0), 2)
+                        .get("leaders"));
         shell.lograft("broker", "resume", "2").expect(0);
         Result balanced = shell.lograft("cluster", "balance").expect(0);
         Map<String, Object> resumed =

@@ -24,7 +24,8 @@ import java.util.regex.Pattern;
  */
 final class PrometheusProcess {
     private static final Pattern RULES = Pattern.compile("rule_files:\\n {2}- '(.*)'");
-    private static final Pattern TIMES = Pattern.compile("(for: |\\[|_seconds\\) > )(\\d+)([sm]?)");
+    private static final Pattern TIMES = Pattern.compile("(for: |\\[|_seconds\\) > )(\\d+)([smh]?)");
+    private static final Map<String, Integer> UNIT_SECONDS = Map.of("", 1, "s", 1, "m", 60, "h", 3_600);
 
     private final Process process;
     private final int port;
@@ -67,7 +68,7 @@ final class PrometheusProcess {
 
     /** Ranges stay wide enough for three looks at the lag of consumer groups, which come every ten seconds. */
     private static String hurried(MatchResult time) {
-        int seconds = Integer.parseInt(time.group(2)) * (time.group(3).equals("m") ? 60 : 1);
+        int seconds = Integer.parseInt(time.group(2)) * UNIT_SECONDS.get(time.group(3));
         return switch (time.group(1)) {
             case "[" -> "[" + Math.max(30, seconds / 60) + "s";
             case "for: " -> "for: " + Math.max(5, seconds / 60) + "s";

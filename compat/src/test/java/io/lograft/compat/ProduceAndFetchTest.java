@@ -17,6 +17,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -73,6 +75,32 @@ class ProduceAndFetchTest {
         assertEquals(first, listedEpoch(-4));
         deleteFirstRecord();
         assertEquals(second, listedEpoch(-2));
+    }
+
+    @Test
+    void otherRecordsUnderAUsedSequenceAreRefused() throws IOException {
+        create(1, Map.of());
+        byte[] one = {1};
+        byte[] two = {2};
+        assertEquals(Errors.NONE, outcome(first(Compression.NONE, new SimpleRecord(1_000, one, one))));
+        for (SimpleRecord other : List.of(
+                new SimpleRecord(1_000, one, two),
+                new SimpleRecord(1_000, two, one),
+                new SimpleRecord(1_000, null, one),
+                new SimpleRecord(1_000, one, (byte[]) null))) {
+            assertEquals(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, outcome(first(Compression.NONE, other)));
+        }
+
+        // Sarama runs its interceptors again and takes a new timestamp when it retries.
+        SimpleRecord retried = new SimpleRecord(2_000, one, one, new Header[] {new RecordHeader("trace", two)});
+        assertEquals(Errors.NONE, outcome(first(Compression.gzip().build(), retried)));
+        deleteFirstRecord();
+        client.send(produce(0, first(Compression.NONE, retried)), VERSION);
+        assertEquals(0, result().baseOffset());
+    }
+
+    private static MemoryRecords first(Compression compression, SimpleRecord record) {
+        return MemoryRecords.withIdempotentRecords(compression, 5, (short) 0, 0, record);
     }
 
     @Test

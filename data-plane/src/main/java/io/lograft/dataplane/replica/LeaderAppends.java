@@ -266,11 +266,7 @@ final class LeaderAppends {
     }
 
     private void answer(PendingProduce produce, AppendResult result) {
-        if (result.duplicate() && RecordBatch.of(produce.batch()).isResuming()) {
-            repeats.check(produce, result);
-        } else {
-            conclude(produce, result);
-        }
+        repeats.check(produce, result);
     }
 
     private void conclude(PendingProduce produce, AppendResult result) {

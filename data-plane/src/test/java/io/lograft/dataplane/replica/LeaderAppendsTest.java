@@ -98,6 +98,7 @@ class LeaderAppendsTest {
         produce(compacted);
         log.remember(new Verdict(AppendResult.duplicateOf(7, 8)));
         produce(compacted);
+        finishRead();
         assertEquals(List.of("INVALID_BATCH"), answers);
 
         loop.execute(() -> appends.onHighWatermark(8));
@@ -131,6 +132,7 @@ class LeaderAppendsTest {
         log.remember(new Verdict(null, true));
         produce(fromKafka(5, 0), new LogConfig(1 << 20, 1_000, -1, -1, 1 << 20, false, true, false));
         finishLookup(new Verdict(AppendResult.duplicateOf(1, 2)));
+        finishRead();
         assertEquals(List.of("offset 1"), answers);
     }
 
@@ -167,6 +169,50 @@ class LeaderAppendsTest {
         assertEquals(List.of("NOT_LEADER"), answers);
         assertFalse(log.restores().get(0).isWanted());
         assertEquals(0, context.admissionBudget().usedBytes());
+    }
+
+    @Test
+    void aProducersAnswersKeepTheirOrderWhileItsRepeatIsCompared() {
+        ByteBuffer stored = repeatFirstBatch();
+        produce(fromKafka(5, 1), CONFIG);
+        produce(fromKafka(6, 0), CONFIG);
+        assertEquals(List.of("offset 2"), answers, "another producer does not wait");
+        assertTrue(appends.hasUnacknowledged());
+
+        finishRead(stored);
+
+        assertEquals(List.of("offset 2", "offset 0", "offset 1"), answers);
+        assertEquals(0, context.admissionBudget().usedBytes());
+        assertFalse(appends.hasUnacknowledged());
+    }
+
+    @Test
+    void aLeaderThatStepsDownAnswersEachHeldBatchOnce() {
+        ByteBuffer stored = repeatFirstBatch();
+        produce(fromKafka(5, 1), CONFIG);
+        loop.execute(() -> appends.failAll(ErrorCode.NOT_LEADER, "deposed"));
+
+        finishRead(stored);
+
+        assertEquals(List.of("NOT_LEADER", "NOT_LEADER"), answers);
+        assertEquals(0, context.admissionBudget().usedBytes());
+    }
+
+    /** Producer 5 repeats its batch at offset 0, whose read is then under way. Returns what the log has there. */
+    private ByteBuffer repeatFirstBatch() {
+        log.growTo(1);
+        loop.execute(() -> appends.onHighWatermark(3));
+        log.remember(new Verdict(AppendResult.duplicateOf(0, 1)));
+        produce(fromKafka(5, 0), new LogConfig(1 << 20, 1_000, -1, -1, 1 << 20, false, true, false));
+        log.remember(new Verdict(null));
+        ByteBuffer stored = fromKafka(5, 0);
+        RecordBatch.of(stored).stamp(0, 0);
+        return stored;
+    }
+
+    private void finishRead(ByteBuffer... batches) {
+        loop.execute(() -> log.finishRead(List.of(batches), 0));
+        scheduler.runFor(1);
     }
 
     private void finishLookup(Verdict restored) {

@@ -6,7 +6,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Walks the records of a batch: in place, or, if the batch is compressed, in a buffer of bounded size that serves one
@@ -170,6 +172,11 @@ public final class RecordCursor implements KeyedRecords {
     /** Whether this record has the same key, value and headers as the other cursor's. */
     public boolean hasSameContent(RecordCursor other) {
         return content().equals(other.content());
+    }
+
+    /** Whether this record has the same key and value as the other cursor's. */
+    public boolean hasSameKeyAndValue(RecordCursor other) {
+        return Arrays.equals(key(), other.key()) && Objects.equals(valueView(), other.valueView());
     }
 
     private ByteBuffer content() {

@@ -53,6 +53,7 @@ final class LoopReplicas implements OfferIntake, LeaderLines, ReplicaRepairs {
 
     /** One step of metadata, as far as this loop is concerned; {@code brokers} is null where nothing changed. */
     record Step(
+            long version,
             boolean complete,
             List<PartitionState> changed,
             List<TopicIdPartition> removed,
@@ -115,7 +116,7 @@ final class LoopReplicas implements OfferIntake, LeaderLines, ReplicaRepairs {
                 .filter(state -> hosts.containsKey(state.topic()))
                 .forEach(this::change);
         if (step.complete()) {
-            setStraysAside(step.changed());
+            setStraysAside(step.changed(), step.version());
         }
         if (newEpoch) {
             List.copyOf(partitions.values()).forEach(Partition::onOwnBrokerEpoch);
@@ -376,8 +377,8 @@ final class LoopReplicas implements OfferIntake, LeaderLines, ReplicaRepairs {
         }
     }
 
-    /** What metadata does not know is kept for a day, under another name. */
-    private void setStraysAside(List<PartitionState> known) {
+    /** What metadata does not know is kept under another name. */
+    private void setStraysAside(List<PartitionState> known, long version) {
         Set<TopicIdPartition> mine = new HashSet<>();
         known.forEach(state -> mine.add(state.id()));
         Set<TopicIdPartition> strays = new HashSet<>(partitions.keySet());
@@ -388,7 +389,7 @@ final class LoopReplicas implements OfferIntake, LeaderLines, ReplicaRepairs {
         for (TopicIdPartition id : strays) {
             LOG.warn("{}: this replica is not in the metadata; its data is quarantined as stray", id);
             end(id, "metadata does not know the replica", () -> {
-                context.store().setAside(id);
+                context.store().setAside(id, version);
                 ended(id);
             });
         }

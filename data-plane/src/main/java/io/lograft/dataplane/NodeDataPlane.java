@@ -164,7 +164,12 @@ public final class NodeDataPlane implements DataPlane, MirrorLogs {
         for (int i = 0; i < loops.size(); i++) {
             LoopReplicas target = replicas.get(i);
             LoopReplicas.Step step = new LoopReplicas.Step(
-                    update.complete(), changed.get(i), removed.get(i), newBrokers, update.ownBrokerEpoch());
+                    update.version(),
+                    update.complete(),
+                    changed.get(i),
+                    removed.get(i),
+                    newBrokers,
+                    update.ownBrokerEpoch());
             loops.get(i).execute(() -> target.apply(step));
         }
     }

@@ -133,7 +133,7 @@ final class MemoryStore implements LogStore {
     }
 
     @Override
-    public void setAside(TopicIdPartition id) {
+    public void setAside(TopicIdPartition id, long metadataVersion) {
         open.remove(id);
         medium.images.remove(id);
     }

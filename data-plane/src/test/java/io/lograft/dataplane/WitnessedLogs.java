@@ -128,9 +128,9 @@ public final class WitnessedLogs implements LogStore {
     }
 
     @Override
-    public void setAside(TopicIdPartition id) {
+    public void setAside(TopicIdPartition id, long metadataVersion) {
         forget(id);
-        real.setAside(id);
+        real.setAside(id, metadataVersion);
     }
 
     private void forget(TopicIdPartition id) {

@@ -56,8 +56,11 @@ public interface LogStore {
     /** Stores evicted producer state from now on, also in later runs. Only for a cluster whose feature level allows it. */
     default void enableEvictedFiles() {}
 
-    /** Renames the data of a replica that metadata does not know to stray; it is deleted a day later. */
-    void setAside(TopicIdPartition id);
+    /**
+     * Renames the data of a replica that metadata of this version does not know. It is deleted a day later, unless the
+     * store has seen newer metadata before.
+     */
+    void setAside(TopicIdPartition id, long metadataVersion);
 
     /** What may be the matter with a replica after recovery. */
     enum Health {

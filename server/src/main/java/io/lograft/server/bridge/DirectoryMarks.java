@@ -19,7 +19,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Regularly records a growing mark in all data directories, and then in the metadata. A copy of a directory that was made
- * before a mark is thereby known to be older. Marking ends when a disk fails. Owned by the intake loop.
+ * before a mark is thereby known to be older. A mark is the metadata's version at the time, so that a directory also
+ * recognizes older metadata. Marking ends when a disk fails. Owned by the intake loop.
  */
 @NullMarked
 public final class DirectoryMarks implements MetadataWatcher {
@@ -33,6 +34,7 @@ public final class DirectoryMarks implements MetadataWatcher {
     private final ControllerAccess controller;
     private final EventLoop loop;
     private long mark;
+    private long version;
     private long nextMs = Long.MIN_VALUE;
     private boolean publishes;
 
@@ -53,6 +55,7 @@ public final class DirectoryMarks implements MetadataWatcher {
     }
 
     public void check(ClusterImage image) {
+        version = image.version();
         BrokerImage own = image.broker(brokerId);
         if (own != null && own.incarnation().equals(incarnation) && loop.clock().monotonicMs() >= nextMs) {
             publishes = image.level().number() >= FeatureLevel.ACCEPTED_LOSS;
@@ -63,7 +66,8 @@ public final class DirectoryMarks implements MetadataWatcher {
 
     /** {@code done} runs once the controller has answered or failed to, and never if a disk cannot record the mark. */
     public void markNow(Runnable done) {
-        long next = ++mark;
+        mark = Math.max(mark + 1, version);
+        long next = mark;
         AtomicInteger left = new AtomicInteger(disks.size());
         disks.forEach(disk -> disk.mark(next, () -> {
             if (left.decrementAndGet() == 0) {

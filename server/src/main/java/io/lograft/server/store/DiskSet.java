@@ -139,10 +139,10 @@ final class DiskSet implements LogStore {
     }
 
     @Override
-    public void setAside(TopicIdPartition id) {
+    public void setAside(TopicIdPartition id, long metadataVersion) {
         DiskLogs disk = home.remove(id);
         if (disk != null) {
-            disk.setAside(id);
+            disk.setAside(id, metadataVersion);
         }
     }
 }

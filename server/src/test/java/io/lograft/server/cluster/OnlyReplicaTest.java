@@ -65,6 +65,50 @@ class OnlyReplicaTest {
         }
     }
 
+    @Test
+    void metadataFromAnOlderCopyDeletesNoNewerTopic(@TempDir Path temp) throws IOException {
+        Path volume = temp.resolve("volume");
+        Path home = temp.resolve("node");
+        try (NodeProcess node = new NodeProcess(1, home)) {
+            start(node, volume);
+            node.stop();
+            copy(home, temp.resolve("backup"));
+
+            start(node, volume);
+            try (LograftClient client = LograftClient.connect(node.clientAddress())) {
+                client.admin().createTopic(new NewTopic("t", 1, 1)).join();
+                for (int later = 0; later < 30; later++) {
+                    client.admin().createTopic(new NewTopic("u" + later, 1, 1)).join();
+                }
+            }
+            assertEquals(0, send(node));
+            node.stop();
+            Files.move(home, temp.resolve("lost"));
+            Files.move(temp.resolve("backup"), home);
+
+            start(node, volume);
+            await().atMost(PATIENCE).until(() -> directoryOfTopic(volume).contains("~"));
+            assertTrue(directoryOfTopic(volume).contains(".unknown~"), directoryOfTopic(volume));
+        }
+    }
+
+    private static String directoryOfTopic(Path volume) throws IOException {
+        try (Stream<Path> files = Files.list(volume)) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.startsWith("t-0."))
+                    .findFirst()
+                    .orElse("");
+        }
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)));
+            }
+        }
+    }
+
     private static void start(NodeProcess node, Path volume) {
         node.start("", "data.dirs=" + volume);
         await().atMost(PATIENCE).until(() -> node.ready() || !node.running());

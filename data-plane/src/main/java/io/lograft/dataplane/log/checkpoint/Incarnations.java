@@ -87,6 +87,11 @@ public final class Incarnations {
         return withNewest(new Entry(newest.id(), newest.directories(), Math.max(mark, newest.mark())));
     }
 
+    /** The highest mark of any incarnation; 0 if none has registered. */
+    public long highestMark() {
+        return entries.stream().mapToLong(Entry::mark).max().orElse(0);
+    }
+
     /** As a registration reports them. */
     public DirectoryHistory history() {
         DirectoryHistory.Builder history = DirectoryHistory.newBuilder();

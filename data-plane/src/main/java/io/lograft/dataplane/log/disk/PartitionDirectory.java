@@ -15,6 +15,9 @@ public final class PartitionDirectory {
     /** Ends the name of a replica's second copy, which only an operator deletes; the time follows. */
     public static final String SUPERSEDED_MARK = ".superseded~";
 
+    /** Ends the name of a replica that is newer than the metadata, which only an operator deletes; the time follows. */
+    public static final String UNKNOWN_MARK = ".unknown~";
+
     /** Ends the name of a directory whose files are being deleted. */
     public static final String DELETED_MARK = ".deleted~";
 

@@ -83,6 +83,9 @@ public final class DiskLogs implements LogStore {
     private volatile long recoveryMs;
     private volatile Incarnations incarnations = Incarnations.NONE;
 
+    /** The metadata version that earlier incarnations had reached. */
+    private volatile long earlierMark;
+
     /** The checkpoint is closed. Jobs of logs that are still open are dropped, as after a kill. */
     private volatile boolean closed;
 
@@ -325,9 +328,13 @@ public final class DiskLogs implements LogStore {
     }
 
     @Override
-    public void setAside(TopicIdPartition id) {
+    public void setAside(TopicIdPartition id, long metadataVersion) {
         refuseIfOpen(id);
-        disposal.setAside(id);
+        if (metadataVersion < earlierMark) {
+            disposal.keepUnknown(id);
+        } else {
+            disposal.setAside(id);
+        }
     }
 
     /** Renames a second copy of a replica that is not open. It may have records that no other has, so it is never deleted. */
@@ -348,6 +355,7 @@ public final class DiskLogs implements LogStore {
         } catch (CorruptFileException damaged) {
             LOG.warn("The replicas in {} count as an older copy: {}", directory, damaged.getMessage());
         }
+        earlierMark = earlier.highestMark();
         record(earlier.with(incarnation, directories));
     }
 

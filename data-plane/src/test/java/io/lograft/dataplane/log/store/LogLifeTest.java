@@ -327,7 +327,7 @@ class LogLifeTest {
         log.synced();
         fixture.killAndStart();
         assertEquals(List.of(LogFixture.ID), List.copyOf(fixture.store.found()));
-        fixture.store.setAside(LogFixture.ID);
+        fixture.store.setAside(LogFixture.ID, 1);
         fixture.scheduler.runFor(1_000);
         assertTrue(directories(fixture).stream().anyMatch(name -> name.contains(PartitionDirectory.STRAY_MARK)));
         fixture.killAndStart();

@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What is asked of the groups of one partition, and changed in them from outside. Owned by the partition's loop. */
 final class GroupRequests {
@@ -138,13 +139,13 @@ final class GroupRequests {
     List<GroupOffset> offsets(String group, List<TopicIdPartition> partitions) {
         Offsets offsets = shard.committed().group(group).offsets();
         TopicCatalog topics = owner.subscribedTopics().catalog();
-        return partitions.isEmpty()
-                ? StartOffsets.all(offsets, topics)
+        Stream<GroupOffset> starts = partitions.isEmpty()
+                ? StartOffsets.all(offsets, topics).stream()
                 : partitions.stream()
                         .distinct()
                         .map(id -> StartOffsets.recorded(offsets, id))
-                        .filter(Objects::nonNull)
-                        .toList();
+                        .filter(Objects::nonNull);
+        return starts.map(start -> offsets.toResume(start, topics)).toList();
     }
 
     /**

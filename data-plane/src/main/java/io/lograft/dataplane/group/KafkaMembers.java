@@ -259,7 +259,8 @@ final class KafkaMembers implements MemberRequest.Handler {
 
     @Override
     public void fetchOffsets(FetchOffsets request, GroupReply<MemberResult<List<GroupOffset>>> reply) {
-        Runnable read = () -> reply.onReply(KafkaOffsets.fetch(decisions.committed(), request));
+        Runnable read = () -> reply.onReply(KafkaOffsets.fetch(
+                decisions.committed(), request, owner.subscribedTopics().catalog()));
         if (request.requireStable()) {
             owner.requests().whenCurrent(reply, read);
         } else {

@@ -4,6 +4,7 @@ import io.lograft.base.Decision;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.EventLoop;
 import io.lograft.base.TopicId;
+import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupOffset;
 import io.lograft.dataplane.api.group.GroupReply;
@@ -17,6 +18,7 @@ import io.lograft.dataplane.group.image.Assignment;
 import io.lograft.dataplane.group.image.GroupImage;
 import io.lograft.dataplane.group.image.GroupsImage;
 import io.lograft.dataplane.group.image.Member;
+import io.lograft.dataplane.group.image.Offsets;
 import io.lograft.dataplane.group.image.PartitionSet;
 import io.lograft.dataplane.group.kafka.ConsumerHeartbeats;
 import io.lograft.dataplane.group.kafka.GroupDraft;
@@ -405,13 +407,19 @@ final class LiveGroup {
                 committed.record().getTargetEpoch(),
                 readable,
                 assignment.assigned().minus(readable),
-                id -> rebalancing.wasCreatedMeanwhile(id.topicId())
-                        ? StartOffsets.orBeginning(speculative.offsets(), id)
-                        : StartOffsets.assigned(
-                                speculative.offsets(),
-                                id,
-                                rebalancing.firstPartitionCounts().getOrDefault(id.topicId(), 0)));
+                id -> startOffset(speculative.offsets(), id));
         release(session);
+    }
+
+    /** Null if the member chooses. */
+    private GroupOffset startOffset(Offsets offsets, TopicIdPartition id) {
+        GroupOffset start = rebalancing.wasCreatedMeanwhile(id.topicId())
+                ? StartOffsets.orBeginning(offsets, id)
+                : StartOffsets.assigned(
+                        offsets, id, rebalancing.firstPartitionCounts().getOrDefault(id.topicId(), 0));
+        return start == null
+                ? null
+                : offsets.toResume(start, owner.subscribedTopics().catalog());
     }
 
     private void release(MemberSession session) {

@@ -225,6 +225,7 @@ final class ImageBuilder {
                 0,
                 index,
                 false,
+                0,
                 List.of(),
                 Reassignment.NONE);
     }

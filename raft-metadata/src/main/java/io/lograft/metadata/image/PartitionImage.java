@@ -17,6 +17,8 @@ import java.util.List;
  * @param leaderEpochIndex Raft index of the entry that assigned the leader epoch; {@link ClusterImage#UNCOMMITTED} in a
  *     speculative image
  * @param recovering elected uncleanly and not yet recovered (KIP-704): the ISR stays the leader alone
+ * @param lossEpoch the latest leader epoch that began with a recovering leader, which may lack records; 0 if none did since
+ *     feature level 10
  * @param faults replicas that are not good, by broker id; mostly empty
  * @param reassignment where its replicas are on their way to; mostly {@link Reassignment#NONE}
  */
@@ -30,6 +32,7 @@ public record PartitionImage(
         int partitionEpoch,
         long leaderEpochIndex,
         boolean recovering,
+        int lossEpoch,
         List<ReplicaFault> faults,
         Reassignment reassignment) {
     /** In place of a broker id. */

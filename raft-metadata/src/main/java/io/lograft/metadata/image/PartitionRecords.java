@@ -20,7 +20,8 @@ public final class PartitionRecords {
                 .addAllIsr(to.isr())
                 .addAllElr(to.elr())
                 .addAllLastKnownElr(to.lastKnownElr())
-                .setRecovering(to.recovering());
+                .setRecovering(to.recovering())
+                .setLossEpoch(to.lossEpoch());
         for (ReplicaFault fault : to.faults()) {
             change.addFaultsBuilder()
                     .setBrokerId(fault.brokerId())
@@ -75,6 +76,7 @@ public final class PartitionRecords {
                 partition.partitionEpoch(),
                 partition.leaderEpochIndex(),
                 partition.recovering(),
+                partition.lossEpoch(),
                 partition.faults(),
                 reassignment);
         checkShape(with);
@@ -94,6 +96,7 @@ public final class PartitionRecords {
                 state.getPartitionEpoch(),
                 leaderEpochIndex,
                 state.getRecovering(),
+                state.getLossEpoch(),
                 faults(state),
                 reassignment);
         checkShape(partition);

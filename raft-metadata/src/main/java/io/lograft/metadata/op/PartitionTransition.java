@@ -305,6 +305,10 @@ final class PartitionTransition {
                 || leader != before.leader()
                 || !replicas.containsAll(before.replicas())
                 || (before.reassignment().underWay() && !reassignment.underWay());
+        boolean recordsLoss = newLeaderEpoch
+                && recovering
+                && leader != PartitionImage.NO_LEADER
+                && brokers.image().level().number() >= FeatureLevel.ACCEPTED_LOSS;
         PartitionImage after = new PartitionImage(
                 replicas,
                 isr,
@@ -315,6 +319,7 @@ final class PartitionTransition {
                 before.partitionEpoch(),
                 before.leaderEpochIndex(),
                 recovering,
+                recordsLoss ? before.leaderEpoch() + 1 : before.lossEpoch(),
                 faults,
                 reassignment);
         if (!touched && after.equals(before)) {
@@ -330,6 +335,7 @@ final class PartitionTransition {
                 before.partitionEpoch() + 1,
                 after.leaderEpochIndex(),
                 after.recovering(),
+                after.lossEpoch(),
                 after.faults(),
                 after.reassignment()));
     }

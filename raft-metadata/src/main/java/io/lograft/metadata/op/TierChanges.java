@@ -169,6 +169,7 @@ public final class TierChanges {
                             created.partitionEpoch() + 1,
                             created.leaderEpochIndex(),
                             true,
+                            created.lossEpoch(),
                             List.of(),
                             Reassignment.NONE)));
         }

@@ -1,14 +1,21 @@
 package io.lograft.server.bridge;
 
 import io.lograft.base.TopicId;
+import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.group.TopicCatalog;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.FeatureLevel;
+import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
 import java.util.Collection;
+import java.util.function.Supplier;
 
-/** The topics of an image as consumer groups see them: a view, nothing is copied. */
-record ImageTopics(ClusterImage image) implements TopicCatalog {
+/**
+ * The topics of an image as consumer groups see them: a view, nothing is copied.
+ *
+ * @param newest the node's newest image, for what changes without a new catalog
+ */
+record ImageTopics(ClusterImage image, Supplier<ClusterImage> newest) implements TopicCatalog {
     @Override
     public long version() {
         return image.version();
@@ -42,6 +49,18 @@ record ImageTopics(ClusterImage image) implements TopicCatalog {
     @Override
     public boolean isMirrored(TopicId id) {
         return !image.links().of(id).getLink().isEmpty();
+    }
+
+    @Override
+    public int leaderEpoch(TopicIdPartition id) {
+        PartitionImage partition = newest.get().partition(id);
+        return partition == null || image.level().number() < FeatureLevel.ACCEPTED_LOSS ? -1 : partition.leaderEpoch();
+    }
+
+    @Override
+    public boolean lostRecordsSince(TopicIdPartition id, int leaderEpoch) {
+        PartitionImage partition = newest.get().partition(id);
+        return partition != null && partition.lossEpoch() > leaderEpoch;
     }
 
     private static Entry entry(TopicImage topic) {

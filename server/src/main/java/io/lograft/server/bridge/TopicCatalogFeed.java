@@ -9,12 +9,13 @@ import io.lograft.metadata.image.TopicImage;
 import java.util.function.Consumer;
 
 /**
- * Tells consumer groups which topics there are, whenever there are others or one has more partitions; who leads them is no
- * affair of groups. Watches before {@link DataPlaneFeed} does, so that no coordinator begins with older topics than the one
+ * Tells consumer groups which topics there are, whenever there are others or one has more partitions; a change of leader
+ * needs no new catalog. Watches before {@link DataPlaneFeed} does, so that no coordinator begins with older topics than the one
  * before it had. Owned by the intake loop.
  */
 public final class TopicCatalogFeed implements MetadataWatcher {
     private final Consumer<TopicCatalog> groups;
+    private volatile ClusterImage newest = ClusterImage.EMPTY;
 
     public TopicCatalogFeed(Consumer<TopicCatalog> groups) {
         this.groups = groups;
@@ -22,15 +23,17 @@ public final class TopicCatalogFeed implements MetadataWatcher {
 
     /** Takes the image that there is when the feed begins. */
     public void begin(ClusterImage image) {
-        groups.accept(new ImageTopics(image));
+        newest = image;
+        groups.accept(new ImageTopics(image, () -> newest));
     }
 
     @Override
     public void onImage(ImageDelta delta) {
+        newest = delta.to();
         if (!delta.removedTopics().isEmpty()
                 || !delta.from().level().equals(delta.to().level())
                 || delta.changedTopics().stream().anyMatch(id -> hasGrown(id, delta) || hasOtherLink(id, delta))) {
-            groups.accept(new ImageTopics(delta.to()));
+            groups.accept(new ImageTopics(delta.to(), () -> newest));
         }
     }
 

@@ -1,9 +1,10 @@
 package io.lograft.dataplane.api.group;
 
 import io.lograft.base.TopicId;
+import io.lograft.base.TopicIdPartition;
 import java.util.Collection;
 
-/** The topics of one version of the metadata, for subscriptions. Immutable. */
+/** The topics of one version of the metadata, for subscriptions. Immutable, except for the leader epochs. */
 public interface TopicCatalog {
     /** Version of the metadata. */
     long version();
@@ -29,6 +30,16 @@ public interface TopicCatalog {
 
     /** Whether a cluster link copies the topic, with its group offsets. */
     default boolean isMirrored(TopicId id) {
+        return false;
+    }
+
+    /** The partition's leader epoch in this node's newest metadata; -1 if it is unknown or the feature level cannot store it. */
+    default int leaderEpoch(TopicIdPartition id) {
+        return -1;
+    }
+
+    /** Whether this node's newest metadata says that the partition may have lost records after this leader epoch began. */
+    default boolean lostRecordsSince(TopicIdPartition id, int leaderEpoch) {
         return false;
     }
 

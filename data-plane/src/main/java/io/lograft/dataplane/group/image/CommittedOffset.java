@@ -10,6 +10,7 @@ public record CommittedOffset(
         long offset,
         int leaderEpoch,
         boolean leaderEpochKnown,
+        int epochAtCommit,
         String metadata,
         long committedAtMs,
         int knownPartitions,

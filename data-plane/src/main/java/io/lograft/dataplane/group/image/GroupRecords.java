@@ -137,6 +137,11 @@ public final class GroupRecords {
         return changed(offset, value -> value.setRewoundFrom(from));
     }
 
+    /** The same committed offset, with the leader epoch that its partition has now. */
+    public static StateRecord committedInEpoch(StateRecord offset, int leaderEpoch) {
+        return changed(offset, value -> value.setEpochAtCommit(leaderEpoch));
+    }
+
     private static StateRecord changed(StateRecord offset, UnaryOperator<OffsetRecord.Builder> change) {
         try {
             return new StateRecord(

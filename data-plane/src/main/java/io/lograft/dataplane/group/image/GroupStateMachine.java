@@ -158,6 +158,7 @@ public final class GroupStateMachine implements StateMachine<GroupsImage> {
                                 record.getOffset(),
                                 record.getLeaderEpoch(),
                                 record.getLeaderEpochKnown(),
+                                record.hasEpochAtCommit() ? record.getEpochAtCommit() : -1,
                                 record.getMetadata(),
                                 timestampMs,
                                 record.getKnownPartitions(),

@@ -3,6 +3,7 @@ package io.lograft.dataplane.group.image;
 import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.group.GroupOffset;
+import io.lograft.dataplane.api.group.TopicCatalog;
 import io.lograft.proto.group.v1.OffsetOrigin;
 import io.lograft.proto.group.v1.ShareClaim;
 import java.util.ArrayList;
@@ -31,6 +32,19 @@ public final class Offsets {
     public GroupOffset get(TopicIdPartition id) {
         CommittedOffset offset = committed(id);
         return offset == null ? null : offset.of(id);
+    }
+
+    /**
+     * One of these offsets as a consumer needs it. An offset that was committed without a leader epoch gets the epoch of that
+     * time once its partition may have lost records, so that the consumer detects the truncation. Until then it stays as it was
+     * committed: the coordinator's metadata may have been behind, and too low an epoch makes a consumer read records again.
+     */
+    public GroupOffset toResume(GroupOffset offset, TopicCatalog topics) {
+        CommittedOffset stored = committed(offset.id());
+        int epoch = stored == null ? -1 : stored.epochAtCommit();
+        return epoch >= 0 && topics != null && topics.lostRecordsSince(offset.id(), epoch)
+                ? new GroupOffset(offset.id(), offset.offset(), epoch, offset.metadata(), offset.committedAtMs())
+                : offset;
     }
 
     /** Unspecified if there is no offset. */

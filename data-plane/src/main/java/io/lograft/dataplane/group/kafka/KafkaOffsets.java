@@ -13,6 +13,7 @@ import io.lograft.dataplane.api.group.MemberRequest.Commit;
 import io.lograft.dataplane.api.group.MemberRequest.FetchOffsets;
 import io.lograft.dataplane.api.group.MemberResult;
 import io.lograft.dataplane.api.group.RefusedOffset;
+import io.lograft.dataplane.api.group.TopicCatalog;
 import io.lograft.dataplane.group.image.GroupImage;
 import io.lograft.dataplane.group.image.GroupRecords;
 import io.lograft.dataplane.group.image.Member;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Commits and fetches offsets under Kafka's rules, which fence by generation or member epoch instead of by ownership. */
 public final class KafkaOffsets {
@@ -124,7 +126,8 @@ public final class KafkaOffsets {
     }
 
     /** Added partitions get no implied start offset: Kafka clients apply {@code auto.offset.reset} to them. */
-    public static MemberResult<List<GroupOffset>> fetch(GroupImage group, FetchOffsets request) {
+    public static MemberResult<List<GroupOffset>> fetch(
+            GroupImage group, FetchOffsets request, @Nullable TopicCatalog topics) {
         String id = request.memberId();
         if (group.exists() && !group.isClassic() && (id != null || request.epoch() >= 0)) {
             Member member = id == null ? null : group.members().get(id);
@@ -143,6 +146,7 @@ public final class KafkaOffsets {
                                 ? new GroupOffset(partition, FetchOffsets.UNSTABLE, -1, "", 0)
                                 : group.offsets().get(partition))
                         .filter(Objects::nonNull)
+                        .map(offset -> group.offsets().toResume(offset, topics))
                         .toList());
     }
 

@@ -51,6 +51,8 @@ public record CheckedOffsets(List<StateRecord> records, List<RefusedOffset> refu
                 TopicCatalog.Entry topic = topics.topic(offset.id().topicId());
                 StateRecord record =
                         GroupRecords.offset(group, offset, knownPartitions(topic, before, firstPartitionCounts));
+                int epoch = offset.leaderEpoch() < 0 ? topics.leaderEpoch(offset.id()) : -1;
+                record = epoch < 0 ? record : GroupRecords.committedInEpoch(record, epoch);
                 records.add(withRewind(record, offset.id(), offset.offset(), topics, before));
             } else {
                 refused.add(problem);

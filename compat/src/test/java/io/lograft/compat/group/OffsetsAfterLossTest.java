@@ -56,6 +56,9 @@ class OffsetsAfterLossTest {
                     .until(() ->
                             cluster.admin().acceptLoss("", List.of(), false).join() == 1);
             List<String> regrown = produce(cluster, "new", 5);
+            try (KafkaConsumer<String, String> unaware = consumer(cluster, "plain")) {
+                unaware.commitSync(THREE);
+            }
 
             assertEquals(regrown, readWithKafkasClient(cluster, "plain"));
             assertEquals(regrown, readWithKafkasClient(cluster, "transactional"));

@@ -72,7 +72,7 @@ final class RepeatCheck {
     private void advance(long producerId, Deque<Held> line) {
         while (!line.isEmpty() && held.get(producerId) == line) {
             Held next = line.getFirst();
-            if (!next.result().duplicate()) {
+            if (!next.isRepeatedBatch()) {
                 answer.accept(line.removeFirst().produce(), next.result());
             } else if (!budget.tryTake(next.produce().batch().remaining())) {
                 answer.accept(line.removeFirst().produce(), next.unproven(notCompared("too many batches are waiting")));
@@ -121,6 +121,11 @@ final class RepeatCheck {
     }
 
     private record Held(PendingProduce produce, AppendResult result) {
+        /** A repeated marker has no stored batch of its own: its result names the end of the log. */
+        boolean isRepeatedBatch() {
+            return result.duplicate() && produce.marker() == null;
+        }
+
         /** The result of a repeat that could not be compared. */
         AppendResult unproven(AppendResult refusal) {
             return RecordBatch.of(produce.batch()).isResuming() ? refusal : result;
@@ -136,6 +141,7 @@ final class RepeatCheck {
         /** For the stored batch, which has the size of a true retry. */
         private final int chargedBytes;
 
+        private final boolean localOnly;
         private boolean ended;
         private boolean waits;
 
@@ -144,6 +150,7 @@ final class RepeatCheck {
             this.line = line;
             this.repeat = line.getFirst();
             this.earlier = repeat.result();
+            this.localOnly = !RecordBatch.of(repeat.produce().batch()).isResuming();
             this.chargedBytes = repeat.produce().batch().remaining();
         }
 
@@ -152,6 +159,12 @@ final class RepeatCheck {
             log.read(earlier.baseOffset(), earlier.endOffset(), 1, this);
             waits = !ended;
             return waits;
+        }
+
+        /** A library's later batches must not wait for the object store. */
+        @Override
+        public boolean isLocalOnly() {
+            return localOnly;
         }
 
         @Override

@@ -47,6 +47,14 @@ public final class Offsets {
                 : offset;
     }
 
+    /** The epoch to store with an offset that has none, or -1. Repeating a commit must not hide a loss since the first one. */
+    public int epochAtCommit(GroupOffset next, TopicCatalog topics) {
+        CommittedOffset stored = committed(next.id());
+        return stored != null && stored.offset() == next.offset() && stored.epochAtCommit() >= 0
+                ? stored.epochAtCommit()
+                : topics.leaderEpoch(next.id());
+    }
+
     /** Unspecified if there is no offset. */
     public OffsetOrigin origin(TopicIdPartition id) {
         CommittedOffset offset = committed(id);

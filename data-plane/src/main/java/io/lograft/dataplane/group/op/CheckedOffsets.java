@@ -51,7 +51,7 @@ public record CheckedOffsets(List<StateRecord> records, List<RefusedOffset> refu
                 TopicCatalog.Entry topic = topics.topic(offset.id().topicId());
                 StateRecord record =
                         GroupRecords.offset(group, offset, knownPartitions(topic, before, firstPartitionCounts));
-                int epoch = offset.leaderEpoch() < 0 ? topics.leaderEpoch(offset.id()) : -1;
+                int epoch = offset.leaderEpoch() < 0 ? before.epochAtCommit(offset, topics) : -1;
                 record = epoch < 0 ? record : GroupRecords.committedInEpoch(record, epoch);
                 records.add(withRewind(record, offset.id(), offset.offset(), topics, before));
             } else {

@@ -26,14 +26,14 @@ for %%A in (%*) do if /i "%%~A"=="connect" set "needs_connect=yes"
 for %%A in (%*) do if /i "%%~A"=="sql" set "needs_sql=yes"
 :chosen
 
-if exist "%distribution%.tar.gz" goto services
+if exist "%distribution%.built" goto services
 rem The distribution takes every service that was ever built, so those must be current too.
 if exist "%root%connect\target\service" set "needs_connect=yes"
 if exist "%root%sql\target\service" set "needs_sql=yes"
 set "modules=deploy"
 if defined needs_connect set "modules=%modules%,connect"
 if defined needs_sql set "modules=%modules%,sql"
-set arguments=-pl "%modules%"
+set arguments=-Pnode -pl "%modules%"
 call :maven %version%
 if errorlevel 1 exit /b 1
 

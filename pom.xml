@@ -54,6 +54,9 @@
     <skipITs>true</skipITs>
     <!-- Tests that do not fit into CI's time; the profile "long" includes them. -->
     <it.excluded.tags>long</it.excluded.tags>
+    <!-- The tarball, the bills of materials and the class-data archive are built on request; see the profile "packaging". -->
+    <packaging.prepare.phase>none</packaging.prepare.phase>
+    <packaging.phase>none</packaging.phase>
     <!-- Test JVMs are short-lived: C2 and a concurrent collector would cost more CPU time than they save. -->
     <test.jvm.tuning>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.tuning>
 
@@ -704,11 +707,49 @@
 
   <profiles>
     <profile>
+      <!-- Builds everything that is shipped. A build that skips the tests has no other purpose. -->
+      <id>packaging</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <packaging.prepare.phase>prepare-package</packaging.prepare.phase>
+        <packaging.phase>package</packaging.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- For the launchers, with -DskipTests: builds only what a node needs. -->
+      <id>node</id>
+      <properties>
+        <packaging.prepare.phase>none</packaging.prepare.phase>
+        <packaging.phase>none</packaging.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- The property maven.test.skip would also omit the test jars, which other modules resolve. -->
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Runs the tests that the default build omits: those tagged "integration", and those named *IT. -->
       <id>integration</id>
       <properties>
         <test.tags>integration &amp; !long</test.tags>
         <skipITs>false</skipITs>
+        <packaging.prepare.phase>prepare-package</packaging.prepare.phase>
+        <packaging.phase>package</packaging.phase>
       </properties>
     </profile>
     <profile>
@@ -769,6 +810,8 @@
         <skipITs>false</skipITs>
         <it.excluded.tags />
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+        <packaging.prepare.phase>prepare-package</packaging.prepare.phase>
+        <packaging.phase>package</packaging.phase>
       </properties>
     </profile>
     <profile>

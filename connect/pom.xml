@@ -188,7 +188,7 @@
         <executions>
           <execution>
             <id>inventory</id>
-            <phase>package</phase>
+            <phase>${packaging.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>

@@ -116,8 +116,8 @@
           <execution>
             <!--
               A library that changed its version must not stay on the class path; and a file is replaced rather than
-              overwritten, so that nodes that still run from it are not disturbed. The archive goes too and comes back
-              last: where it is, the unpacked distribution is complete (./lograft relies on that).
+              overwritten, so that nodes that still run from it are not disturbed. The file *.built goes too and comes
+              back afterwards: where it is, the unpacked distribution is complete (./lograft relies on that).
             -->
             <id>remove-old-distribution</id>
             <phase>prepare-package</phase>
@@ -137,6 +137,7 @@
                   <directory>${project.build.directory}</directory>
                   <includes>
                     <include>*.tar.gz</include>
+                    <include>*.built</include>
                   </includes>
                 </fileset>
               </filesets>
@@ -158,6 +159,18 @@
               <includeScope>runtime</includeScope>
               <outputAbsoluteArtifactFilename>true</outputAbsoluteArtifactFilename>
               <outputFile>${project.build.directory}/libraries.txt</outputFile>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Only the file's time matters. -->
+            <id>mark-as-built</id>
+            <phase>package</phase>
+            <goals>
+              <goal>list</goal>
+            </goals>
+            <configuration>
+              <includeGroupIds>io.lograft</includeGroupIds>
+              <outputFile>${project.build.directory}/${project.build.finalName}.built</outputFile>
             </configuration>
           </execution>
         </executions>
@@ -185,7 +198,7 @@
           <execution>
             <!-- The bill of materials and the licences. (CycloneDX's own plugin does nothing when Maven is offline.) -->
             <id>inventory</id>
-            <phase>prepare-package</phase>
+            <phase>${packaging.prepare.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>
@@ -227,7 +240,7 @@
           </execution>
           <execution>
             <id>distribution</id>
-            <phase>package</phase>
+            <phase>${packaging.phase}</phase>
             <goals>
               <goal>single</goal>
             </goals>
@@ -260,7 +273,7 @@
               <execution>
                 <id>class-archive</id>
                 <!-- After the distribution is unpacked, and before it is packed: plugins run in the order in which they stand above. -->
-                <phase>package</phase>
+                <phase>${packaging.phase}</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>

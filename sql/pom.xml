@@ -254,7 +254,7 @@
         <executions>
           <execution>
             <id>inventory</id>
-            <phase>package</phase>
+            <phase>${packaging.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>

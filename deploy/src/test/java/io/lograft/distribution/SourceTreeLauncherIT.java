@@ -1,5 +1,6 @@
 package io.lograft.distribution;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code ./lograft} builds, in a source tree whose Maven only records its arguments and writes empty files. */
 final class SourceTreeLauncherIT {
-    private static final String DISTRIBUTION = "-B -DskipTests -pl deploy -am package";
+    private static final String DISTRIBUTION = "-B -DskipTests -Pnode -T1C -pl deploy -am package";
     private static final String SQL = "-B -DskipTests -Pprebuilt,service -pl sql -am package";
 
     private static final String CREATE_TREE = """
@@ -33,7 +34,8 @@ final class SourceTreeLauncherIT {
         mkdir -p $built/bin $built/lib
         [[ $* != *sql* ]] || mkdir -p $built/services/sql/lib
         printf '#!/bin/sh\\necho "ran $*"\\n' >$built/bin/lograft
-        chmod +x $built/bin/lograft
+        printf '#!/bin/sh\\necho made >>archives\\n' >$built/bin/class-archive
+        chmod +x $built/bin/*
         END
         chmod +x maven/mvn
         """;
@@ -90,6 +92,15 @@ final class SourceTreeLauncherIT {
 
         run("./lograft up");
         assertEquals(List.of(DISTRIBUTION, DISTRIBUTION), builds());
+    }
+
+    @Test
+    void theClassArchiveIsMadeOnceAndNotForTheDemo() throws IOException, InterruptedException {
+        run("rm -r deploy/target archives; ./lograft demo; ./lograft topic list; ./lograft up --help");
+        assertFalse(Files.exists(tree.resolve("archives")));
+
+        run("./lograft up; ./lograft up");
+        assertEquals(List.of("made"), Files.readAllLines(tree.resolve("archives")));
     }
 
     @Test

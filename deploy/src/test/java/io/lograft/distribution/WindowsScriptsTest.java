@@ -73,11 +73,11 @@ final class WindowsScriptsTest {
             @echo off
             echo %* >>builds
             if "%~7"=="connect" exit /b 1
-            if "%~5"=="deploy" echo built >ARCHIVE
+            if "%~6"=="deploy" echo built >ARCHIVE
             if "%~7"=="sql" mkdir sql\\target\\service\\lib
             if "%~7"=="sql" echo built >sql\\target\\service\\lib\\sql.jar
             exit /b 0
-            """.replace("ARCHIVE", built.replace('/', '\\') + ".tar.gz");
+            """.replace("ARCHIVE", built.replace('/', '\\') + ".built");
         Files.writeString(tree.resolve("mvnw.cmd"), maven.replace("\n", "\r\n"));
         StringBuilder driver = new StringBuilder("@echo off\r\n");
         List<String> expected = new ArrayList<>();
@@ -90,7 +90,7 @@ final class WindowsScriptsTest {
         assertEquals(expected, run(tree));
         assertEquals(
                 List.of(
-                        "-B -q -DskipTests -pl \"deploy\" -am package",
+                        "-B -q -DskipTests -Pnode -pl \"deploy\" -am package",
                         "-B -q -DskipTests -Pprebuilt -Pservice -pl sql -am package",
                         "-B -q -DskipTests -Pprebuilt -Pservice -pl connect -am package"),
                 Files.readAllLines(tree.resolve("builds")).stream()

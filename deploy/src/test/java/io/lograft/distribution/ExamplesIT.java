@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The examples in other languages, run as a newcomer runs them, through the death of the node that leads and that they
  * talk to. {@link Languages} says what they need.
  */
+@Tag("long")
 final class ExamplesIT {
     private static final int RECORDS = 3_000;
     private static final int QUEUED = 1_000;
@@ -112,7 +113,6 @@ final class ExamplesIT {
     }
 
     @Test
-    @Tag("long")
     void pythonProcessesShareATopicAndMissNothingWhenOneDies() throws IOException, InterruptedException {
         languages.requirePython();
         throughAMembersDeath("examples/python/publish.py", "examples/python/share.py");
@@ -186,7 +186,6 @@ final class ExamplesIT {
     }
 
     @Test
-    @Tag("long")
     void nodeProcessesShareATopicAndMissNothingWhenOneDies() throws IOException, InterruptedException {
         languages.installNodesPackages();
         throughAMembersDeath("examples/node/publish.js", "examples/node/share.js");
@@ -217,7 +216,6 @@ final class ExamplesIT {
     }
 
     @Test
-    @Tag("long")
     void bufsCurlCallsByReflection() throws IOException, InterruptedException {
         languages.requireNode();
         shell.bash("npm ci --prefix proto --ignore-scripts --no-audit --no-fund", LIMIT)

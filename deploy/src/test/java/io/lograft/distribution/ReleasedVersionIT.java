@@ -132,6 +132,7 @@ final class ReleasedVersionIT {
     }
 
     @Test
+    @Tag("long")
     void everyKindOfStateSurvivesACrashOfTheSecondRelease() throws Exception {
         Shell shell = new Shell(directory);
         String old = release(shell, 2);

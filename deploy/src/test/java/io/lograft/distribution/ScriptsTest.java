@@ -29,6 +29,9 @@ final class ScriptsTest {
     /** These need not run anywhere else. */
     private static final List<String> LINUX_SCRIPTS = List.of(
             "deploy/src/main/dist/docker/health.sh",
+            ".ci/install",
+            ".ci/run",
+            "deploy/src/test/releases/fixture",
             "deploy/src/test/hosts/hosts",
             "deploy/src/build/reproducible",
             "deploy/src/build/manifests",

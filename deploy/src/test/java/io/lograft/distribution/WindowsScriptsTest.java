@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * bin/lograft.bat}, which itself needs a {@code findstr} that this Wine does not have.
  */
 @Tag("integration")
+@Tag("long")
 final class WindowsScriptsTest {
     private static final Path WINE = Path.of("/usr/lib/wine/wine64");
     private static final Path BIN = Path.of("src/main/dist/bin");

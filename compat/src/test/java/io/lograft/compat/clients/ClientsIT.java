@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * key|value|header} lines and commits.
  */
 @LograftTest(brokers = 3, options = "group.initial.rebalance.delay.ms=0")
+@Tag("long")
 class ClientsIT {
     private static final String VALUE = "compressible".repeat(20);
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
         brokers = 3,
         topics = {"lines", "jobs", "perf:3"},
         options = "group.initial.rebalance.delay.ms=0")
+@Tag("long")
 class KafkaToolsIT {
     private static final String TOOLS = "org.apache.kafka.tools.";
 

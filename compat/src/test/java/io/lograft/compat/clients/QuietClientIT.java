@@ -25,9 +25,11 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The producers of an old kafka-clients continue after the cluster has forgotten them. {@code -Dlograft.kafka.clients=JAR} tries another. */
+@Tag("long")
 class QuietClientIT {
     private static final TopicPartition QUIET = new TopicPartition("quiet", 0);
 

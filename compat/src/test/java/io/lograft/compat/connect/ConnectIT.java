@@ -310,6 +310,7 @@ final class ConnectIT {
 
     @Test
     @Order(6)
+    @Tag("long")
     void changeDataCaptureAndAnExactlyOnceSourceSurviveKills(@TempDir Path data) throws Exception {
         List<String> steps = Workspace.blocks(CDC);
         try (Postgres postgres = new Postgres(workspace, data, cluster.basePort() + 24)) {
@@ -348,6 +349,7 @@ final class ConnectIT {
 
     @Test
     @Order(7)
+    @Tag("long")
     void upRestartsADeadWorkerAndDownStopsIt() throws Exception {
         second.process().destroyForcibly().waitFor();
         first.process().ifPresent(NodeProcess::kill);

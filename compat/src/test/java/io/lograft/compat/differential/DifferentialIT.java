@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Compares Lograft with a real Kafka, request by request. {@code -Dlograft.seed} chooses other operations, {@code -Dlograft.operations}
  * selects one class of them, and {@code -Dlograft.kafka.servers} names a running one-node Kafka with {@code num.partitions=4}.
  */
+@Tag("long")
 class DifferentialIT {
     private static final long SEED = Long.getLong("lograft.seed", 1);
     private static final Deque<AutoCloseable> OPEN = new ArrayDeque<>();

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kafka clients, all on one address, make progress on a default node. {@code -Dlograft.consumers=2000} runs the
  * full size, with 500 producers.
  */
+@Tag("long")
 class ManyClientsIT {
     private static final int CONSUMERS = Integer.getInteger("lograft.consumers", 200);
     private static final int PARTITIONS_PER_PRODUCER = 4;
@@ -61,7 +62,6 @@ class ManyClientsIT {
     }
 
     @Test
-    @Tag("long")
     void withTlsAndScram() throws Exception {
         ClusterKeys keys = new ClusterKeys(directory.resolve("tls"));
         keys.issueNode("node", "127.0.0.1");

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Links between real processes: from Kafka under load and faults, and a drill between two Lograft clusters. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 final class ClusterLinksIT {
     private static final String COMMITTED = "read_committed";
 
@@ -236,7 +237,6 @@ final class ClusterLinksIT {
     }
 
     @Test
-    @Tag("long")
     void aLostClusterIsReplacedAndLaterTakesOverAgain(@TempDir Path directory) throws Exception {
         try (Workspace east = new Workspace(directory)) {
             LocalCluster primary = east.planCluster(11_600);

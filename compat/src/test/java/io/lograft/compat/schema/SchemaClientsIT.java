@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * lines into {@code TOPIC NAME COUNT}.
  */
 @LograftTest
+@Tag("long")
 class SchemaClientsIT {
     private static final String SHADED = "org.apache.pulsar.kafka.shade.";
     private static final List<String> TOPICS = List.of("avro", "json", "protobuf");

@@ -58,6 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two Connect workers and the SQL server on a secure local cluster. The tests use different users and topics. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 final class SecureServicesIT {
     private static final String PASSWORD = "correct-horse";
 
@@ -178,7 +179,6 @@ final class SecureServicesIT {
     }
 
     @Test
-    @Tag("long")
     void schemasAreUsedWithLoginsInTheClustersRegistryAndInAnother() throws Exception {
         client.admin().createTopic(new NewTopic("words", 1, 1)).join();
         ClientSecurity frank = user("frank");
@@ -436,7 +436,6 @@ final class SecureServicesIT {
     }
 
     @Test
-    @Tag("long")
     void aMigrationRefusesALoginThatCannotSeeEverything(@TempDir Path home) throws Exception {
         client.admin().createTopic(new NewTopic("visible", 1, 1)).join();
         client.admin().createTopic(new NewTopic("invisible", 1, 1)).join();

@@ -58,12 +58,14 @@ final class SqlIT {
 
     @TestFactory
     @Order(1)
+    @Tag("long")
     Stream<DynamicTest> boundedQueriesEqualPostgres() throws Exception {
         return DynamicTest.stream(OracleQuery.all().stream(), OracleQuery::name, oracle::assertBounded);
     }
 
     @Test
     @Order(2)
+    @Tag("long")
     void persistentQueriesEqualPostgres() throws Exception {
         oracle.assertPersistent(
                 OracleQuery.all().stream().filter(OracleQuery::isPersistent).toList(), "");
@@ -71,6 +73,7 @@ final class SqlIT {
 
     @TestFactory
     @Order(3)
+    @Tag("long")
     Stream<DynamicTest> statements() {
         return Stream.of(
                         Stream.concat(new StatementScenarios(cluster).all(), new KsqlScenarios(cluster).all()),
@@ -81,6 +84,7 @@ final class SqlIT {
 
     @Test
     @Order(4)
+    @Tag("long")
     void droppedQueriesLeaveNothingBehind() throws Exception {
         cluster.rows("TERMINATE ALL");
         new QueryCycles(cluster).assertFlat(3);
@@ -89,7 +93,7 @@ final class SqlIT {
     @Test
     @Order(5)
     void theTutorialPrintsWhatItSays() throws Exception {
-        cluster.rows("DROP STREAM departures");
+        cluster.rows("DROP STREAM IF EXISTS departures");
         String page = Files.readString(Programs.ROOT.resolve("docs").resolve(TUTORIAL));
         List<String> blocks = Workspace.blocks(TUTORIAL);
         for (String block : blocks.subList(1, blocks.size())) {

@@ -31,11 +31,13 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster tiers to SeaweedFS under faults, loses all disks, and is restored. */
+@Tag("long")
 final class TieredStorageIT {
     private static final String COMMITTED = "read_committed";
     private static final String RESTORE = "restore --from " + SeaweedFs.BUCKET + "/old";

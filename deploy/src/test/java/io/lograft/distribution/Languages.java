@@ -35,6 +35,12 @@ final class Languages {
         require("node (18 or newer) and npm", "command -v node && command -v npm");
     }
 
+    void requireMavenPipAndGo() throws IOException, InterruptedException {
+        require("Maven", "command -v mvn");
+        require("python3 with its venv module", "python3 -c 'import venv, ensurepip'");
+        require("Go", "command -v go");
+    }
+
     private void require(String what, String check) throws IOException, InterruptedException {
         boolean there = shell.bash(check).exitCode() == 0;
         if ("required".equals(System.getenv("LOGRAFT_EXAMPLES"))) {

@@ -47,8 +47,9 @@ final class DocumentsIT {
     private static final Path TUTORIAL = ROOT.resolve("docs/tutorial.md");
     private static final String DEMO = "./lograft demo";
     private static final String BUILD = "./mvnw verify";
-    /** Pages may end with this; it is done once, after all of them. */
-    private static final String TIDY_UP = "./lograft status\n./lograft down --wipe";
+    private static final String WIPE = "./lograft down --wipe";
+    /** Pages may end with this, or with its last line; it is done once, after all of them. */
+    private static final String TIDY_UP = "./lograft status\n" + WIPE;
 
     private static final String HEALTH = "./lograft cluster health";
     private static final Duration BLOCK_LIMIT = Duration.ofMinutes(4);
@@ -65,7 +66,11 @@ final class DocumentsIT {
         shell = new Shell(directory);
         cluster = shell.home().resolve(".lograft").resolve("local");
         List<String> blocks = MarkdownPage.read(README).blocks("sh");
-        assertEquals(List.of(DEMO, BUILD), blocks.subList(0, 2), "the README's two commands");
+        assertEquals(DEMO, blocks.get(0), "the README's first command");
+        assertEquals(
+                List.of(WIPE, BUILD),
+                blocks.subList(blocks.size() - 2, blocks.size()),
+                "the README stops the cluster, and then runs the tests");
     }
 
     @AfterAll
@@ -123,7 +128,7 @@ final class DocumentsIT {
             }
             if (block.equals(BUILD)) {
                 isWhatRunsNow();
-            } else if (!block.equals(TIDY_UP)) {
+            } else if (!block.equals(TIDY_UP) && !block.equals(WIPE)) {
                 shell.bash(block, BLOCK_LIMIT).expect(0);
             }
         }

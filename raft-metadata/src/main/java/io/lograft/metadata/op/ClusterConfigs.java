@@ -30,7 +30,7 @@ final class ClusterConfigs {
                                     AUTO_CREATE_TOPICS,
                                     "true",
                                     SWITCH,
-                                    "Create a topic when a Kafka client first uses it. Upgrading to feature level 5 sets this to false."),
+                                    "Create a topic when a Kafka client first uses it."),
                             new ConfigKey(DELETE_TOPICS, "true", SWITCH, "Allow topics to be deleted."),
                             new ConfigKey(
                                     NUM_PARTITIONS,

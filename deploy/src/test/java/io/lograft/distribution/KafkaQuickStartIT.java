@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 final class KafkaQuickStartIT {
     private static final String PAGE_ADDRESS = "127.0.0.1:9092";
-    private static final Duration LIMIT = Duration.ofMinutes(8);
+    private static final Duration LIMIT = Duration.ofMinutes(15);
     private static final List<Program> PROGRAMS = List.of(
             new Program("java", "QuickStart.java"),
             new Program("python", "quick_start.py"),

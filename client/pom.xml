@@ -158,7 +158,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- What an application gets with the client; the table in README.md is held against it. -->
+            <!-- What an application gets with the client; docs/design/client-dependencies.md is checked against it. -->
             <id>jars-of-the-client</id>
             <phase>package</phase>
             <goals>

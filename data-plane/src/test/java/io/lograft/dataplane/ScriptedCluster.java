@@ -65,6 +65,10 @@ final class ScriptedCluster {
                 .toList();
     }
 
+    long brokerEpoch(SimBroker broker) {
+        return controller.brokerEpoch(broker.id());
+    }
+
     List<Integer> isr() {
         return List.copyOf(controller.isr(ID));
     }

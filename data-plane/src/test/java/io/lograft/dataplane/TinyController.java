@@ -155,6 +155,10 @@ final class TinyController {
         return partitions.get(id).isr;
     }
 
+    long brokerEpoch(int broker) {
+        return registered.get(broker).epoch;
+    }
+
     boolean isFenced(int broker) {
         return registered.get(broker).fenced;
     }

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,31 +14,18 @@ import java.util.stream.Stream;
 
 /**
  * A fault that is planted into the source of a node, to see whether the simulation notices. One file each in {@code
- * torture/canaries}: what it is, what finds it, then {@code in}, {@code replace}, {@code by}, {@code end}, as often as need be. A place that
+ * torture/canaries}: what it is, its directed test if it has one, then {@code in}, {@code replace}, {@code by}, {@code end}, as often as need be. A place that
  * is not there, or more than once, is an error: the source has changed, and the canary must follow.
  *
  * @param name as {@code --canary} takes it
  * @param description one sentence
- * @param finder {@code seed N} or {@code test CLASS}
+ * @param test the class, or {@code CLASS#method}, that fails with it; empty if the simulation must find it
  * @param edits what is changed where
  */
-public record Canary(String name, String description, String finder, List<Edit> edits) {
+public record Canary(String name, String description, Optional<String> test, List<Edit> edits) {
     private static final String SUFFIX = ".canary";
     private static final String FOUND_BY = "found by ";
-    private static final String SEED = "seed ";
-    private static final String TEST = "test ";
-
-    /** The seed with which the simulation finds it; empty if a test does. */
-    public OptionalLong seed() {
-        return finder.startsWith(SEED)
-                ? OptionalLong.of(Long.parseLong(finder.substring(SEED.length())))
-                : OptionalLong.empty();
-    }
-
-    /** The test class that fails with it; empty if a seed finds it. */
-    Optional<String> test() {
-        return finder.startsWith(TEST) ? Optional.of(finder.substring(TEST.length())) : Optional.empty();
-    }
+    private static final Pattern TEST = Pattern.compile("found by test ([\\w.]+(#\\w+)?)");
 
     /**
      * One place.
@@ -94,10 +80,10 @@ public record Canary(String name, String description, String finder, List<Edit> 
         StringBuilder replaced = new StringBuilder();
         StringBuilder by = new StringBuilder();
         String file = null;
-        String finder = "";
+        Optional<String> test = Optional.empty();
         for (String line : text.split("\n")) {
             if (line.startsWith(FOUND_BY)) {
-                finder = line.substring(FOUND_BY.length()).strip();
+                test = Optional.of(testIn(name, line));
             } else if (line.startsWith("in ")) {
                 file = line.substring("in ".length()).strip();
             } else if (line.equals("replace")) {
@@ -116,10 +102,15 @@ public record Canary(String name, String description, String finder, List<Edit> 
             throw new IllegalArgumentException(
                     "canary " + name + " must have 'in FILE', 'replace', 'by' and 'end', each on a line of its own");
         }
-        if (!finder.matches(SEED + "\\d{1,18}|" + TEST + "[\\w.]+")) {
-            throw new IllegalArgumentException("canary " + name
-                    + " must have a line 'found by seed N' or 'found by test CLASS', but has '" + finder + "'");
+        return new Canary(name, description.toString().strip().replaceAll("\\s+", " "), test, List.copyOf(edits));
+    }
+
+    private static String testIn(String name, String line) {
+        Matcher test = TEST.matcher(line.strip());
+        if (!test.matches()) {
+            throw new IllegalArgumentException(
+                    "canary " + name + " has the line '" + line + "'; write 'found by test CLASS', or remove it");
         }
-        return new Canary(name, description.toString().strip().replaceAll("\\s+", " "), finder, List.copyOf(edits));
+        return test.group(1);
     }
 }

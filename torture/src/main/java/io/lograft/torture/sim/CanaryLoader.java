@@ -2,6 +2,7 @@ package io.lograft.torture.sim;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Map;
@@ -19,11 +20,11 @@ final class CanaryLoader extends ClassLoader {
     }
 
     /** Runs {@code torture/sim} with these arguments on the planted classes; its exit code. */
-    int run(String[] args) {
+    int run(String[] args, PrintWriter out, PrintWriter err) {
         try {
             return (int) loadClass(SimMain.class.getName())
-                    .getMethod("runPlanted", String[].class)
-                    .invoke(null, (Object) args);
+                    .getMethod("runPlanted", String[].class, PrintWriter.class, PrintWriter.class)
+                    .invoke(null, args, out, err);
         } catch (InvocationTargetException failed) {
             throw new IllegalStateException("the simulation failed", failed.getCause());
         } catch (ReflectiveOperationException impossible) {

@@ -95,6 +95,15 @@ public final class SimMain implements Callable<Integer> {
     @Option(names = "--list-canaries", description = "List the available canaries.")
     private boolean listCanaries;
 
+    @Option(
+            names = "--find-canaries",
+            arity = "0..*",
+            paramLabel = "NAME",
+            description =
+                    "Try up to " + CanarySearch.BUDGET
+                            + " seeds for each of these canaries, and exit with 1 if one is not found. Default: all that have no directed test.")
+    private List<String> wanted;
+
     @Option(names = "--trace", description = "Print every event. Requires a single seed.")
     private boolean trace;
 
@@ -120,8 +129,8 @@ public final class SimMain implements Callable<Integer> {
     }
 
     /** Called in a class loader that has planted what {@code --canary} names. */
-    public static int runPlanted(String[] args) {
-        return new CommandLine(new SimMain(true)).execute(args);
+    public static int runPlanted(String[] args, PrintWriter out, PrintWriter err) {
+        return new CommandLine(new SimMain(true)).setOut(out).setErr(err).execute(args);
     }
 
     @Override
@@ -129,6 +138,12 @@ public final class SimMain implements Callable<Integer> {
         if (listCanaries) {
             list(Canary.all(sourceTree()), spec.commandLine().getOut());
             return 0;
+        }
+        if (threads < 1) {
+            throw new ParameterException(spec.commandLine(), "--threads must be 1 or more, was " + threads);
+        }
+        if (wanted != null) {
+            return findCanaries();
         }
         SeedRange range = SeedRange.parse(seeds);
         if (range == null) {
@@ -161,14 +176,14 @@ public final class SimMain implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--faults and --no-faults contradict each other; give one of them");
         }
-        if (threads < 1) {
-            throw new ParameterException(spec.commandLine(), "--threads must be 1 or more, was " + threads);
-        }
         kafka |= canary != null && canary.startsWith("kafka-");
         transactions |= canary != null && canary.matches("(kafka-)?transaction-.*");
         if (canary != null && !planted) {
-            return new CanaryLoader(new CanaryCompiler(sourceTree()).compile(namedCanary()))
-                    .run(spec.commandLine().getParseResult().originalArgs().toArray(String[]::new));
+            return new CanaryLoader(new CanaryCompiler(sourceTree()).compile(namedCanary(canary)))
+                    .run(
+                            spec.commandLine().getParseResult().originalArgs().toArray(String[]::new),
+                            spec.commandLine().getOut(),
+                            spec.commandLine().getErr());
         }
         long beganNs = System.nanoTime();
         SimReport report = new SimReport();
@@ -182,6 +197,23 @@ public final class SimMain implements Callable<Integer> {
         }
         out.flush();
         return report.violations().isEmpty() ? 0 : 1;
+    }
+
+    private int findCanaries() throws IOException, InterruptedException {
+        List<Canary> canaries = new ArrayList<>();
+        for (String name : wanted) {
+            canaries.add(namedCanary(name));
+        }
+        if (wanted.isEmpty()) {
+            Canary.all(sourceTree()).stream()
+                    .filter(one -> one.test().isEmpty())
+                    .forEach(canaries::add);
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        List<String> missed = new CanarySearch(sourceTree(), CanarySearch.BUDGET, out).missed(canaries, threads);
+        out.println(missed.isEmpty() ? "found all " + canaries.size() : "not found: " + String.join(" ", missed));
+        out.flush();
+        return missed.isEmpty() ? 0 : 1;
     }
 
     private boolean areIn(List<Fault> plan) {
@@ -202,12 +234,12 @@ public final class SimMain implements Callable<Integer> {
         return Path.of(System.getProperty("lograft.source", ".."));
     }
 
-    private Canary namedCanary() throws IOException {
+    private Canary namedCanary(String name) throws IOException {
         return Canary.all(sourceTree()).stream()
-                .filter(one -> one.name().equals(canary))
+                .filter(one -> one.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new ParameterException(
-                        spec.commandLine(), "no canary is called '" + canary + "'; --list-canaries names them all"));
+                        spec.commandLine(), "no canary is called '" + name + "'; --list-canaries names them all"));
     }
 
     private void runAll(SeedRange range, SimReport report) throws InterruptedException {

@@ -108,7 +108,8 @@ final class SimReport {
                 json.writeStartObject();
                 json.writeStringField("name", canary.name());
                 json.writeStringField("description", canary.description());
-                json.writeStringField("foundBy", canary.finder());
+                json.writeStringField(
+                        "foundBy", canary.test().map(test -> "test " + test).orElse("simulation"));
                 json.writeEndObject();
             }
             json.writeEndArray();

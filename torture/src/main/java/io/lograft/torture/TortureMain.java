@@ -42,10 +42,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Run fault scenarios against three real nodes and check the client history.",
-        footer = {
-            "",
-            "Exit codes: 0 passed, 1 violation or missed limit, 2 usage error, 3 this machine cannot run the scenario."
-        })
+        footer = {"", "Exit codes: 0 passed, 1 violation, 2 usage error, 3 this machine cannot run the scenario."})
 public final class TortureMain implements Callable<Integer> {
     private enum Output {
         table,

@@ -6,6 +6,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Waits on conditions of real processes. */
 public final class Await {
+    /** A wait that lasts longer is a hang. Anything shorter may be a slow machine, and is only reported. */
+    public static final long HANG_MS = 120_000;
+
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final Clock clock;

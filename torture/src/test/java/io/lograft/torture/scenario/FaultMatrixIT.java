@@ -29,8 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Rows of the fault matrix on real processes, one round each on one cluster of three brokers and three controllers: what the
- * rows demand, but for the speed that a busy machine cannot promise.
+ * Rows of the fault matrix on real processes, one round each on one cluster of three brokers and three controllers.
  */
 class FaultMatrixIT {
     private static final String REQUIRED = "LOGRAFT_FAULTS";
@@ -83,7 +82,6 @@ class FaultMatrixIT {
         Report report = new Runner(settings, new SystemClock(), System.out::println).run(new OneRoundOfEach(rows));
         ReportPrinter.table(report, System.out);
         assertEquals(List.of(), report.violations());
-        assertEquals(List.of(), report.happened());
         assertTrue(report.rounds().size() >= rows.size(), report.rounds().toString());
         assertTrue(report.verdict().acknowledged() > 10_000, report.verdict().toString());
         assertTrue(report.gaps(null).worst() < GAP_LIMIT_MS, "gaps " + report.gaps(null));

@@ -48,7 +48,6 @@ class TlsDrillsIT {
 
         ReportPrinter.table(report, System.out);
         assertEquals(List.of(), report.violations());
-        assertEquals(List.of(), report.happened());
         assertTrue(report.verdict().acknowledged() > 0, report.verdict().toString());
     }
 

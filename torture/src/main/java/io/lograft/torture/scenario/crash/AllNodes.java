@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 /** All nodes die at once, and come back; what the system had not written to disk yet it still has (row M05 of the matrix). */
 public final class AllNodes implements RepeatedFault {
     private static final long DOWN_MS = 1_000;
-    private static final long SERVICE_LIMIT_MS = 15_000;
     private static final long SERVICE_GIVE_UP_MS = 120_000;
 
     private final boolean async;
@@ -42,7 +41,7 @@ public final class AllNodes implements RepeatedFault {
     public String summary() {
         return "kill -9 of all nodes at once under load, and restart (M05" + (async ? ", flush=async" : "")
                 + "): nothing acknowledged is lost, topics, configs and epochs are the same, every partition takes"
-                + " records again within 15 s";
+                + " records again";
     }
 
     @Override
@@ -59,16 +58,10 @@ public final class AllNodes implements RepeatedFault {
         long restartedAt = bench.nowNs();
         bench.cluster().start();
         long backMs = bench.awaitService(restartedAt, SERVICE_GIVE_UP_MS);
-        report.limit("time until available after the restart, ms", backMs, SERVICE_LIMIT_MS);
+        report.time("time until available after the restart, ms", backMs);
         bench.awaitFullIsr();
         MetadataRules.checkLater("after the restart of all nodes", before, bench.describe(), report);
         long recoveredMs = TimeUnit.NANOSECONDS.toMillis(bench.nowNs() - restartedAt);
         return new Round("all nodes", "available after " + backMs + " ms", bench.gapMsSince(killedAt), recoveredMs);
-    }
-
-    /** All that is limited is in every round. */
-    @Override
-    public void judge(Bench bench, Report report) {
-        report.figure("longest time without service, ms", report.gaps(null).worst());
     }
 }

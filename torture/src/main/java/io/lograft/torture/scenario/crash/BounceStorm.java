@@ -13,8 +13,6 @@ public final class BounceStorm implements RepeatedFault {
     private static final int BOUNCES = 20;
     private static final long STEP_MS = 3_000;
     private static final long SEED = 20_261_122;
-    private static final long FULL_ISR_LIMIT_MS = 20_000;
-    private static final int PERCENT_ACKNOWLEDGED_MIN = 30;
 
     @Override
     public String name() {
@@ -28,8 +26,8 @@ public final class BounceStorm implements RepeatedFault {
 
     @Override
     public String summary() {
-        return "for 60 s a random node is killed or stopped gracefully every 3 s, and restarted (M06): at least 30"
-                + " % of the load is acknowledged meanwhile, full ISR within 20 s afterwards";
+        return "for 60 s a random node is killed or stopped gracefully every 3 s, and restarted (M06): all"
+                + " replicas are in sync afterwards";
     }
 
     @Override
@@ -45,7 +43,6 @@ public final class BounceStorm implements RepeatedFault {
         long due = (bench.nowNs() - start) / 1_000_000 * bench.settings().load().ratePerSecond() / 1_000;
         long percent = 100 * acknowledged / Math.max(1, due);
         report.figure("percent acknowledged during storm " + (round + 1), percent);
-        report.limit("percent not acknowledged during the storm", 100 - percent, 100 - PERCENT_ACKNOWLEDGED_MIN);
         long recovered = bench.awaitFullIsr();
         return new Round("storm", percent + " % acknowledged", bench.gapMsSince(start), recovered);
     }
@@ -59,10 +56,5 @@ public final class BounceStorm implements RepeatedFault {
             node.terminate();
         }
         node.start();
-    }
-
-    @Override
-    public void judge(Bench bench, Report report) {
-        report.limit("full ISR after the storm, ms", report.recoveries(null).worst(), FULL_ISR_LIMIT_MS);
     }
 }

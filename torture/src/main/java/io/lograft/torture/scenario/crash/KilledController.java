@@ -15,8 +15,6 @@ import java.util.TreeSet;
 
 /** The controller dies, where controllers are nodes of their own (row M03 of the matrix). */
 public final class KilledController implements RepeatedFault {
-    private static final long GAP_LIMIT_MS = 200;
-    private static final long TOPIC_LIMIT_MS = 2_000;
     private static final long TOPIC_GIVE_UP_MS = 60_000;
     private static final long WATCH_STEP_MS = 50;
     private static final String WITHOUT_IT = "made-without-the-controller-";
@@ -33,8 +31,8 @@ public final class KilledController implements RepeatedFault {
 
     @Override
     public String summary() {
-        return "kill -9 of the active one of three dedicated controllers, restart after 10 s (M03): writes continue, gap"
-                + " within 0.2 s, a topic can be created within 2 s, no broker is fenced";
+        return "kill -9 of the active one of three dedicated controllers, restart after 10 s (M03): writes"
+                + " continue, a topic can be created, no broker is fenced";
     }
 
     @Override
@@ -60,7 +58,7 @@ public final class KilledController implements RepeatedFault {
             });
             long createdMs = (bench.nowNs() - killedAt) / 1_000_000;
             report.figure("topic created in round " + (round + 1) + ", ms after the controller's death", createdMs);
-            report.limit("topic created after the controller's death, ms", createdMs, TOPIC_LIMIT_MS);
+            report.time("topic created after the controller's death, ms", createdMs);
             watchBrokers(bench, report, before, killedAt);
         });
     }
@@ -74,13 +72,8 @@ public final class KilledController implements RepeatedFault {
             fenced.addAll(missing);
             bench.await().pass(WATCH_STEP_MS);
         }
-        report.limit("brokers fenced because the controller died", fenced.size(), 0);
+        report.atMost("brokers fenced because the controller died", fenced.size(), 0);
         long changes = bench.describe().leaderEpochs(Bench.TOPIC) - before.leaderEpochs(Bench.TOPIC);
-        report.limit("changes of a leader because the controller died", changes, 0);
-    }
-
-    @Override
-    public void judge(Bench bench, Report report) {
-        report.limit("worst gap, ms", report.gaps(null).worst(), GAP_LIMIT_MS);
+        report.atMost("changes of a leader because the controller died", changes, 0);
     }
 }

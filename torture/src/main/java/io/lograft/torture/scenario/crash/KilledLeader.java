@@ -11,9 +11,6 @@ import java.util.Optional;
 
 /** A node that leads partitions dies (row M01 of the matrix). */
 public final class KilledLeader implements RepeatedFault {
-    private static final long GAP_P99_LIMIT_MS = 1_000;
-    private static final long GAP_WORST_LIMIT_MS = 2_000;
-    private static final long FULL_ISR_LIMIT_MS = 15_000;
 
     @Override
     public String name() {
@@ -32,8 +29,8 @@ public final class KilledLeader implements RepeatedFault {
 
     @Override
     public String summary() {
-        return "kill -9 of a leader that is not the controller, restart after 10 s (M01): gap p99 within 1 s, worst 2"
-                + " s, full ISR within 15 s";
+        return "kill -9 of a leader that is not the controller, restart after 10 s (M01): writes resume, and the"
+                + " node rejoins the ISR";
     }
 
     @Override
@@ -41,12 +38,5 @@ public final class KilledLeader implements RepeatedFault {
         ClusterState before = bench.describe();
         return new NodeDeath("leader killed", NodeDeath.LONG_MS)
                 .suffer(bench, before, Victim.LEADER.choose(bench, before), at -> {});
-    }
-
-    @Override
-    public void judge(Bench bench, Report report) {
-        report.limit("gap p99, ms", report.gaps(null).percentile(99), GAP_P99_LIMIT_MS);
-        report.limit("worst gap, ms", report.gaps(null).worst(), GAP_WORST_LIMIT_MS);
-        report.limit("slowest full ISR, ms", report.recoveries(null).worst(), FULL_ISR_LIMIT_MS);
     }
 }

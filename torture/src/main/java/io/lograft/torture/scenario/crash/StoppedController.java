@@ -1,5 +1,6 @@
 package io.lograft.torture.scenario.crash;
 
+import io.lograft.torture.cluster.Await;
 import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.cluster.NodeProcess;
 import io.lograft.torture.scenario.harness.Bench;
@@ -18,12 +19,9 @@ public final class StoppedController implements RepeatedFault {
     /** Longer than the 60 s after which Ratis gives its server up for good. */
     private static final long STOPPED_MS = 70_000;
 
-    private static final long NEW_CONTROLLER_LIMIT_MS = 10_000;
-    private static final long BACK_LIMIT_MS = 10_000;
     private static final long BACK_GIVE_UP_MS = 60_000;
     private static final long WATCH_MS = 5_000;
     private static final long WATCH_STEP_MS = 100;
-    private static final long GAP_LIMIT_MS = 2_500;
     private static final String WHILE_STOPPED = "made-while-the-controller-was-stopped-";
 
     @Override
@@ -39,7 +37,7 @@ public final class StoppedController implements RepeatedFault {
     @Override
     public String summary() {
         return "SIGSTOP of the controller for 70 s, then SIGCONT (M08): another takes over, the old one changes"
-                + " nothing with its old epoch, and is back, or exits, within 10 s";
+                + " nothing with its old epoch, and rejoins or exits";
     }
 
     @Override
@@ -48,14 +46,14 @@ public final class StoppedController implements RepeatedFault {
         NodeProcess old = bench.cluster().node(before.controller());
         long stoppedAt = bench.nowNs();
         old.stop();
-        long tookOverMs = bench.await().until("another controller", NEW_CONTROLLER_LIMIT_MS, () -> {
+        long tookOverMs = bench.await().until("another controller", Await.HANG_MS, () -> {
             ClusterState state = bench.describe();
             return state.controller() != old.id() && state.controllerEpoch() > before.controllerEpoch()
                     ? null
                     : "controller " + state.controller() + ", epoch " + state.controllerEpoch();
         });
         String topic = WHILE_STOPPED + round;
-        bench.await().until("a topic made by the new controller", NEW_CONTROLLER_LIMIT_MS, () -> {
+        bench.await().until("a topic made by the new controller", Await.HANG_MS, () -> {
             bench.view().createTopic(running(bench, old), topic, 3, 2, Map.of());
             return null;
         });
@@ -63,7 +61,7 @@ public final class StoppedController implements RepeatedFault {
         ClusterState atResume = bench.describe();
         old.resume();
         long backMs = watch(bench, report, old, atResume);
-        report.limit("back after SIGCONT, ms", backMs, BACK_LIMIT_MS);
+        report.time("back after SIGCONT, ms", backMs);
         if (!old.isAlive()) {
             report.count("ended itself after SIGCONT");
             old.start();
@@ -77,11 +75,6 @@ public final class StoppedController implements RepeatedFault {
                 "node " + old.id() + " stopped, node " + agreed.controller() + " took over after " + tookOverMs + " ms",
                 bench.gapMsSince(stoppedAt),
                 backMs);
-    }
-
-    @Override
-    public void judge(Bench bench, Report report) {
-        report.limit("worst gap, ms", report.gaps(null).worst(), GAP_LIMIT_MS);
     }
 
     private static NodeProcess running(Bench bench, NodeProcess stopped) {

@@ -34,7 +34,6 @@ import java.util.concurrent.TimeUnit;
  */
 public final class DamagedFiles implements RepeatedFault {
     private static final long READY_GIVE_UP_MS = 60_000;
-    private static final long REPAIR_LIMIT_MS = 30_000;
     private static final int BITS = 3;
     private static final long OFFSETS_MS = 1_000;
 
@@ -78,10 +77,10 @@ public final class DamagedFiles implements RepeatedFault {
 
     @Override
     public String summary() {
-        return "a bit, a page or the end of a segment, index, producers' state, group log, checkpoint, Raft log or metadata"
-                + " snapshot is damaged on "
+        return "a bit, a page or the end of a segment, index, producers' state, group log, checkpoint, Raft log"
+                + " or metadata snapshot is damaged on "
                 + (victims == 1 ? "one node, segments also while they are read" : "two of three nodes")
-                + ": repaired within 30 s or refused, nothing lost, no wrong byte read";
+                + ": repaired or refused, nothing lost, no wrong byte read";
     }
 
     @Override
@@ -160,8 +159,7 @@ public final class DamagedFiles implements RepeatedFault {
 
     /** What nobody has read meanwhile is found in the end; then the replicas are compared byte by byte. */
     @Override
-    public void judge(Bench bench, Report report) throws Exception {
-        report.limit("slowest repair, ms", report.recoveries(null).worst(), REPAIR_LIMIT_MS);
+    public void afterRounds(Bench bench) throws Exception {
         for (NodeProcess node : bench.cluster().nodes()) {
             node.kill();
             node.start();

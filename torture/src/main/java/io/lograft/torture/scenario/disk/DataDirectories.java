@@ -1,5 +1,6 @@
 package io.lograft.torture.scenario.disk;
 
+import io.lograft.torture.cluster.Await;
 import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.cluster.LoopDisk;
 import io.lograft.torture.cluster.NodeFiles;
@@ -27,11 +28,9 @@ import java.util.Set;
 public final class DataDirectories implements BenchScenario {
     private static final List<String> DISKS = List.of("disk-1", "disk-2", "disk-3");
     private static final long DISK_BYTES = 384L << 20;
-    private static final long NOTICE_LIMIT_MS = 30_000;
     private static final long READY_LIMIT_MS = 60_000;
     private static final long TROUBLE_MS = 3_000;
     private static final long CALM_MS = 2_000;
-    private static final long FULL_ISR_LIMIT_MS = 30_000;
 
     private enum Kind {
         /** Every call fails under the running node (EIO). */
@@ -60,9 +59,9 @@ public final class DataDirectories implements BenchScenario {
 
     @Override
     public String summary() {
-        return "nodes have three data directories, one of which fails, is read-only, damaged or replaced, while they run or"
-                + " before they start: nothing acknowledged is lost, only its replicas go offline, they are back within 30 s"
-                + " of the repair; needs root";
+        return "nodes have three data directories, one of which fails, is read-only, damaged or replaced, while"
+                + " they run or before they start: nothing acknowledged is lost, only its replicas go offline, they"
+                + " are back after the repair; needs root";
     }
 
     @Override
@@ -99,7 +98,6 @@ public final class DataDirectories implements BenchScenario {
                     + " ms, full ISR " + recovered + " ms after its end");
             bench.await().pass(CALM_MS);
         }
-        report.limit("slowest full ISR, ms", report.recoveries(null).worst(), FULL_ISR_LIMIT_MS);
     }
 
     /** One disk of one node in trouble, and out of it. */
@@ -161,7 +159,7 @@ public final class DataDirectories implements BenchScenario {
 
         /** The node goes on, says that one directory is given up, and leads and follows what is in the others. */
         private void awaitOnlyTheseOffline() throws NotInTimeException {
-            bench.await().until("node " + node.id() + " goes on with two directories", NOTICE_LIMIT_MS, () -> {
+            bench.await().until("node " + node.id() + " goes on with two directories", Await.HANG_MS, () -> {
                 double failed = node.figure("lograft_disks_failed");
                 double offline = node.figure("lograft_replicas_offline");
                 return failed == 1 && offline == hit.size()

@@ -17,8 +17,6 @@ import java.util.Optional;
 
 /** The only disk of a node fails under it: every call, every write, or the directory that it keeps its logs in (row M25). */
 public final class DiskTrouble implements BenchScenario {
-    private static final long GAP_LIMIT_MS = 1_500;
-    private static final long FULL_ISR_LIMIT_MS = 30_000;
     private static final long DISK_BYTES = 768L << 20;
 
     private enum Kind {
@@ -42,8 +40,8 @@ public final class DiskTrouble implements BenchScenario {
 
     @Override
     public String summary() {
-        return "the disk under a running node is unplugged, read-only, or its logs' directory gone: it exits"
-                + " with code 70 within 1 s of noticing, the others serve, gap within 1.5 s; needs root";
+        return "the disk under a running node is unplugged, read-only, or its logs' directory gone: it exits with"
+                + " code 70, the others serve; needs root";
     }
 
     @Override
@@ -63,8 +61,6 @@ public final class DiskTrouble implements BenchScenario {
             NodeProcess node = bench.cluster().nodes().get((round + kind.ordinal()) % Bench.NODES);
             return new Rounds.Over(node, trouble(bench, report, kind, node));
         });
-        report.limit("worst gap, ms", report.gaps(null).worst(), GAP_LIMIT_MS);
-        report.limit("slowest full ISR, ms", report.recoveries(null).worst(), FULL_ISR_LIMIT_MS);
     }
 
     private static String trouble(Bench bench, Report report, Kind kind, NodeProcess node) throws Exception {

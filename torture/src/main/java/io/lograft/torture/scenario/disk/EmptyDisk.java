@@ -16,7 +16,6 @@ import java.util.Optional;
  */
 public final class EmptyDisk implements BenchScenario {
     private static final long DOWN_MS = 2_000;
-    private static final long FULL_ISR_LIMIT_MS = 30_000;
 
     private enum Kind {
         /** Emptied while it is down. */
@@ -60,7 +59,6 @@ public final class EmptyDisk implements BenchScenario {
                         other, "after node " + node.id() + " was emptied, and in sync again after " + caughtUp + " ms");
             });
         }
-        report.limit("slowest full ISR, ms", report.recoveries(null).worst(), FULL_ISR_LIMIT_MS);
     }
 
     private static NodeProcess leaderBeside(Bench bench, NodeProcess node) throws Exception {

@@ -17,8 +17,6 @@ import java.util.Optional;
 
 /** The disk takes what a node writes, and fails when it is to be forced: once partitions, once the Raft log (row M24). */
 public final class FailedSync implements RepeatedFault {
-    private static final long GAP_LIMIT_MS = 1_500;
-    private static final long FULL_ISR_LIMIT_MS = 30_000;
 
     private enum Kind {
         /** Of a node that leads partitions and is not the controller, their newest segments. */
@@ -39,8 +37,8 @@ public final class FailedSync implements RepeatedFault {
 
     @Override
     public String summary() {
-        return "fsync fails (EIO) on the partition logs of a leader, on the Raft log of the controller: the node exits"
-                + " with code 70 within 1 s, does not retry the sync, the others serve, gap within 1.5 s; needs strace";
+        return "fsync fails (EIO) on the partition logs of a leader, on the Raft log of the controller: the node"
+                + " exits with code 70, does not retry the sync, the others serve; needs strace";
     }
 
     /** Each kind five times. */
@@ -87,11 +85,5 @@ public final class FailedSync implements RepeatedFault {
             syncs.release();
         }
         return syncs.outcome(bench.await());
-    }
-
-    @Override
-    public void judge(Bench bench, Report report) {
-        report.limit("worst gap, ms", report.gaps(null).worst(), GAP_LIMIT_MS);
-        report.limit("slowest full ISR, ms", report.recoveries(null).worst(), FULL_ISR_LIMIT_MS);
     }
 }

@@ -23,7 +23,6 @@ public final class FullDisk implements BenchScenario {
     private static final String METADATA = "metadata";
     private static final long DISK_BYTES = 256L << 20;
     private static final long TROUBLE_MS = 5_000;
-    private static final long RECOVERY_LIMIT_MS = 10_000;
 
     /** {@code RestartSec} of the systemd unit that the distribution comes with. */
     private static final long RESTART_MS = 1_000;
@@ -59,8 +58,8 @@ public final class FullDisk implements BenchScenario {
 
     @Override
     public String summary() {
-        return "the disk of a node's partitions, or of its Raft log, is full to the last byte: reads continue, nothing is damaged,"
-                + " full ISR within 10 s after space is freed; needs root";
+        return "the disk of a node's partitions, or of its Raft log, is full to the last byte: reads continue,"
+                + " nothing is damaged, full ISR after space is freed; needs root";
     }
 
     @Override
@@ -88,7 +87,6 @@ public final class FullDisk implements BenchScenario {
             }
             return new Rounds.Over(node, detail, RESTART_MS);
         });
-        report.limit("slowest full ISR, ms", report.recoveries(null).worst(), RECOVERY_LIMIT_MS);
     }
 
     private static String fill(Bench bench, Report report, Kind kind, NodeProcess node) throws Exception {

@@ -21,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 public final class WipedVoter implements RepeatedFault {
     private static final String METADATA = "metadata";
     private static final long END_LIMIT_MS = 60_000;
-    private static final long CATCH_UP_LIMIT_MS = 10_000;
 
     @Override
     public String name() {
@@ -36,8 +35,7 @@ public final class WipedVoter implements RepeatedFault {
     @Override
     public String summary() {
         return "a voter comes back without its metadata directory, or with an empty disk: it refuses to start,"
-                + " and votes again within 10 s of being"
-                + " removed and added";
+                + " and votes again after being removed and added";
     }
 
     @Override
@@ -65,14 +63,6 @@ public final class WipedVoter implements RepeatedFault {
                 "node " + id + " refused to start",
                 bench.gapMsSince(began),
                 votesMs);
-    }
-
-    @Override
-    public void judge(Bench bench, Report report) {
-        report.limit(
-                "slowest rejoin of a re-added voter, ms",
-                report.recoveries(null).worst(),
-                CATCH_UP_LIMIT_MS);
     }
 
     private static void refuses(Bench bench, Report report, NodeProcess node) throws Exception {

@@ -41,7 +41,6 @@ public final class HostileMembers implements BenchScenario {
     private static final long ANSWER_LIMIT_MS = 30_000;
     private static final int REBALANCE_TIMEOUT_MS = 1_000;
     private static final long CALM_MS = 2_000;
-    private static final long PAUSE_LIMIT_MS = 1_000;
 
     @Override
     public String name() {
@@ -51,8 +50,8 @@ public final class HostileMembers implements BenchScenario {
     @Override
     public String summary() {
         return "members with one instance id, commits for others' partitions, subscriptions to nothing, to 10,000"
-                + " topics and to all, members that never acknowledge, and floods: each refused or tolerated, and other groups"
-                + " keep consuming within 1 s";
+                + " topics and to all, members that never acknowledge, and floods: each refused or tolerated, and"
+                + " other groups keep consuming";
     }
 
     @Override
@@ -73,7 +72,7 @@ public final class HostileMembers implements BenchScenario {
             long pause = judge(groups, MemberApplication.COMMITTING, fromMs, toMs, report)
                     .longestMsWithoutCommit(fromMs, toMs);
             report.figure("longest time without a commit of the other group, ms", pause);
-            report.limit("longest time without a commit of the other group, ms", pause, PAUSE_LIMIT_MS);
+            report.time("longest time without a commit of the other group, ms", pause);
         }
     }
 

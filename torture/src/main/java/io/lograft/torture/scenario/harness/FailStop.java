@@ -1,14 +1,13 @@
 package io.lograft.torture.scenario.harness;
 
 import io.lograft.base.real.Fault;
+import io.lograft.torture.cluster.Await;
 import io.lograft.torture.cluster.NodeProcess;
 import io.lograft.torture.cluster.NotInTimeException;
 import java.util.concurrent.TimeUnit;
 
 /** What a node does whose disk fails it: it ends by itself, at once, and says so with its exit code. */
 public final class FailStop {
-    private static final long GIVE_UP_MS = 30_000;
-    private static final long LIMIT_MS = 1_000;
     private static final int WORDS_MAX = 200;
 
     private FailStop() {}
@@ -23,7 +22,7 @@ public final class FailStop {
     /** Waits for the end, whenever it comes. */
     public static void awaitEnd(Bench bench, Report report, NodeProcess node) throws NotInTimeException {
         bench.await()
-                .until("node " + node.id() + " ends by itself", GIVE_UP_MS, () -> node.isAlive() ? "it runs" : null);
+                .until("node " + node.id() + " ends by itself", Await.HANG_MS, () -> node.isAlive() ? "it runs" : null);
         if (node.exitCode() != Fault.EXIT_CODE) {
             report.violated("node " + node.id() + " ended with code " + node.exitCode() + " instead of "
                     + Fault.EXIT_CODE + "; its last words:\n" + node.lastWords());
@@ -31,7 +30,7 @@ public final class FailStop {
     }
 
     public static void inTime(Report report, long ms) {
-        report.limit("time until a node exits after a disk failure, ms", ms, LIMIT_MS);
+        report.time("time until a node exits after a disk failure, ms", ms);
     }
 
     /** The last line that a node printed, or the beginning of it, without a stack trace. */

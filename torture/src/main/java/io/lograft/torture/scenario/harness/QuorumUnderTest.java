@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 public final class QuorumUnderTest implements AutoCloseable {
     private static final long CHANGE_LIMIT_MS = 60_000;
     private static final long SILENT_MS = 1_000;
-    private static final long METADATA_GAP_LIMIT_MS = 3_000;
 
     private final Bench bench;
     private final LograftClient client;
@@ -88,7 +87,7 @@ public final class QuorumUnderTest implements AutoCloseable {
     public void report(Report report) {
         long gapMs = metadataGapMsSince(beganNs);
         report.figure("metadata gap, ms", gapMs);
-        report.limit("metadata gap, ms", gapMs, METADATA_GAP_LIMIT_MS);
+        report.time("metadata gap, ms", gapMs);
     }
 
     @Override

@@ -66,7 +66,7 @@ final class RackReaders implements AutoCloseable {
         report.figure(
                 "bytes read from the own rack " + when,
                 sent.stream().mapToLong(Sent::ownRack).sum());
-        report.limit("less than 99% from the own rack " + when, shortfall(sent) == null ? 0 : 1, 0);
+        report.atMost("less than 99% from the own rack " + when, shortfall(sent) == null ? 0 : 1, 0);
     }
 
     private static @Nullable String shortfall(List<Sent> byNode) {

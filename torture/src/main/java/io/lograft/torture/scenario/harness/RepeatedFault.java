@@ -1,8 +1,9 @@
 package io.lograft.torture.scenario.harness;
 
+import io.lograft.torture.cluster.Await;
+
 /**
- * A fault that is repeated on one cluster, with its recovery awaited each time. What must always hold is checked in every round;
- * figures are judged over all of them.
+ * A fault that is repeated on one cluster, with its recovery awaited each time.
  */
 public interface RepeatedFault extends BenchScenario {
     long CALM_MS = 2_000;
@@ -19,8 +20,8 @@ public interface RepeatedFault extends BenchScenario {
      */
     Round strike(Bench bench, Report report, int round) throws Exception;
 
-    /** Holds all rounds against the limits of the scenario. */
-    void judge(Bench bench, Report report) throws Exception;
+    /** Checks what can be checked only after the last round. */
+    default void afterRounds(Bench bench) throws Exception {}
 
     @Override
     default void run(Bench bench, Report report) throws Exception {
@@ -32,6 +33,7 @@ public interface RepeatedFault extends BenchScenario {
                     + result.gapMs() + " ms, full ISR after " + result.recoveredMs() + " ms");
             bench.await().pass(CALM_MS);
         }
-        judge(bench, report);
+        bench.awaitService(bench.nowNs(), Await.HANG_MS);
+        afterRounds(bench);
     }
 }

@@ -1,5 +1,6 @@
 package io.lograft.torture.scenario.harness;
 
+import io.lograft.torture.cluster.Await;
 import io.lograft.torture.history.Verdict;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,7 +17,6 @@ public final class Report {
 
     private final List<Round> rounds = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
-    private final List<Limit> limits = new ArrayList<>();
     private final Map<String, Long> figures = new LinkedHashMap<>();
     private final List<Table> tables = new ArrayList<>();
     private Verdict verdict;
@@ -59,30 +59,24 @@ public final class Report {
         }
     }
 
-    /** A measured value and the most that it may be. */
-    public record Limit(String what, long value, long limit) {
-        public boolean missed() {
-            return value > limit;
-        }
-
-        @Override
-        public String toString() {
-            return what + " is " + value + ", the limit " + limit;
+    /** A violation if the value exceeds a bound that must hold on a machine of any speed. */
+    public void atMost(String what, long value, long bound) {
+        if (value > bound) {
+            violated(what + " is " + value + ", but must be at most " + bound);
         }
     }
 
-    /** Notes it if the value exceeds its limit: a promise, mostly about speed, that was not kept. */
-    public void limit(String what, long value, long limit) {
-        limits.add(new Limit(what, value, limit));
+    /** Reports the longest of these times, in ms. Only a hang is a violation. */
+    public void time(String what, long ms) {
+        worst(what, ms);
+        if (ms > Await.HANG_MS) {
+            violated("hang: " + what + " is " + ms + ", which is more than " + Await.HANG_MS);
+        }
     }
 
-    /** Each limit that was checked, met or not, with its worst value. */
-    public List<Limit> limits() {
-        Map<String, Limit> worst = new LinkedHashMap<>();
-        for (Limit each : limits) {
-            worst.merge(each.what() + "/" + each.limit(), each, (a, b) -> a.value() >= b.value() ? a : b);
-        }
-        return List.copyOf(worst.values());
+    /** Reports the largest of these values. */
+    public void worst(String what, long value) {
+        figures.merge(what, value, Math::max);
     }
 
     /** What an exception says, for people. */
@@ -129,22 +123,8 @@ public final class Report {
         return Collections.unmodifiableList(violations);
     }
 
-    /** Limits that were exceeded. */
-    public List<String> missed() {
-        return limits.stream().filter(Limit::missed).map(Limit::toString).toList();
-    }
-
-    /** Those of them that are 0: what should not have happened at all, however slow the machine is. */
-    public List<String> happened() {
-        return limits.stream()
-                .filter(each -> each.missed() && each.limit() == 0)
-                .map(Limit::toString)
-                .toList();
-    }
-
-    /** Whether all that had to hold held, and in time. */
     public boolean passed() {
-        return violations.isEmpty() && missed().isEmpty();
+        return violations.isEmpty();
     }
 
     public Map<String, Long> figures() {

@@ -31,7 +31,6 @@ public final class ReportPrinter {
         report.figures().forEach((name, value) -> out.println(name + ": " + value));
         out.println("history: " + (report.verdict() == null ? "not judged" : report.verdict()));
         lines("violations", report.violations(), out);
-        lines("limits missed", report.missed(), out);
     }
 
     private static void table(Report.Table table, PrintStream out) {
@@ -187,16 +186,6 @@ public final class ReportPrinter {
             json.writeEndObject();
         }
         writeStrings("violations", report.violations(), json);
-        writeStrings("limitsMissed", report.missed(), json);
-        json.writeArrayFieldStart("limits");
-        for (Report.Limit limit : report.limits()) {
-            json.writeStartObject();
-            json.writeStringField("what", limit.what());
-            json.writeNumberField("value", limit.value());
-            json.writeNumberField("limit", limit.limit());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
     }
 
     private static void writeStrings(String name, List<String> lines, JsonGenerator json) throws IOException {

@@ -1,5 +1,6 @@
 package io.lograft.torture.scenario.harness;
 
+import io.lograft.torture.cluster.Await;
 import io.lograft.torture.cluster.NodeProcess;
 import java.util.Locale;
 
@@ -49,5 +50,6 @@ public final class Rounds {
                 bench.await().pass(CALM_MS);
             }
         }
+        bench.awaitService(bench.nowNs(), Await.HANG_MS);
     }
 }

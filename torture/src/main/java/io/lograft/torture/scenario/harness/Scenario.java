@@ -11,7 +11,7 @@ public interface Scenario {
     /** What it does and demands, in one line. */
     String summary();
 
-    /** The row of the fault matrix in docs/results/reliability.md that it shows, such as {@code M07}; it goes by that name too. */
+    /** The row of the fault matrix in torture/README.md that it shows, such as {@code M07}; it goes by that name too. */
     default Optional<String> row() {
         return Optional.empty();
     }

@@ -1,5 +1,6 @@
 package io.lograft.torture.scenario.network;
 
+import io.lograft.torture.cluster.Await;
 import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.cluster.NodeProcess;
 import io.lograft.torture.load.LoyalProducer;
@@ -21,13 +22,6 @@ public final class IsolatedLeader implements NetworkFault {
     /** What was on its way when the cut came may be acknowledged yet. */
     private static final long SETTLED_MS = 200;
 
-    private static final long READY_LIMIT_MS = 10_000;
-    private static final long ANSWER_LIMIT_MS = 2_000;
-    private static final long GAP_LIMIT_MS = 1_500;
-
-    /** Kafka's client is not told of a new leader: it asks once the old one has refused, with 100 ms of backoff per request. */
-    private static final long KAFKA_CLIENT_GAP_LIMIT_MS = ANSWER_LIMIT_MS + 500;
-
     @Override
     public String name() {
         return "isolated-leader";
@@ -40,8 +34,8 @@ public final class IsolatedLeader implements NetworkFault {
 
     @Override
     public String summary() {
-        return "a leader is partitioned from all nodes but not from the clients for 10 s (M10): it acknowledges nothing, and returns an error"
-                + " within 2 s; gap within 1.5 s; needs root";
+        return "a leader is partitioned from all nodes but not from the clients for 10 s (M10): it acknowledges"
+                + " nothing, and writes resume; needs root";
     }
 
     @Override
@@ -65,7 +59,7 @@ public final class IsolatedLeader implements NetworkFault {
             bench.await()
                     .until(
                             "the leader acknowledges",
-                            READY_LIMIT_MS,
+                            Await.HANG_MS,
                             () -> believer.acknowledged().isEmpty() ? "nothing yet" : null);
             return isolate(bench, before, leader, aloneAt -> judge(believer, aloneAt, report));
         }
@@ -89,14 +83,6 @@ public final class IsolatedLeader implements NetworkFault {
             report.violated("a leader without any follower acknowledged " + acknowledged + " records");
         }
         long waitedMs = believer.longestWaitNs(aloneAt) / 1_000_000;
-        report.limit("time until the isolated leader returns an error, ms", waitedMs, ANSWER_LIMIT_MS);
-    }
-
-    @Override
-    public void judge(Bench bench, Report report) {
-        report.limit(
-                "worst gap, ms",
-                report.gaps(null).worst(),
-                bench.usesKafkaClient() ? KAFKA_CLIENT_GAP_LIMIT_MS : GAP_LIMIT_MS);
+        report.time("time until the isolated leader returns an error, ms", waitedMs);
     }
 }

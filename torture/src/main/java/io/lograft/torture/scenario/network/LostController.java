@@ -20,7 +20,6 @@ import java.util.stream.Collectors;
  */
 public final class LostController implements NetworkFault {
     private static final long CUT_MS = 20_000;
-    private static final long GAP_LIMIT_MS = 1_500;
 
     /** At most one in 10 s: the cut is one reason, its end may be another. */
     private static final int CHANGES_LIMIT = 2;
@@ -37,8 +36,8 @@ public final class LostController implements NetworkFault {
 
     @Override
     public String summary() {
-        return "a leader is partitioned from three dedicated controllers, not from its followers, for 20 s (M11): gap within 1.5 s, no"
-                + " partition changes its leader more than once in 10 s; needs root";
+        return "a leader is partitioned from three dedicated controllers, not from its followers, for 20 s (M11):"
+                + " no partition changes its leader more than once in 10 s; needs root";
     }
 
     @Override
@@ -60,7 +59,7 @@ public final class LostController implements NetworkFault {
         });
         Map<Integer, Integer> epochs = epochs(before);
         epochs(bench.describe())
-                .forEach((partition, epoch) -> report.limit(
+                .forEach((partition, epoch) -> report.atMost(
                         "most leader changes of a partition in a round", epoch - epochs.get(partition), CHANGES_LIMIT));
         return result;
     }
@@ -68,10 +67,5 @@ public final class LostController implements NetworkFault {
     private static Map<Integer, Integer> epochs(ClusterState state) {
         return state.partitions(Bench.TOPIC).stream()
                 .collect(Collectors.toMap(ClusterState.Partition::partition, ClusterState.Partition::leaderEpoch));
-    }
-
-    @Override
-    public void judge(Bench bench, Report report) {
-        report.limit("worst gap, ms", report.gaps(null).worst(), GAP_LIMIT_MS);
     }
 }

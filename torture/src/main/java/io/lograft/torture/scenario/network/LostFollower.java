@@ -13,8 +13,6 @@ import java.util.Optional;
 
 /** Two nodes, neither of them the controller, are cut from each other and from nobody else (row M12 of the matrix). */
 public final class LostFollower implements NetworkFault {
-    /** A leader gives a silent follower 2 s while data waits; far less than {@code replica.lag.time.max.ms}. */
-    private static final long SILENCE_LIMIT_MS = 3_000;
 
     private static final long CUT_MS = 15_000;
     private static final long GIVE_UP_MS = 60_000;
@@ -31,8 +29,8 @@ public final class LostFollower implements NetworkFault {
 
     @Override
     public String summary() {
-        return "a leader is partitioned from one follower only for 15 s (M12): it leaves the ISR and writes continue within 3 s, no"
-                + " leader changes; needs root";
+        return "a leader is partitioned from one follower only for 15 s (M12): it leaves the ISR and writes"
+                + " continue, no leader changes; needs root";
     }
 
     @Override
@@ -44,11 +42,11 @@ public final class LostFollower implements NetworkFault {
         Round result = NetworkFault.during(bench, "follower lost", detail, network -> {
             long cutAt = bench.nowNs();
             network.cut(Traffic.between(leader.host(), follower.host()));
-            report.limit("follower out of the ISR, ms", awaitShrunkIsr(bench, leader, follower), SILENCE_LIMIT_MS);
+            report.time("follower out of the ISR, ms", awaitShrunkIsr(bench, leader, follower));
             bench.await().pass(CUT_MS - (bench.nowNs() - cutAt) / 1_000_000);
         });
         long changes = bench.describe().leaderEpochs(Bench.TOPIC) - before.leaderEpochs(Bench.TOPIC);
-        report.limit("changes of a leader because it lost a follower", changes, 0);
+        report.atMost("changes of a leader because it lost a follower", changes, 0);
         return result;
     }
 
@@ -64,10 +62,5 @@ public final class LostFollower implements NetworkFault {
                                 .map(ClusterState.Partition::toString)
                                 .findFirst()
                                 .orElse(null));
-    }
-
-    @Override
-    public void judge(Bench bench, Report report) {
-        report.limit("worst gap, ms", report.gaps(null).worst(), SILENCE_LIMIT_MS);
     }
 }

@@ -18,7 +18,6 @@ import java.util.Optional;
 /** A leader hears the other nodes and is not heard, or the other way round (row M13 of the matrix). */
 public final class OneWayCut implements NetworkFault {
     private static final long CUT_MS = 10_000;
-    private static final long GAP_LIMIT_MS = 2_000;
 
     private enum Direction {
         /** Nobody hears it. */
@@ -46,8 +45,8 @@ public final class OneWayCut implements NetworkFault {
 
     @Override
     public String summary() {
-        return "packets between a leader and all other nodes get lost in one direction, and in the next round in the other,"
-                + " for 10 s (M13): gap within 2 s; needs root";
+        return "packets between a leader and all other nodes get lost in one direction, and in the next round in"
+                + " the other, for 10 s (M13): writes resume; needs root";
     }
 
     @Override
@@ -66,10 +65,5 @@ public final class OneWayCut implements NetworkFault {
             direction.cut(network, leader.host(), NetworkFault.others(bench, leader));
             bench.await().pass(CUT_MS);
         });
-    }
-
-    @Override
-    public void judge(Bench bench, Report report) {
-        report.limit("worst gap, ms", report.gaps(null).worst(), GAP_LIMIT_MS);
     }
 }

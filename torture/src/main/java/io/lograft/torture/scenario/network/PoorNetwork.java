@@ -22,7 +22,6 @@ public final class PoorNetwork implements NetworkFault {
     private static final int DELAY_MS = 50;
     private static final int JITTER_MS = 30;
     private static final int KILOBITS_PER_SECOND = 256;
-    private static final long LATENCY_P99_LIMIT_MS = 2_000;
     private static final long BACKLOG_GIVE_UP_MS = 60_000;
 
     private enum Kind {
@@ -46,9 +45,9 @@ public final class PoorNetwork implements NetworkFault {
 
     @Override
     public String summary() {
-        return "5 % of all packets get lost; then nodes hear each other after 50 ± 30 ms, out of order between connections;"
-                + " then one node has 256 kbit/s (M17): in the first two every ISR stays as it is, 99 % of the records are"
-                + " acknowledged within 2 s; needs root";
+        return "5 % of all packets get lost; then nodes hear each other after 50 ± 30 ms, out of order between"
+                + " connections; then one node has 256 kbit/s (M17): in the first two every ISR stays as it is;"
+                + " needs root";
     }
 
     @Override
@@ -80,9 +79,9 @@ public final class PoorNetwork implements NetworkFault {
             long latencyMs = bench.workload().latencyPercentileNanos(99, begun) / 1_000_000;
             report.figure("latency p99 in round " + (round + 1) + " (" + label + "), ms", latencyMs);
             if (kind != Kind.NARROW) {
-                report.limit("latency p99 (" + label + "), ms", latencyMs, LATENCY_P99_LIMIT_MS);
+                report.time("latency p99 (" + label + "), ms", latencyMs);
                 long changes = partitionEpochs(bench.describe()) - partitionEpochs(before);
-                report.limit("changes of a leader or an ISR (" + label + ")", changes, 0);
+                report.atMost("changes of a leader or an ISR (" + label + ")", changes, 0);
             }
         });
         // A stall can outlast the fault by seconds. It counts in this round's gap, not in the next round's latency.
@@ -107,10 +106,5 @@ public final class PoorNetwork implements NetworkFault {
         return state.partitions(Bench.TOPIC).stream()
                 .mapToLong(ClusterState.Partition::partitionEpoch)
                 .sum();
-    }
-
-    @Override
-    public void judge(Bench bench, Report report) {
-        // Each kind of a round has its own demands.
     }
 }

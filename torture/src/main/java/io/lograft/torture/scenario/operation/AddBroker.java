@@ -19,7 +19,7 @@ public final class AddBroker implements Drill {
 
     @Override
     public String summary() {
-        return "a fourth broker gets a replica of a third of the partitions: gap within 0.3 s, no send fails";
+        return "a fourth broker gets a replica of a third of the partitions: no send fails";
     }
 
     @Override

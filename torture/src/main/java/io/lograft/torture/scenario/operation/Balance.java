@@ -17,7 +17,7 @@ public final class Balance implements Drill {
 
     @Override
     public String summary() {
-        return "from one broker that leads everything to a balanced cluster, as planned: gap within 0.3 s, no send fails";
+        return "from one broker that leads everything to a balanced cluster, as planned: no send fails";
     }
 
     @Override

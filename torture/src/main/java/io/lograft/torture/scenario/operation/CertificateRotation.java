@@ -54,7 +54,7 @@ public final class CertificateRotation implements Drill {
                             bench.settings().command());
         }
         bench.awaitService(bench.nowNs(), RELOAD_LIMIT_MS);
-        report.limit("sends that failed", bench.workload().failed(), 0);
+        report.atMost("sends that failed", bench.workload().failed(), 0);
     }
 
     private interface Step {

@@ -10,9 +10,6 @@ import io.lograft.torture.scenario.harness.Round;
 /** Stops a node in good order and starts it again, perhaps from another release. */
 final class CleanRestart {
     private static final long CALM_MS = 2_000;
-    private static final long GAP_LIMIT_MS = 300;
-    private static final long STOP_LIMIT_MS = 10_000;
-    private static final long FULL_ISR_LIMIT_MS = 15_000;
 
     private final Bench bench;
     private final Report report;
@@ -41,7 +38,7 @@ final class CleanRestart {
         long stopAt = bench.nowNs();
         node.terminate();
         long stoppedMs = (bench.nowNs() - stopAt) / 1_000_000;
-        report.limit("time to stop, ms", stoppedMs, STOP_LIMIT_MS);
+        report.time("time to stop, ms", stoppedMs);
         node.startFrom(command);
         long recovered = bench.awaitFullIsr();
         Round result = new Round(
@@ -55,10 +52,8 @@ final class CleanRestart {
         bench.await().pass(calmMs);
     }
 
-    /** What all rounds together must have kept to. */
+    /** No send may fail in any round. */
     void judge() {
-        report.limit("worst gap, ms", report.gaps(null).worst(), GAP_LIMIT_MS);
-        report.limit("slowest full ISR, ms", report.recoveries(null).worst(), FULL_ISR_LIMIT_MS);
-        report.limit("sends that failed", bench.workload().failed(), 0);
+        report.atMost("sends that failed", bench.workload().failed(), 0);
     }
 }

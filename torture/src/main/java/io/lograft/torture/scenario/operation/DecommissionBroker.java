@@ -16,7 +16,7 @@ public final class DecommissionBroker implements Drill {
 
     @Override
     public String summary() {
-        return "brokers are drained, emptied and stopped permanently: gap within 0.3 s, no send fails";
+        return "brokers are drained, emptied and stopped permanently: no send fails";
     }
 
     @Override

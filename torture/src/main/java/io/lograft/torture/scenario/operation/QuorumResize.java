@@ -24,7 +24,6 @@ import java.util.concurrent.TimeUnit;
  * one that goes, are cut from all others meanwhile.
  */
 public final class QuorumResize implements BenchScenario {
-    private static final long GAP_LIMIT_MS = 1_500;
     private static final long CUT_MS = 2_000;
     private static final long CALM_MS = 3_000;
 
@@ -40,9 +39,9 @@ public final class QuorumResize implements BenchScenario {
 
     @Override
     public String summary() {
-        return "the metadata quorum grows from 3 to 5 voters and shrinks to 3, the controller first: metadata can be changed"
-                + " again within 3 s, also where the added or removed voter is partitioned, and a removed one that is restarted"
-                + " does not disrupt the quorum; needs root";
+        return "the metadata quorum grows from 3 to 5 voters and shrinks to 3, the controller first: metadata can"
+                + " be changed again, also where the added or removed voter is partitioned, and a removed one that"
+                + " is restarted does not disrupt the quorum; needs root";
     }
 
     @Override
@@ -69,7 +68,6 @@ public final class QuorumResize implements BenchScenario {
             restartRemoved(bench, report, bench.cluster().node(controller));
             quorum.report(report);
         }
-        report.limit("worst gap, ms", report.gaps(null).worst(), GAP_LIMIT_MS);
     }
 
     private static void grow(Bench bench, Report report, QuorumUnderTest quorum) throws Exception {

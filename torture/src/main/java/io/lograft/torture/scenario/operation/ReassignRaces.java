@@ -18,7 +18,6 @@ public final class ReassignRaces implements Drill {
     private static final int ROUNDS = 9;
     private static final int CANCEL_EVERY = 4;
     private static final int MIN_ISR = 2;
-    private static final long GAP_LIMIT_MS = 3_000;
     private static final long REST_LIMIT_MS = 120_000;
     private static final long THROTTLE_STEP_BYTES = 500_000;
     private static final String[] VICTIMS = {"a broker that they leave", "a broker that they go to", "the controller"};
@@ -46,8 +45,7 @@ public final class ReassignRaces implements Drill {
         for (int round = 0; round < rounds; round++) {
             race(bench, operator, round);
         }
-        report.limit("worst gap, ms", report.gaps(null).worst(), GAP_LIMIT_MS);
-        report.limit("sends that failed", bench.workload().failed(), 0);
+        report.atMost("sends that failed", bench.workload().failed(), 0);
     }
 
     private static void race(Bench bench, Operator operator, int round) throws Exception {

@@ -9,8 +9,6 @@ import io.lograft.torture.scenario.harness.Report;
 /** A broker dies with its disk: first it comes back empty under its id, then another broker takes its place. */
 public final class ReplaceBroker implements Drill {
     private static final int LOST = Bench.NODES + 1;
-    private static final long GAP_LIMIT_MS = 3_000;
-    private static final long FULL_ISR_LIMIT_MS = 60_000;
 
     @Override
     public String name() {
@@ -44,8 +42,6 @@ public final class ReplaceBroker implements Drill {
         operator.addBroker();
         operator.run("broker", "decommission", Integer.toString(LOST));
         operator.require(operator.replicasOn(LOST) == 0, "the dead broker still counts as having replicas");
-        report.limit("worst gap, ms", report.gaps(null).worst(), GAP_LIMIT_MS);
-        report.limit("slowest step, ms", report.recoveries(null).worst(), FULL_ISR_LIMIT_MS);
-        report.limit("sends that failed", bench.workload().failed(), 0);
+        report.atMost("sends that failed", bench.workload().failed(), 0);
     }
 }

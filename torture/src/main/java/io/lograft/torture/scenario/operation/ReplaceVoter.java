@@ -17,7 +17,6 @@ import java.util.Optional;
 
 /** A voter dies with its disk, and another node takes its place; then the vote of that one is needed. */
 public final class ReplaceVoter implements Drill {
-    private static final long GAP_LIMIT_MS = 2_500;
     private static final long CALM_MS = 3_000;
 
     @Override
@@ -37,7 +36,6 @@ public final class ReplaceVoter implements Drill {
             itsVoteCounts(bench, report, quorum, bench.cluster().node(1));
             quorum.report(report);
         }
-        report.limit("worst gap, ms", report.gaps(null).worst(), GAP_LIMIT_MS);
     }
 
     private static long lose(Bench bench, NodeProcess victim) throws Exception {

@@ -28,8 +28,8 @@ public final class RollingRestart implements Drill {
 
     @Override
     public String summary() {
-        return "SIGTERM and restart of each node in turn (M32): gap within 0.3 s, no send fails, stopped within 10 s,"
-                + " no member of a consumer group loses a partition";
+        return "SIGTERM and restart of each node in turn (M32): no send fails, no member of a consumer group"
+                + " loses a partition";
     }
 
     @Override
@@ -44,7 +44,7 @@ public final class RollingRestart implements Drill {
             long before = taken(members);
             restartAll(bench, report);
             awaitCommits(bench, members);
-            report.limit("partitions taken from members of a group", taken(members) - before, 0);
+            report.atMost("partitions taken from members of a group", taken(members) - before, 0);
         } finally {
             members.forEach(GroupCommits::close);
         }

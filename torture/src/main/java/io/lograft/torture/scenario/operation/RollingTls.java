@@ -41,7 +41,7 @@ public final class RollingTls implements Drill {
         bench.reconnect();
         roll(bench, report, TlsMode.REQUIRE);
         bench.awaitService(bench.nowNs(), SERVICE_LIMIT_MS);
-        report.limit("sends that failed", bench.workload().failed(), 0);
+        report.atMost("sends that failed", bench.workload().failed(), 0);
         plaintextMustBeRefused(bench, report);
     }
 

@@ -32,7 +32,7 @@ public final class RollingUpgrade implements Drill {
 
     private final boolean services;
 
-    /** With {@code services}, a {@link Pipeline} runs too, and changes its release with the nodes. It takes CPU time, so gaps are not judged. */
+    /** With {@code services}, a {@link Pipeline} runs too, and changes its release with the nodes. */
     public RollingUpgrade(boolean services) {
         this.services = services;
     }
@@ -45,10 +45,11 @@ public final class RollingUpgrade implements Drill {
     @Override
     public String summary() {
         if (services) {
-            return "rolling-upgrade with two connectors and a persistent query, whose servers are upgraded and rolled back too: no line is lost or duplicated";
+            return "rolling-upgrade with two connectors and a persistent query, whose servers are upgraded and rolled"
+                    + " back too: no line is lost or duplicated";
         }
-        return "three nodes of an older release (--old) are upgraded in turn, rolled back, upgraded again and finalized:"
-                + " gap within 0.3 s, no send fails, the older release is refused afterwards";
+        return "three nodes of an older release (--old) are upgraded in turn, rolled back, upgraded again and"
+                + " finalized: no send fails, the older release is refused afterwards";
     }
 
     @Override
@@ -115,11 +116,7 @@ public final class RollingUpgrade implements Drill {
             }
             restart.perform("upgrade", 2, bench.settings().command());
             restart.perform("upgrade", 3, bench.settings().command());
-            if (pipeline.isEmpty()) {
-                restart.judge();
-            } else {
-                report.limit("sends that failed", bench.workload().failed(), 0);
-            }
+            restart.judge();
             restartServices(bench.settings().command());
             finalise();
             if (olderLevel < SERVICES_LEVEL) {

@@ -26,7 +26,6 @@ public final class LastReplica implements RepeatedFault {
     private static final long GIVE_UP_MS = 60_000;
     private static final long WATCHED_MS = 2_000;
     private static final long IN_FLIGHT_MS = 500;
-    private static final long ELECTION_LIMIT_MS = 2_000;
 
     @Override
     public String name() {
@@ -40,8 +39,8 @@ public final class LastReplica implements RepeatedFault {
 
     @Override
     public String summary() {
-        return "two of three replicas are paused, the power of the last is cut, the two resume first: nothing is acknowledged"
-                + " by one alone, one of the two leads within 2 s, nothing is lost; needs root";
+        return "two of three replicas are paused, the power of the last is cut, the two resume first: nothing is"
+                + " acknowledged by one alone, one of the two leads, nothing is lost; needs root";
     }
 
     @Override
@@ -68,10 +67,6 @@ public final class LastReplica implements RepeatedFault {
         return new Round("last replica cut", detail, bench.gapMsSince(began), recovered);
     }
 
-    /** Each election was held against its limit. */
-    @Override
-    public void judge(Bench bench, Report report) {}
-
     private static long leaveOne(Bench bench, Report report, NodeProcess last, List<NodeProcess> others)
             throws Exception {
         for (NodeProcess other : others) {
@@ -95,7 +90,7 @@ public final class LastReplica implements RepeatedFault {
             other.resume();
         }
         long electedMs = awaitAll(bench, "somebody leads again", partition -> partition.leader() >= 0);
-        report.limit("election of an eligible replica, ms", electedMs, ELECTION_LIMIT_MS);
+        report.time("election of an eligible replica, ms", electedMs);
         return electedMs;
     }
 

@@ -67,10 +67,6 @@ public final class PausesAndPowerCut implements RepeatedFault {
         return new Round("pauses and a power cut", who, bench.gapMsSince(began), recovered);
     }
 
-    /** Only what must always hold is demanded. */
-    @Override
-    public void judge(Bench bench, Report report) {}
-
     /** What was acknowledged last may be on the last two alone, so that partitions may wait until these go on. */
     private static void schedule(Bench bench, List<NodeProcess> first, NodeProcess third, List<NodeProcess> last)
             throws Exception {

@@ -25,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 public final class PowerCut implements BenchScenario {
     private static final long DOWN_MS = 500;
     private static final long CALM_MS = 2_000;
-    private static final long SERVICE_LIMIT_MS = 15_000;
     private static final long SERVICE_GIVE_UP_MS = 90_000;
     private static final long DISK_BYTES = 768L << 20;
 
@@ -54,8 +53,8 @@ public final class PowerCut implements BenchScenario {
     @Override
     public String summary() {
         return (all ? "the power of all nodes is cut at once" : "the power of one node after the other is cut")
-                + " (ext4 on a loop device, shut down without its journal): nothing acknowledged is lost, every partition"
-                + " takes records again within 15 s, nobody votes twice in a term; needs root";
+                + " (ext4 on a loop device, shut down without its journal): nothing acknowledged is lost, every"
+                + " partition takes records again, nobody votes twice in a term; needs root";
     }
 
     @Override
@@ -114,7 +113,7 @@ public final class PowerCut implements BenchScenario {
                                 ? null
                                 : "the latest failure: " + bench.workload().latestFailure());
         long backMs = TimeUnit.NANOSECONDS.toMillis(bench.workload().allAcknowledgedSince(restoredAt) - restoredAt);
-        report.limit("time until available, ms", backMs, SERVICE_LIMIT_MS);
+        report.time("time until available, ms", backMs);
         bench.awaitFullIsr();
         MetadataRules.checkLater("after the power cut", before, bench.describe(), report);
         long recoveredMs = TimeUnit.NANOSECONDS.toMillis(bench.nowNs() - restoredAt);

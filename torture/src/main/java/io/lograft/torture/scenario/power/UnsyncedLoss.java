@@ -133,7 +133,7 @@ public final class UnsyncedLoss implements Scenario {
                                 + " ms before the cut; the reader was sent back in " + loss.told() + " partitions");
             }
             report.figure("oldest lost record, ms before the cut", worstMs);
-            report.limit("oldest lost record, ms before the cut", worstMs, LOSS_LIMIT_MS);
+            report.atMost("oldest lost record, ms before the cut", worstMs, LOSS_LIMIT_MS);
         }
 
         private FollowedStream.Loss cut(List<NodeProcess> victims, String who) throws Exception {

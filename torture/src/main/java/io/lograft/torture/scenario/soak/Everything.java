@@ -161,7 +161,11 @@ public final class Everything implements BenchScenario {
         String hit = faults.inject(kind);
         faults.checkExits(kind, report);
         long fullIsrMs = features.recover(report);
-        report.add(new Round(label, hit, bench.gapMsSince(startNs), fullIsrMs));
+        long gapMs = bench.gapMsSince(startNs);
+        report.add(new Round(label, hit, gapMs, fullIsrMs));
+        report.worst(label + ": worst gap, ms", gapMs);
+        report.worst(label + ": slowest full ISR, ms", fullIsrMs);
+        report.worst(label + ": all features work after, ms", bench.nowMs() - startMs);
         bench.progress(report.rounds().size() + " " + label + ", " + hit + ": full ISR after " + fullIsrMs
                 + " ms, all features after " + (bench.nowMs() - startMs) + " ms");
     }

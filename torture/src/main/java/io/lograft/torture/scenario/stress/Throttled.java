@@ -22,7 +22,6 @@ import org.jspecify.annotations.NullMarked;
 public final class Throttled implements BenchScenario {
     private static final int PROCESSOR_PERCENT = 50;
     private static final int MINUTES = 10;
-    private static final long GAP_LIMIT_MS = 5_000;
     private static final long METRICS_LIMIT_MS = 30_000;
 
     @Override
@@ -59,7 +58,7 @@ public final class Throttled implements BenchScenario {
     public void run(Bench bench, Report report) throws Exception {
         long fromNs = bench.nowNs();
         bench.await().pass(TimeUnit.MINUTES.toMillis(bench.settings().minutesOr(MINUTES)));
-        report.limit("longest gap, ms", bench.gapMsSince(fromNs), GAP_LIMIT_MS);
+        report.time("longest gap, ms", bench.gapMsSince(fromNs));
         report.figure(
                 "latency p99, ms",
                 TimeUnit.NANOSECONDS.toMillis(bench.workload().latencyPercentileNanos(99, fromNs)));
@@ -68,14 +67,14 @@ public final class Throttled implements BenchScenario {
         for (NodeProcess node : bench.cluster().nodes()) {
             long periods = CpuQuotas.throttledPeriods(node.pid());
             report.figure("throttled periods of node " + node.id(), periods);
-            report.limit("node " + node.id() + " was never throttled", periods == 0 ? 1 : 0, 0);
+            report.atMost("node " + node.id() + " was never throttled", periods == 0 ? 1 : 0, 0);
         }
-        report.limit("failed sends", bench.workload().failed(), 0);
-        report.limit(
+        report.atMost("failed sends", bench.workload().failed(), 0);
+        report.atMost(
                 "brokers fenced",
                 ofAllNodes(bench, "lograft_controller_fencings_total").getSum(),
                 0);
-        report.limit("elections", ofAllNodes(bench, "lograft_raft_term").getMax(), 1);
+        report.atMost("elections", ofAllNodes(bench, "lograft_raft_term").getMax(), 1);
     }
 
     private static LongSummaryStatistics ofAllNodes(Bench bench, String metric) throws NotInTimeException {

@@ -90,7 +90,7 @@ public final class ClockJumps implements BenchScenario {
         }
         long changes = epochs(bench.describe()) - epochs(before);
         report.figure("changes of a leader or the controller", changes);
-        report.limit("changes of a leader or the controller", changes, 0);
+        report.atMost("changes of a leader or the controller", changes, 0);
     }
 
     private static void jump(Bench bench, FakeClock clock, Kind kind) throws Exception {

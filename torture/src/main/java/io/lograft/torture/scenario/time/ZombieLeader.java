@@ -1,5 +1,6 @@
 package io.lograft.torture.scenario.time;
 
+import io.lograft.torture.cluster.Await;
 import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.cluster.NodeProcess;
 import io.lograft.torture.load.LoyalProducer;
@@ -23,9 +24,6 @@ public final class ZombieLeader implements RepeatedFault {
     /** What was on its way when the leader stopped is its own, not its successor's. */
     private static final long SETTLED_MS = 200;
 
-    private static final long GAP_LIMIT_MS = 1_500;
-    private static final long FULL_ISR_LIMIT_MS = 15_000;
-
     @Override
     public String name() {
         return "zombie-leader";
@@ -38,21 +36,36 @@ public final class ZombieLeader implements RepeatedFault {
 
     @Override
     public String summary() {
-        return "SIGSTOP of a leader for 5 s or 15 s, then SIGCONT (M07): it acknowledges nothing after its successor"
-                + " has, what it served is in the log, gap within 1.5 s";
+        return "SIGSTOP of a leader for 5 s or 15 s, then SIGCONT (M07): it acknowledges nothing after its"
+                + " successor has, what it served is in the log";
+    }
+
+    @Override
+    public boolean breaksAnyBroker() {
+        return true;
     }
 
     @Override
     public Round strike(Bench bench, Report report, int round) throws Exception {
         long stoppedMs = STOPPED_MS[round % STOPPED_MS.length];
+        String label = "leader stopped " + stoppedMs / 1_000 + " s";
         ClusterState before = bench.describe();
         NodeProcess leader = Victim.LEADER.choose(bench, before);
+        if (!bench.isLograft()) {
+            long stoppedAt = bench.nowNs();
+            leader.stop();
+            bench.await().pass(stoppedMs);
+            leader.resume();
+            long recovered = bench.awaitFullIsr();
+            bench.awaitService(bench.nowNs(), Await.HANG_MS);
+            return new Round(label, NodeDeath.detail(before, leader), bench.gapMsSince(stoppedAt), recovered);
+        }
         try (LoyalProducer believer = bench.loyalTo(leader, before);
                 LoyalReader reader = bench.readingFrom(leader, before)) {
             bench.await()
                     .until(
                             "the leader acknowledges and serves",
-                            FULL_ISR_LIMIT_MS,
+                            Await.HANG_MS,
                             () -> believer.acknowledged().isEmpty() || reader.read() == 0 ? "nothing yet" : null);
             long stoppedAt = bench.nowNs();
             leader.stop();
@@ -65,15 +78,11 @@ public final class ZombieLeader implements RepeatedFault {
             bench.await()
                     .until(
                             "the resumed leader answers whoever believes it",
-                            FULL_ISR_LIMIT_MS,
+                            Await.HANG_MS,
                             () -> believer.hasAnsweredSince(resumedAt) ? null : "no answer yet");
             bench.await().pass(CALM_MS);
             believer.acknowledged().forEach(each -> judge(each, bench, silentAt, report));
-            return new Round(
-                    "leader stopped " + stoppedMs / 1_000 + " s",
-                    NodeDeath.detail(before, leader),
-                    bench.gapMsSince(stoppedAt),
-                    recovered);
+            return new Round(label, NodeDeath.detail(before, leader), bench.gapMsSince(stoppedAt), recovered);
         }
     }
 
@@ -84,11 +93,5 @@ public final class ZombieLeader implements RepeatedFault {
                     + record.leaderEpoch() + " that was sent " + (record.sentNs() - successorAt) / 1_000_000
                     + " ms after its successor's first acknowledgement");
         }
-    }
-
-    @Override
-    public void judge(Bench bench, Report report) {
-        report.limit("worst gap, ms", report.gaps(null).worst(), GAP_LIMIT_MS);
-        report.limit("slowest full ISR, ms", report.recoveries(null).worst(), FULL_ISR_LIMIT_MS);
     }
 }

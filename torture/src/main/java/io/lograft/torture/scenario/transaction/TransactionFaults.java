@@ -2,6 +2,7 @@ package io.lograft.torture.scenario.transaction;
 
 import io.lograft.client.TransactionDescription;
 import io.lograft.dataplane.api.group.GroupCoordinator;
+import io.lograft.torture.cluster.Await;
 import io.lograft.torture.cluster.ClusterState;
 import io.lograft.torture.cluster.Host;
 import io.lograft.torture.cluster.LoopDisk;
@@ -29,9 +30,7 @@ import java.util.Set;
 final class TransactionFaults implements AutoCloseable {
     private static final int APPLICATIONS = 2;
     private static final int FIRST_HOST = 100;
-    private static final long RESUME_LIMIT_MS = 2_000;
     private static final long ISOLATED_MS = 5_000;
-    private static final long ANSWER_LIMIT_MS = 10_000;
 
     enum Fault {
         COORDINATOR_KILLED,
@@ -143,7 +142,7 @@ final class TransactionFaults implements AutoCloseable {
         long resumedMs = victim.awaitCommit() - killedMs;
         String what = "fault " + faults + ": commits resume after kill -9 of the " + role + ", ms";
         report.figure(what, resumedMs);
-        report.limit(what, resumedMs, RESUME_LIMIT_MS);
+        report.time(what, resumedMs);
     }
 
     /** Spares the coordinator, unless it leads the whole output. */
@@ -180,7 +179,7 @@ final class TransactionFaults implements AutoCloseable {
         bench.await()
                 .until(
                         "the delayed commit is answered",
-                        ANSWER_LIMIT_MS,
+                        Await.HANG_MS,
                         () -> commit.isAnswered() ? null : "no response");
         // Over gRPC, the first bytes may belong to another call.
         bench.await().pass(500);

@@ -39,8 +39,8 @@ public final class Transactions implements BenchScenario {
 
     @Override
     public String summary() {
-        return "consume-transform-produce under kills, network partitions, delayed commits and a power cut of all nodes:"
-                + " exactly-once output, and commits resume within 2 s of the coordinator's kill -9; needs root";
+        return "consume-transform-produce under kills, network partitions, delayed commits and a power cut of all"
+                + " nodes: exactly-once output, and commits resume after the coordinator's kill -9; needs root";
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.torture.cluster.Await;
 import io.lograft.torture.history.Checker;
 import io.lograft.torture.history.Outcome;
 import io.lograft.torture.history.SendEvent;
@@ -38,18 +39,26 @@ class ReportPrinterTest {
                 records read back: 7
                 history: not judged
                 violations: none
-                limits missed: none
                 """, printed());
         assertTrue(report.passed());
     }
 
     @Test
-    void aLimitOfZeroIsNotAboutSpeed() {
-        report.limit("worst gap, ms", 11, 10);
-        report.limit("brokers fenced", 0, 0);
-        assertEquals(List.of(), report.happened());
-        report.limit("brokers fenced", 2, 0);
-        assertEquals(List.of("brokers fenced is 2, the limit 0"), report.happened());
+    void aCountAboveItsBoundIsAViolation() {
+        report.atMost("brokers fenced", 0, 0);
+        assertTrue(report.passed());
+        report.atMost("brokers fenced", 2, 0);
+        assertEquals(List.of("brokers fenced is 2, but must be at most 0"), report.violations());
+    }
+
+    @Test
+    void aSlowRecoveryIsReportedAndOnlyAHangIsAViolation() {
+        report.time("commits resume, ms", Await.HANG_MS);
+        report.time("commits resume, ms", 10);
+        assertTrue(report.passed());
+        assertEquals(Await.HANG_MS, report.figures().get("commits resume, ms"));
+        report.time("commits resume, ms", Await.HANG_MS + 1);
+        assertFalse(report.passed());
     }
 
     @Test
@@ -58,15 +67,11 @@ class ReportPrinterTest {
         checker.accept(new SendEvent(1, 1, Outcome.INVOKE, 0, 5, -1));
         checker.accept(new SendEvent(2, 1, Outcome.OK, 0, 5, 0));
         report.verdict(checker.verdict());
-        report.limit("worst gap, ms", 10, 10);
-        report.limit("slowest, ms", 11, 10);
         assertFalse(report.passed());
         assertEquals(1, report.violations().size());
         assertTrue(printed().contains("violations: 1\n  - unseen: partition 0: value 5"), printed());
-        assertTrue(printed().contains("limits missed: 1\n  - slowest, ms is 11, the limit 10"), printed());
         String json = json();
         assertTrue(json.contains("\"unseen\" : 1"), json);
-        assertTrue(json.contains("\"limitsMissed\" : [ \"slowest, ms is 11, the limit 10\" ]"), json);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.lograft.bench.compare;
 import io.lograft.base.Clock;
 import io.lograft.base.real.SystemClock;
 import io.lograft.bench.WorkingDirectory;
+import io.lograft.bench.results.ResultsFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -54,41 +55,37 @@ public final class CompareMain {
 
     private static void compare(CompareOptions options, String command) throws Exception {
         Clock clock = new SystemClock();
-        Path file = options.results().orElseGet(() -> ResultsFile.defaultPath(clock));
-        ResultsFile results = new ResultsFile(file, command, clock);
-        if (options.reportOnly()) {
-            results.render();
-        } else {
-            if (options.cells().stream().anyMatch(Cell::hasDiskLimit)) {
-                DiskLimit.requireFio();
-            }
-            Map<Boolean, List<Cell>> cells =
-                    options.cells().stream().collect(Collectors.partitioningBy(cell -> cell == Cell.RSS));
-            List<Cell> failed = runAll(cells.get(false), options.pace(), options, results, clock);
-            // RSS depends on all earlier load, so it gets new clusters. It is a sample, which needs no long rounds.
-            Pace pace = options.pace();
-            Pace shorter = new Pace(pace.rounds(), pace.warmUpMs() / 2, pace.extensionMs() / 2, pace.roundMs() / 3);
-            failed.addAll(runAll(cells.get(true), shorter, options, results, clock));
-            if (!failed.isEmpty()) {
-                throw new IOException("the cells " + failed + " failed, see above; the others are in " + results);
-            }
+        // A file that cannot be used is refused before the first measurement.
+        new ResultsFile(options.results()).read();
+        if (options.cells().stream().anyMatch(Cell::hasDiskLimit)) {
+            DiskLimit.requireFio();
         }
-        System.out.println("\nresults: " + results);
+        Map<Boolean, List<Cell>> cells =
+                options.cells().stream().collect(Collectors.partitioningBy(cell -> cell == Cell.RSS));
+        List<Cell> failed = runAll(cells.get(false), options.pace(), options, command, clock);
+        // RSS depends on all earlier load, so it gets new clusters. It is a sample, which needs no long rounds.
+        Pace pace = options.pace();
+        Pace shorter = new Pace(pace.rounds(), pace.warmUpMs() / 2, pace.extensionMs() / 2, pace.roundMs() / 3);
+        failed.addAll(runAll(cells.get(true), shorter, options, command, clock));
+        if (!failed.isEmpty()) {
+            throw new IOException("the cells " + failed + " failed, see above; the others are in " + options.results());
+        }
+        System.out.println("\nresults: " + options.results());
     }
 
     /** After a failed cell the next one gets new clusters. Returns the failed cells. */
-    private static List<Cell> runAll(
-            List<Cell> cells, Pace pace, CompareOptions options, ResultsFile results, Clock clock) throws Exception {
+    private static List<Cell> runAll(List<Cell> cells, Pace pace, CompareOptions options, String command, Clock clock)
+            throws Exception {
         List<Cell> failed = new ArrayList<>();
         for (Queue<Cell> left = new ArrayDeque<>(cells); !left.isEmpty(); ) {
-            run(left, pace, options, results, clock).ifPresent(failed::add);
+            run(left, pace, options, command, clock).ifPresent(failed::add);
         }
         return failed;
     }
 
     /** Takes cells from the queue and runs them on one set of clusters, until one fails. */
-    private static Optional<Cell> run(
-            Queue<Cell> cells, Pace pace, CompareOptions options, ResultsFile results, Clock clock) throws Exception {
+    private static Optional<Cell> run(Queue<Cell> cells, Pace pace, CompareOptions options, String command, Clock clock)
+            throws Exception {
         try (WorkingDirectory directory = WorkingDirectory.make(options.directory())) {
             refuseMemory(directory.path());
             refuseFullDisk(directory.path(), pace);
@@ -115,7 +112,7 @@ public final class CompareMain {
                         return Optional.of(cell);
                     }
                     System.out.print(Report.of(cell, summaries));
-                    results.save(cell.toString(), summaries);
+                    new ResultsFile(options.results()).save(options.nameOfRun(cell), Summary.run(command, summaries));
                 }
             }
         }

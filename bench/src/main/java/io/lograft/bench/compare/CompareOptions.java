@@ -1,10 +1,9 @@
 package io.lograft.bench.compare;
 
-import java.nio.file.Files;
+import io.lograft.bench.results.ResultsFile;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -12,13 +11,7 @@ import picocli.CommandLine.ParseResult;
 
 /** What {@code bench/compare} takes. Without annotations: this module's processor is JMH's, and the compiler minds others. */
 record CompareOptions(
-        List<Cell> cells,
-        List<Competitor> competitors,
-        Pace pace,
-        Path directory,
-        boolean tls,
-        Optional<Path> results,
-        boolean reportOnly) {
+        List<Cell> cells, List<Competitor> competitors, Pace pace, Path directory, boolean tls, Path results) {
     private static final Pace QUICK = new Pace(3, 12_000, 0, 5_000);
     private static final long MS = 1_000;
 
@@ -62,13 +55,10 @@ record CompareOptions(
 
     private static final OptionSpec RESULTS = OptionSpec.builder("--results")
             .type(Path.class)
-            .paramLabel("FILE.json")
-            .description("Save the results here after each cell, with a table in FILE.md and a chart in FILE.svg."
-                    + " Other cells in an existing file are kept. Default: a new file in bench/target/results.")
-            .build();
-    private static final OptionSpec REPORT = OptionSpec.builder("--report")
-            .type(boolean.class)
-            .description("Measure nothing; generate the table and the chart from the --results file.")
+            .paramLabel("FILE")
+            .defaultValue(ResultsFile.scratch().toString())
+            .description(
+                    "Save the results here after each cell. Other runs in the file are kept. Default: ${DEFAULT-VALUE}.")
             .build();
 
     private static OptionSpec list(String name, String label, List<String> usual, String description) {
@@ -98,17 +88,13 @@ record CompareOptions(
                         "Run Lograft and Kafka under the same load, alternately, and print medians and ratios.",
                         "Three nodes each, replication factor 3, two in sync, acks=all, idempotent, linger 0 in"
                                 + " latency cells and 5 ms in the others. Needs Linux and fio. The defaults take over an hour.");
-        List.of(CELLS, COMPETITORS, ROUNDS, WARM_UP, SETTLE, SECONDS, QUICK_LOOK, TLS, DIRECTORY, RESULTS, REPORT)
+        List.of(CELLS, COMPETITORS, ROUNDS, WARM_UP, SETTLE, SECONDS, QUICK_LOOK, TLS, DIRECTORY, RESULTS)
                 .forEach(command::addOption);
         return command;
     }
 
     /** @throws IllegalArgumentException naming a word that is none */
     static CompareOptions of(ParseResult given) {
-        Optional<Path> results = Optional.ofNullable(value(given, RESULTS));
-        if (given.hasMatchedOption(REPORT) && results.filter(Files::exists).isEmpty()) {
-            throw new IllegalArgumentException("--report needs an existing file in --results");
-        }
         return new CompareOptions(
                 Arrays.stream(words(given, CELLS)).map(Cell::of).toList(),
                 Arrays.stream(words(given, COMPETITORS)).map(Competitor::of).toList(),
@@ -121,8 +107,12 @@ record CompareOptions(
                                 number(given, SECONDS, 1) * MS),
                 value(given, DIRECTORY),
                 given.hasMatchedOption(TLS),
-                results,
-                given.hasMatchedOption(REPORT));
+                value(given, RESULTS));
+    }
+
+    /** Runs with TLS, or beside a Kafka that syncs, are saved apart from the plain run of the cell. */
+    String nameOfRun(Cell cell) {
+        return cell + (tls ? "-tls" : "") + (competitors.contains(Competitor.KAFKA_FSYNC) ? "-fsync" : "");
     }
 
     private static String[] words(ParseResult given, OptionSpec option) {

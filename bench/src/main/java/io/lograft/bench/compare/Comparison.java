@@ -1,6 +1,7 @@
 package io.lograft.bench.compare;
 
 import io.lograft.base.Clock;
+import io.lograft.bench.results.Value;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -99,7 +100,7 @@ final class Comparison {
                 .mapToDouble(Trial::warmPerSecond)
                 .min()
                 .orElse(0);
-        progress.accept("half of the lowest maximum: " + Figure.format(most / 2) + " records/s");
+        progress.accept("half of the lowest maximum: " + Value.format(most / 2) + " records/s");
         trials.forEach(trial -> trial.pace(most / 2));
     }
 

@@ -1,9 +1,8 @@
 package io.lograft.bench.compare;
 
-import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
-/** A quantity measured in a round. Sizes count record values only, before compression. The names are stored in results files. */
+/** A quantity measured in a round. Sizes count record values only, before compression. The titles are stored in results files. */
 @NullMarked
 enum Figure {
     RECORDS("records/s"),
@@ -36,11 +35,5 @@ enum Figure {
 
     String title() {
         return title;
-    }
-
-    /** Formats a value with at least three significant digits, unless it is below 0.1. */
-    static String format(double value) {
-        String pattern = value >= 100 || value == 0 ? "%,.0f" : value >= 10 ? "%.1f" : value >= 0.1 ? "%.2f" : "%.3f";
-        return String.format(Locale.ROOT, pattern, value);
     }
 }

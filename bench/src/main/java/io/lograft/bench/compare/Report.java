@@ -1,5 +1,6 @@
 package io.lograft.bench.compare;
 
+import io.lograft.bench.results.Value;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
@@ -64,7 +65,7 @@ final class Report {
         return row(
                 one.competitor() + " : " + other.competitor(),
                 figures,
-                figure -> other.median(figure) == 0 ? "–" : Figure.format(one.median(figure) / other.median(figure)));
+                figure -> other.median(figure) == 0 ? "–" : Value.format(one.median(figure) / other.median(figure)));
     }
 
     private static String row(String name, List<Figure> figures, Function<Figure, String> content) {

@@ -3,6 +3,7 @@ package io.lograft.bench.compare;
 import io.lograft.base.Clock;
 import io.lograft.base.real.SystemClock;
 import io.lograft.bench.WorkingDirectory;
+import io.lograft.bench.results.ResultsFile;
 import io.lograft.cli.load.Amount;
 import io.lograft.cli.load.LoadFigures;
 import io.lograft.cli.load.LoadProducer;
@@ -56,7 +57,7 @@ public final class ScaleMain {
     }
 
     /** The name under which a run with this many partitions is saved. */
-    static String cell(int partitions) {
+    private static String cell(int partitions) {
         return "scale-" + partitions;
     }
 
@@ -84,20 +85,17 @@ public final class ScaleMain {
             System.exit(2);
         }
         ResultsFile results = new ResultsFile(
-                options.containsKey("--results")
-                        ? Path.of(options.get("--results"))
-                        : ResultsFile.defaultPath(scale.clock),
-                "bench/scale " + String.join(" ", arguments),
-                scale.clock);
+                options.containsKey("--results") ? Path.of(options.get("--results")) : ResultsFile.scratch());
+        String command = "bench/scale " + String.join(" ", arguments);
         scale.out.println(
                 "| " + scale.partitions + " partitions × 3 | created, s | idle CPU of all nodes, cores | RSS MiB"
                         + " | longest gap after kill -9, s |");
         scale.out.println("|---|---|---|---|---|");
         for (Competitor competitor : competitors) {
             scale.run(competitor);
-            results.save(cell(scale.partitions), scale.summaries(competitors));
+            results.save(cell(scale.partitions), Summary.run(command, scale.summaries(competitors)));
         }
-        scale.out.println("\nresults: " + results);
+        scale.out.println("\nresults: " + results.path());
     }
 
     private List<Summary> summaries(List<Competitor> competitors) {

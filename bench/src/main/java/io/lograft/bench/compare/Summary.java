@@ -1,8 +1,13 @@
 package io.lograft.bench.compare;
 
+import io.lograft.bench.results.Run;
+import io.lograft.bench.results.Value;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -28,38 +33,45 @@ record Summary(
     }
 
     boolean has(Figure figure) {
-        return sorted(figure).length > 0;
+        return rounds(figure).length > 0;
     }
 
     double median(Figure figure) {
-        double[] sorted = sorted(figure);
-        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+        return Objects.requireNonNull(Value.of(rounds(figure)).value());
     }
 
-    /** The median, followed by the range if there are several rounds. */
     String withSpread(Figure figure) {
-        double[] sorted = sorted(figure);
-        String median = Figure.format(median(figure));
-        return sorted.length == 1
-                ? median
-                : median + " (" + Figure.format(sorted[0]) + " to " + Figure.format(sorted[sorted.length - 1]) + ")";
+        return Value.of(rounds(figure)).withRange();
+    }
+
+    /** The summaries of one cell, in the form in which they are saved. */
+    static Run run(String command, List<Summary> summaries) throws IOException {
+        Map<String, Value> values = new LinkedHashMap<>();
+        List<String> notes = new ArrayList<>();
+        for (Summary summary : summaries) {
+            String subject = summary.competitor + ": ";
+            Stream.of(Figure.values())
+                    .filter(summary::has)
+                    .forEach(figure -> values.put(subject + figure.title(), Value.of(summary.rounds(figure))));
+            summary.caveats().forEach(caveat -> notes.add(subject + caveat));
+        }
+        return Run.here(command, notes, values);
     }
 
     /** What a reader must know before trusting these rounds. */
     List<String> caveats() {
         List<String> caveats = new ArrayList<>();
         if (!settled) {
-            caveats.add("not settled after " + warmUpSeconds + " s of warm-up");
+            caveats.add(Run.NOT_SETTLED + " after " + warmUpSeconds + " s of warm-up");
         }
         voided.forEach(reason -> caveats.add("voided round: " + reason));
         return caveats;
     }
 
-    private double[] sorted(Figure figure) {
+    private double[] rounds(Figure figure) {
         return rounds.stream()
                 .flatMap(round -> Stream.ofNullable(round.get(figure)))
                 .mapToDouble(Double::doubleValue)
-                .sorted()
                 .toArray();
     }
 }

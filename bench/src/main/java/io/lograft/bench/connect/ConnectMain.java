@@ -5,6 +5,7 @@ import io.lograft.bench.WorkingDirectory;
 import io.lograft.bench.compare.LograftCluster;
 import io.lograft.bench.kafka.KafkaCluster;
 import io.lograft.bench.kafka.KafkaJava;
+import io.lograft.bench.results.Recording;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -16,6 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code bench/connect}: alternating rounds with equal worker settings. */
@@ -25,6 +27,9 @@ import picocli.CommandLine.Option;
         showDefaultValues = true,
         description = "Compare a file pipeline on Lograft and on Kafka.")
 public final class ConnectMain implements Callable<Integer> {
+    @Mixin
+    private Recording results;
+
     @Option(names = "--file", description = "The lines to copy.")
     private Path file = Path.of("testdata/flights.jsonl");
 
@@ -65,6 +70,8 @@ public final class ConnectMain implements Callable<Integer> {
                 compare(List.of(ours, theirs));
             }
         }
+        results.save(
+                "disabled".equals(settings.get("exactly.once.source.support")) ? "connect-at-least-once" : "connect");
         return 0;
     }
 
@@ -84,6 +91,8 @@ public final class ConnectMain implements Callable<Integer> {
                 new ProcessBuilder("sync").start().waitFor();
                 rates[side][round] = pipelines.get(side).copy(lines, copies) * recordsPerByte;
             }
+            results.add("lograft: records/s", rates[0][round]);
+            results.add("kafka: records/s", rates[1][round]);
             print("round " + (round + 1), rates[0][round], rates[1][round]);
         }
         for (FilePipeline pipeline : pipelines) {

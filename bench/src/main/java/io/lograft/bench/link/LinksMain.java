@@ -6,6 +6,7 @@ import io.lograft.bench.WorkingDirectory;
 import io.lograft.bench.compare.LograftCluster;
 import io.lograft.bench.kafka.KafkaCluster;
 import io.lograft.bench.kafka.KafkaJava;
+import io.lograft.bench.results.Recording;
 import io.lograft.proto.v1.PromoteLinkRequest;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code bench/links}: a link and MirrorMaker 2 copy one topic from Kafka to Lograft in alternating rounds. Also lag and promotion. */
@@ -40,6 +42,9 @@ public final class LinksMain implements Callable<Integer> {
     private static final int RATE = 10_000;
     private static final int LAG_WARM_UP_SECONDS = 140;
     private static final int LAG_SECONDS = 60;
+
+    @Mixin
+    private Recording results;
 
     @Option(names = "--mib", description = "The size of the topic to copy.")
     private int mib = 1_024;
@@ -84,6 +89,7 @@ public final class LinksMain implements Callable<Integer> {
                 promotion(clusters);
             }
         }
+        results.save("links");
         return 0;
     }
 
@@ -96,6 +102,10 @@ public final class LinksMain implements Callable<Integer> {
                 Round result = side == 0
                         ? byLink(clusters, mirrorMaker)
                         : byMirrorMaker(clusters, mirrorMaker, "round" + round);
+                if (round > warmUp) {
+                    results.add(SIDES.get(side) + ": MiB/s", result.mibPerSecond());
+                    results.add(SIDES.get(side) + ": CPU s/GiB", result.cpuSecondsPerGib());
+                }
                 print(
                         "%-7s %-13s %6.1f MiB/s, %5.1f CPU s per GiB",
                         round <= warmUp ? "warm-up" : "round " + (round - warmUp),
@@ -135,7 +145,7 @@ public final class LinksMain implements Callable<Integer> {
     }
 
     /** From the source's acknowledgement to a consumer of the copy.  */
-    private static void lag(LinkedClusters clusters) throws Exception {
+    private void lag(LinkedClusters clusters) throws Exception {
         int records = (LAG_WARM_UP_SECONDS + LAG_SECONDS) * RATE;
         clusters.fill("paced", PARTITIONS, 0);
         clusters.link("paced");
@@ -166,6 +176,8 @@ public final class LinksMain implements Callable<Integer> {
                 millis[millis.length / 2],
                 millis[millis.length / 100 * 99],
                 millis[millis.length - 1]);
+        results.add("lag: p50 ms", millis[millis.length / 2]);
+        results.add("lag: p99 ms", millis[millis.length / 100 * 99]);
         clusters.unlink("paced");
     }
 
@@ -188,7 +200,7 @@ public final class LinksMain implements Callable<Integer> {
         return arrivedNs;
     }
 
-    private static void promotion(LinkedClusters clusters) throws Exception {
+    private void promotion(LinkedClusters clusters) throws Exception {
         clusters.fill("wide", MANY_PARTITIONS, MANY_PARTITIONS);
         clusters.link("wide");
         LinkedClusters.await(() -> clusters.copied("wide", MANY_PARTITIONS) == MANY_PARTITIONS);
@@ -196,7 +208,9 @@ public final class LinksMain implements Callable<Integer> {
         clusters.links()
                 .promote(PromoteLinkRequest.newBuilder().setName("wide").build())
                 .join();
-        print("promotion of %,d partitions: %.1f s", MANY_PARTITIONS, (System.nanoTime() - startedNs) / 1e9);
+        double seconds = (System.nanoTime() - startedNs) / 1e9;
+        results.add("promotion, s", seconds);
+        print("promotion of %,d partitions: %.1f s", MANY_PARTITIONS, seconds);
     }
 
     @FormatMethod

@@ -1,2 +1,2 @@
-/** What the partition logs cost on this machine's disk: the figures of {@code docs/results/benchmarks.md}. */
+/** What the partition logs cost on this machine's disk. */
 package io.lograft.bench.log;

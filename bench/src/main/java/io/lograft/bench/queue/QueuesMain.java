@@ -4,6 +4,7 @@ import io.lograft.base.real.SystemClock;
 import io.lograft.bench.WorkingDirectory;
 import io.lograft.bench.compare.LograftCluster;
 import io.lograft.bench.kafka.KafkaJava;
+import io.lograft.bench.results.Recording;
 import io.lograft.client.Admin;
 import io.lograft.client.ConfigTarget;
 import io.lograft.client.LograftClient;
@@ -19,6 +20,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -50,6 +52,9 @@ public final class QueuesMain implements Callable<Integer> {
             description =
                     "failover: the longest pause of a partition after a kill -9; workers: many workers on 256 MB heaps.")
     private Cell cell = Cell.FAILOVER;
+
+    @Mixin
+    private Recording results;
 
     @Option(names = "--client", description = "grpc or kafka.")
     private Workers.Protocol protocol = Workers.Protocol.GRPC;
@@ -109,6 +114,7 @@ public final class QueuesMain implements Callable<Integer> {
             }
             workers.stop();
         }
+        results.save(("queue-" + cell + "-" + protocol).toLowerCase(Locale.ROOT));
         return 0;
     }
 
@@ -137,6 +143,8 @@ public final class QueuesMain implements Callable<Integer> {
             TimeUnit.SECONDS.sleep(KILLED_SECONDS);
             Workers.Period period = workers.endPeriod();
             gapsMs.add(period.gapMs());
+            results.add((controller ? "controller" : "another node") + ": pause, ms", period.gapMs());
+            results.add("repeats", period.repeats());
             System.out.printf(
                     Locale.ROOT,
                     "kill of node %d%s: pause %d ms, %d repeats%n",
@@ -198,7 +206,7 @@ public final class QueuesMain implements Callable<Integer> {
         System.out.printf(
                 Locale.ROOT, "warm-up: %d repeats%n", workers.endPeriod().repeats());
         for (int round = 1; round <= rounds; round++) {
-            round("round " + round, workers);
+            results.add("records/s", round("round " + round, workers).perSecond());
         }
         System.out.printf(
                 Locale.ROOT,

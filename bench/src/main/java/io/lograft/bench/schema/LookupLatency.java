@@ -2,6 +2,7 @@ package io.lograft.bench.schema;
 
 import io.lograft.bench.WorkingDirectory;
 import io.lograft.bench.compare.LograftCluster;
+import io.lograft.bench.results.Recording;
 import io.lograft.client.LograftClient;
 import io.lograft.proto.v1.SchemaType;
 import io.lograft.serde.RestRegistry;
@@ -13,12 +14,16 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Asks one node for random IDs, one request at a time, over REST and gRPC in turns. */
 @Command(name = "lookup", description = "Measure the latency of a lookup by ID.")
 final class LookupLatency implements Callable<Integer> {
     private static final int CONCURRENT_REGISTRATIONS = 16;
+
+    @Mixin
+    private Recording results;
 
     @Option(names = "--schemas", description = "Registered schemas.")
     private int schemas = 10_000;
@@ -55,14 +60,16 @@ final class LookupLatency implements Callable<Integer> {
             SchemaRegistry grpc = SchemaRegistry.of(client.admin());
             for (int round = -warmUp; round < rounds; round++) {
                 String name = round < 0 ? "warm-up" : "round " + (round + 1);
-                System.out.println(name + ": REST " + measure(rest, round) + "; gRPC " + measure(grpc, round));
+                System.out.println(
+                        name + ": REST " + measure("REST", rest, round) + "; gRPC " + measure("gRPC", grpc, round));
             }
         }
+        results.save("schema-lookup");
         return 0;
     }
 
-    private String measure(SchemaRegistry registry, int seed) {
-        long[] nanos = new Random(seed)
+    private String measure(String protocol, SchemaRegistry registry, int round) {
+        long[] nanos = new Random(round)
                 .ints(lookups, 1, schemas + 1)
                 .mapToLong(id -> {
                     long startedNs = System.nanoTime();
@@ -71,7 +78,12 @@ final class LookupLatency implements Callable<Integer> {
                 })
                 .sorted()
                 .toArray();
-        return String.format(
-                Locale.ROOT, "p50 %.2f ms, p99 %.2f ms", nanos[lookups / 2] / 1e6, nanos[(int) (lookups * 0.99)] / 1e6);
+        double p50 = nanos[lookups / 2] / 1e6;
+        double p99 = nanos[(int) (lookups * 0.99)] / 1e6;
+        if (round >= 0) {
+            results.add(protocol + ": p50 ms", p50);
+            results.add(protocol + ": p99 ms", p99);
+        }
+        return String.format(Locale.ROOT, "p50 %.2f ms, p99 %.2f ms", p50, p99);
     }
 }

@@ -3,6 +3,7 @@ package io.lograft.bench.schema;
 import io.lograft.base.real.SystemClock;
 import io.lograft.bench.WorkingDirectory;
 import io.lograft.bench.compare.LograftCluster;
+import io.lograft.bench.results.Recording;
 import io.lograft.cli.load.Amount;
 import io.lograft.cli.load.LoadFigures;
 import io.lograft.cli.load.LoadProducer;
@@ -29,6 +30,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Sends the same records to three topics of one cluster, in alternating short slices, so that the machine's changes of speed affect all. */
@@ -40,6 +42,9 @@ final class ValidationCost implements Callable<Integer> {
     private static final int PARTITIONS = 6;
     private static final int DISTINCT_RECORDS = 1_024;
     private static final long SLICE_MS = 200;
+
+    @Mixin
+    private Recording results;
 
     @Option(names = "--types", split = ",", description = "Schema languages: avro, protobuf, json.")
     private List<String> types = List.of("avro", "protobuf", "json");
@@ -71,6 +76,7 @@ final class ValidationCost implements Callable<Integer> {
             System.out.println("| type | records/s without validation | IDs | contents |\n|---|---|---|---|");
             types.forEach(type -> measure(client, type));
         }
+        results.save("schema-validation");
         return 0;
     }
 
@@ -104,19 +110,22 @@ final class ValidationCost implements Callable<Integer> {
                 "| %s | %,.0f | %s | %s |%n",
                 type,
                 rates.stream().mapToDouble(block -> block[0]).sum() / blocks,
-                change(rates, 1),
-                change(rates, 2));
+                change(type, rates, 1),
+                change(type, rates, 2));
         sides.forEach(Side::close);
     }
 
     /** The mean of the ratios' logarithms, and its standard error. */
-    private String change(List<double[]> rates, int level) {
+    private String change(String type, List<double[]> rates, int level) {
         double[] changes = rates.stream()
                 .mapToDouble(block -> Math.log(block[level] / block[0]))
                 .toArray();
         double mean = Arrays.stream(changes).sum() / blocks;
         double variance =
                 Arrays.stream(changes).map(change -> Math.pow(change - mean, 2)).sum() / (blocks - 1);
+        String subject = type + ", " + LEVELS.get(level);
+        results.add(subject + ": change, %", 100 * Math.expm1(mean));
+        results.add(subject + ": standard error, %", 100 * Math.sqrt(variance / blocks));
         return String.format(
                 Locale.ROOT, "%+.1f%% ± %.1f%%", 100 * Math.expm1(mean), 100 * Math.sqrt(variance / blocks));
     }

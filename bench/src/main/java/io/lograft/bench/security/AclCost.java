@@ -2,6 +2,7 @@ package io.lograft.bench.security;
 
 import io.lograft.base.real.SystemClock;
 import io.lograft.bench.WorkingDirectory;
+import io.lograft.bench.results.Recording;
 import io.lograft.cli.load.Amount;
 import io.lograft.cli.load.LoadFigures;
 import io.lograft.cli.load.LoadProducer;
@@ -18,6 +19,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -38,6 +40,9 @@ final class AclCost implements Callable<Integer> {
 
     /** Unmeasured load on each cluster, in which its nodes apply the change of ACLs. */
     private static final long LEAD_IN_MS = 1_500;
+
+    @Mixin
+    private Recording results;
 
     @Option(names = "--client", description = "The Java client: ${COMPLETION-CANDIDATES}.")
     private JavaClient.Kind client = JavaClient.Kind.lograft;
@@ -86,6 +91,7 @@ final class AclCost implements Callable<Integer> {
             }
         }
         print(measured);
+        results.save("acls-" + client);
         return 0;
     }
 
@@ -106,6 +112,8 @@ final class AclCost implements Callable<Integer> {
         double mean = Arrays.stream(changes).sum() / changes.length;
         double variance =
                 Arrays.stream(changes).map(change -> Math.pow(change - mean, 2)).sum() / (changes.length - 1);
+        results.add("change, %", 100 * Math.expm1(mean));
+        results.add("standard error, %", 100 * Math.sqrt(variance / changes.length));
         System.out.println(
                 "| client " + client + " | 2 ACLs | 10,002 ACLs | change within a block: mean, standard error |");
         System.out.println("|---|---|---|---|");

@@ -6,6 +6,7 @@ import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.lograft.base.real.SystemClock;
 import io.lograft.bench.WorkingDirectory;
+import io.lograft.bench.results.Recording;
 import io.lograft.bench.security.JavaClient.Kind;
 import io.lograft.bench.tls.ClientAccess;
 import io.lograft.cli.load.Amount;
@@ -37,6 +38,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Runs each kind of load as fast as its quota allows, as a user of its own, and compares the rate with the quota. */
@@ -57,6 +59,9 @@ final class QuotaAccuracy implements Callable<Integer> {
 
     private static final String ALL_LEADERS = "all-leaders";
     private static final String BACKLOG = "backlog";
+
+    @Mixin
+    private Recording results;
 
     @Option(names = "--mib", description = "The produce and fetch quotas, in MiB/s.")
     private double mib = 2;
@@ -136,6 +141,7 @@ final class QuotaAccuracy implements Callable<Integer> {
             for (int i = 0; i < loads.size(); i++) {
                 held &= measure(loads.get(i), users.get(i), cluster.nodes().admin());
             }
+            results.save("quotas");
             return held ? 0 : 1;
         }
     }
@@ -160,6 +166,7 @@ final class QuotaAccuracy implements Callable<Integer> {
                 shown(load, meter.perSecond()),
                 100 * deviation,
                 shown(load, free.total() / UNTHROTTLED_SECONDS));
+        results.add("deviation, %", 100 * Math.abs(deviation));
         return Math.abs(deviation) <= TOLERANCE;
     }
 

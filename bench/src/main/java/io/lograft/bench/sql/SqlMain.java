@@ -6,6 +6,7 @@ import io.lograft.bench.WorkingDirectory;
 import io.lograft.bench.compare.LograftCluster;
 import io.lograft.bench.kafka.KafkaCluster;
 import io.lograft.bench.kafka.KafkaJava;
+import io.lograft.bench.results.Recording;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.sql.SqlClient;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.concurrent.Callable;
 import java.util.function.IntFunction;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code bench/sql}: an aggregation in alternating rounds, then the latencies of the warm server on Lograft. */
@@ -32,6 +34,9 @@ public final class SqlMain implements Callable<Integer> {
     private static final List<String> SIDES = List.of("on Lograft", "on Kafka");
     private static final int PULLS = 4_000;
     private static final int FIRST_ROWS = 50;
+
+    @Mixin
+    private Recording results;
 
     @Option(names = "--copies", description = "Copies of testdata/flights.jsonl in the topic.")
     private int copies = 300;
@@ -70,6 +75,7 @@ public final class SqlMain implements Callable<Integer> {
                 latencies(ours);
             }
         }
+        results.save("sql");
         return 0;
     }
 
@@ -87,6 +93,7 @@ public final class SqlMain implements Callable<Integer> {
                         round < 0 ? "warm-up" : "round " + (round + 1), SIDES.get(side), rate, server.records() / rate);
                 if (round >= 0) {
                     rates[side][round] = rate;
+                    results.add(SIDES.get(side) + ": records/s", rate);
                 }
             }
         }
@@ -98,7 +105,7 @@ public final class SqlMain implements Callable<Integer> {
         }
     }
 
-    private static void latencies(FlightsServer server) throws CommandFailure, IOException {
+    private void latencies(FlightsServer server) throws CommandFailure, IOException {
         SqlClient client = server.client;
         List<String> keys = client.rows("SELECT origin FROM " + server.lastTable()).stream()
                 .map(row -> row.get("origin").asText())
@@ -112,12 +119,12 @@ public final class SqlMain implements Callable<Integer> {
                 client,
                 FIRST_ROWS,
                 i -> "SELECT origin, COUNT(*) + " + i + " FROM flights GROUP BY origin EMIT CHANGES LIMIT 1");
+        results.add("peak RSS, MiB", server.residentMiB());
         print("peak RSS of the server on Lograft: %d MiB", server.residentMiB());
     }
 
     /** From the request to the first row, after as many requests for warming up. */
-    private static void measure(String label, SqlClient client, int count, IntFunction<String> query)
-            throws CommandFailure {
+    private void measure(String label, SqlClient client, int count, IntFunction<String> query) throws CommandFailure {
         double[] millis = new double[count];
         for (int i = 0; i < 2 * count; i++) {
             List<Long> arrivalsNs = new ArrayList<>();
@@ -128,6 +135,8 @@ public final class SqlMain implements Callable<Integer> {
             }
             millis[i % count] = (arrivalsNs.get(0) - startedNs) / 1e6;
         }
+        results.add(label + ": p50 ms", percentile(millis, 0.5));
+        results.add(label + ": p99 ms", percentile(millis, 0.99));
         print(
                 "%-19s p50 %7.2f ms, p99 %7.2f ms, worst %7.2f ms of %d",
                 label, percentile(millis, 0.5), percentile(millis, 0.99), percentile(millis, 1), count);

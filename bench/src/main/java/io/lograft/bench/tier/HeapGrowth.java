@@ -1,6 +1,7 @@
 package io.lograft.bench.tier;
 
 import io.lograft.bench.compare.LograftCluster;
+import io.lograft.bench.results.Recording;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ record HeapGrowth(LograftCluster cluster, Admin admin, Path store) {
     private static final int PARTITIONS = 250;
     private static final Duration ROUND = Duration.ofMillis(250);
 
-    void run(List<Integer> segmentCounts) throws Exception {
+    void run(List<Integer> segmentCounts, Recording results) throws Exception {
         admin.createTopics(List.of(new NewTopic("segments", PARTITIONS, (short) 3)
                         .configs(Map.of("remote.storage.enable", "true"))))
                 .all()
@@ -42,6 +43,7 @@ record HeapGrowth(LograftCluster cluster, Admin admin, Path store) {
                     }
                 }
                 double mib = cluster.liveHeapBytes() / (double) (1 << 20);
+                results.add(wanted + " segments: live heap, MiB", mib);
                 System.out.println(String.format(
                         Locale.ROOT, "%d remote segments: %.1f MiB of live heap on all brokers", segments(), mib));
             }

@@ -1,13 +1,15 @@
 package io.lograft.bench.tier;
 
+import io.lograft.bench.results.Recording;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.DoubleConsumer;
 
 /** Measures some kinds of work in turns. The processes are those whose CPU time is shown, by name. */
-record Rounds(int warmUp, int measured, Map<String, List<ProcessHandle>> processes) {
+record Rounds(Recording results, int warmUp, int measured, Map<String, List<ProcessHandle>> processes) {
     /** {@code work} returns its MiB. {@code after} is timed apart, and its CPU time counts. */
     record Side(String name, Callable<Double> work, Callable<?> after) {
         Side(String name, Callable<Double> work) {
@@ -29,22 +31,28 @@ record Rounds(int warmUp, int measured, Map<String, List<ProcessHandle>> process
                         round <= warmUp ? "warm-up" : "round " + (round - warmUp),
                         what,
                         side.name(),
-                        measure(side)));
+                        measure(
+                                side,
+                                round > warmUp
+                                        ? rate -> results.add(what + ", " + side.name() + ": MiB/s", rate)
+                                        : rate -> {})));
             }
         }
     }
 
-    private String measure(Side side) throws Exception {
+    private String measure(Side side, DoubleConsumer onRate) throws Exception {
         new ProcessBuilder("sync").start().waitFor();
         Map<String, Double> before = cpuSeconds();
         long startedNs = System.nanoTime();
         double mib = side.work().call();
         long workedNs = System.nanoTime();
         side.after().call();
+        double rate = mib * 1e9 / (workedNs - startedNs);
+        onRate.accept(rate);
         StringBuilder line = new StringBuilder(String.format(
                 Locale.ROOT,
                 "%7.1f MiB/s, and %.1f s afterwards; CPU s/GiB:",
-                mib * 1e9 / (workedNs - startedNs),
+                rate,
                 (System.nanoTime() - workedNs) / 1e9));
         cpuSeconds()
                 .forEach((name, seconds) -> line.append(String.format(

@@ -5,6 +5,7 @@ import io.lograft.base.real.SystemClock;
 import io.lograft.bench.WorkingDirectory;
 import io.lograft.bench.compare.LograftCluster;
 import io.lograft.bench.kafka.KafkaJava;
+import io.lograft.bench.results.Recording;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code bench/tiers}: producing, catching up and adding replicas, each in alternating rounds with its baseline. */
@@ -30,6 +32,9 @@ public final class TiersMain implements Callable<Integer> {
         READ,
         REPLACE
     }
+
+    @Mixin
+    private Recording results;
 
     @Option(names = "--cells", split = ",", description = "What to measure.")
     private List<Cell> cells = List.of(Cell.values());
@@ -88,6 +93,7 @@ public final class TiersMain implements Callable<Integer> {
                 compareRates(work.path(), storeWork.path());
             }
         }
+        results.save(!segmentCounts.isEmpty() ? "tiers-heap" : directoryStore ? "tiers-directory" : "tiers");
         return 0;
     }
 
@@ -107,7 +113,7 @@ public final class TiersMain implements Callable<Integer> {
         try (LograftCluster cluster = start(
                         work, "remote.storage.url=file://" + store.toAbsolutePath(), "remote.upload.interval.ms=1000");
                 Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
-            new HeapGrowth(cluster, admin, store).run(segmentCounts);
+            new HeapGrowth(cluster, admin, store).run(segmentCounts, results);
         }
     }
 
@@ -116,6 +122,7 @@ public final class TiersMain implements Callable<Integer> {
                 Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
             produce(
                     new Rounds(
+                            results,
                             warmUp,
                             rounds,
                             Map.of("brokers", cluster.processes(), "client", List.of(ProcessHandle.current()))),
@@ -131,6 +138,7 @@ public final class TiersMain implements Callable<Integer> {
                     Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
                 String servers = cluster.bootstrapServers();
                 Rounds turns = new Rounds(
+                        results,
                         warmUp,
                         rounds,
                         Map.of(

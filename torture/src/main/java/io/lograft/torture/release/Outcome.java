@@ -1,11 +1,9 @@
 package io.lograft.torture.release;
 
-import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
-import io.lograft.torture.scenario.harness.Report.Limit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,15 +13,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a step's command showed. A step passes only on a report that says so, never on its exit status alone.
+ * What a step's command showed. A scenario, simulation or test passes only on a report that says so, never on its exit status alone.
  *
- * @param notes the violations, the reason why the step did not run, or what found a canary
+ * @param notes the violations, or the reason why the step did not run
  */
-record Outcome(Status status, List<String> notes, Map<String, Long> figures, List<Limit> limits) {
+record Outcome(Status status, List<String> notes, Map<String, Long> figures) {
     enum Status {
         PASSED,
-        /** No anomaly, but a time or size limit was missed. */
-        MISSED,
         FAILED,
         NOT_RUN;
 
@@ -32,11 +28,12 @@ record Outcome(Status status, List<String> notes, Map<String, Long> figures, Lis
         }
     }
 
-    static final String ROUNDS = "rounds";
-    static final String RECORDS = "records acknowledged";
-    static final String GAP_P50 = "gap p50, ms";
-    static final String GAP_WORST = "worst gap, ms";
-    static final String FULL_ISR = "slowest full ISR, ms";
+    private static final String VIOLATIONS = "violations";
+    private static final String ROUNDS = "rounds";
+    private static final String RECORDS = "records acknowledged";
+    private static final String GAP_P50 = "gap p50, ms";
+    private static final String GAP_WORST = "worst gap, ms";
+    private static final String FULL_ISR = "slowest full ISR, ms";
 
     /** The exit status of {@code torture/run} on a machine that lacks what the scenario needs. */
     private static final int UNSUPPORTED = 3;
@@ -47,7 +44,7 @@ record Outcome(Status status, List<String> notes, Map<String, Long> figures, Lis
             Pattern.compile("Tests run: (\\d+), Failures: \\d+, Errors: \\d+, Skipped: (\\d+), Time elapsed");
 
     static Outcome of(Status status, String... notes) {
-        return new Outcome(status, List.of(notes), Map.of(), List.of());
+        return new Outcome(status, List.of(notes), Map.of());
     }
 
     static Outcome read(Step step, int exit, String stdout, String stderr) {
@@ -57,7 +54,7 @@ record Outcome(Status status, List<String> notes, Map<String, Long> figures, Lis
         if (step.kind() == Step.Kind.SCRIPT) {
             return exit == 0 ? of(Status.PASSED) : of(Status.FAILED, "exit status " + exit);
         }
-        if (step.kind() == Step.Kind.SCENARIO && exit == UNSUPPORTED) {
+        if (step.runsScenario() && exit == UNSUPPORTED) {
             return of(Status.NOT_RUN, stderr.strip().lines().reduce("", (earlier, later) -> later));
         }
         Outcome noReport = of(Status.FAILED, "exit status " + exit + " without a valid report");
@@ -70,20 +67,20 @@ record Outcome(Status status, List<String> notes, Map<String, Long> figures, Lis
         } catch (JsonParseException | IllegalStateException notAReport) {
             return noReport;
         }
-        return switch (step.kind()) {
-            case SCENARIO ->
-                ofScenario(report.getAsJsonArray("scenarios").get(0).getAsJsonObject());
-            case CANARY_SEED -> ofCanary(step.argument("--seeds"), report);
-            default -> ofSimulation(report);
-        };
+        return step.runsScenario()
+                ? ofScenario(step, report.getAsJsonArray("scenarios").get(0).getAsJsonObject())
+                : ofSimulation(report);
     }
 
-    private static Outcome ofScenario(JsonObject report) {
+    private static Outcome ofScenario(Step step, JsonObject report) {
         Map<String, Long> figures = new LinkedHashMap<>();
         if (report.has("history")) {
+            JsonObject history = report.getAsJsonObject("history");
+            Map<String, Long> anomalies = new LinkedHashMap<>();
+            addNumbers(history.getAsJsonObject("anomalies"), anomalies);
+            figures.put(RECORDS, history.get("acknowledged").getAsLong());
             figures.put(
-                    RECORDS,
-                    report.getAsJsonObject("history").get("acknowledged").getAsLong());
+                    "records lost", anomalies.getOrDefault("lost-write", 0L) + anomalies.getOrDefault("unseen", 0L));
         }
         List<JsonElement> table = report.getAsJsonArray("table").asList();
         JsonObject all = table.get(table.size() - 1).getAsJsonObject();
@@ -96,13 +93,9 @@ record Outcome(Status status, List<String> notes, Map<String, Long> figures, Lis
         addNumbers(report.getAsJsonObject("figures"), figures);
         List<String> violations = new ArrayList<>();
         report.getAsJsonArray("violations").forEach(violation -> violations.add(shortened(violation.getAsString())));
-        List<Limit> limits = List.of(new Gson().fromJson(report.get("limits"), Limit[].class));
-        // A limit of 0 is not about speed: it forbids an event under any load.
-        limits.stream()
-                .filter(limit -> limit.missed() && limit.limit() == 0)
-                .forEach(limit -> violations.add(limit.toString()));
-        Status timely = limits.stream().anyMatch(Limit::missed) ? Status.MISSED : Status.PASSED;
-        return new Outcome(violations.isEmpty() ? timely : Status.FAILED, violations, figures, limits);
+        figures.put(VIOLATIONS, (long) violations.size());
+        boolean passed = step.kind() == Step.Kind.REFERENCE ? figures.containsKey(ROUNDS) : violations.isEmpty();
+        return new Outcome(passed ? Status.PASSED : Status.FAILED, violations, figures);
     }
 
     /** A violation may quote a node's log; the step's output keeps all of it. */
@@ -117,19 +110,8 @@ record Outcome(Status status, List<String> notes, Map<String, Long> figures, Lis
         }
         addNumbers(report.getAsJsonObject("coverage"), figures);
         List<String> violations = violations(report);
-        return new Outcome(violations.isEmpty() ? Status.PASSED : Status.FAILED, violations, figures, List.of());
-    }
-
-    private static Outcome ofCanary(String seeds, JsonObject report) {
-        List<String> violations = violations(report);
-        if (violations.isEmpty()) {
-            return of(Status.FAILED, "not found by seeds " + seeds);
-        }
-        String recorded = "seed " + seeds.substring(0, seeds.indexOf('.'));
-        String found = violations.get(0);
-        return found.startsWith(recorded + ":")
-                ? of(Status.PASSED, found)
-                : of(Status.FAILED, recorded + " no longer finds it; update its file to " + found);
+        figures.put(VIOLATIONS, (long) violations.size());
+        return new Outcome(violations.isEmpty() ? Status.PASSED : Status.FAILED, violations, figures);
     }
 
     private static Outcome ofMaven(int exit, String output) {

@@ -1,16 +1,18 @@
 package io.lograft.torture.release;
 
 import io.lograft.torture.release.Outcome.Status;
-import io.lograft.torture.scenario.harness.Report.Limit;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the steps that have no result yet, and saves each result as soon as its step ends. */
-record ReleaseCheck(SourceTree tree, Results results, Runner runner, Listener listener, PrintWriter out) {
+/**
+ * Runs the steps that have not passed yet, and saves each result as soon as its step ends.
+ *
+ * @param again whether the steps that have passed run too
+ */
+record ReleaseCheck(SourceTree tree, Progress progress, boolean again, PrintWriter out) {
     static final int FAILED = 1;
     static final int REFUSED = 2;
     static final int INCOMPLETE = 3;
@@ -20,70 +22,64 @@ record ReleaseCheck(SourceTree tree, Results results, Runner runner, Listener li
     }
 
     interface Listener {
-        void onSaved(List<Result> results) throws IOException;
+        void onOutcome(Step step, Outcome outcome) throws IOException;
     }
 
-    /** Which of the steps that have a result run again. */
-    enum Repeat {
-        /** Those that failed on other product sources. */
-        FIXED,
-        /** All that ran on other product sources. */
-        OUTDATED,
-        ALL;
-
-        /** Whether the step runs; one without a result always does. */
-        boolean includes(Result result, Sources sources) {
-            return this == ALL
-                    || result.status() == Status.NOT_RUN
-                    || (result.isOutdatedBy(sources.of(result.step()))
-                            && (this == OUTDATED || result.status() == Status.FAILED));
-        }
-    }
-
-    /** Returns the exit status for the selected steps, including those that had a result already. */
-    int run(List<Step> selected, Repeat repeat) throws IOException, InterruptedException {
+    /** Returns the exit status for the steps, including those that had passed already. */
+    int run(List<Step> steps, Runner runner, Listener listener) throws IOException, InterruptedException {
         String commit = tree.commit();
         tree.requireCleanAt(commit);
-        Sources sources = tree.sources();
-        for (Step step : selected) {
-            if (repeat.includes(results.of(step), sources)) {
-                out.println(step.name() + ": running " + String.join(" ", step.command()));
-                String date = LocalDate.now(ZoneOffset.UTC).toString();
+        for (Step step : steps) {
+            if (isDue(step)) {
+                out.println(step.name() + ": running " + step.commandLine());
                 long beganNs = System.nanoTime();
                 Outcome outcome = runner.run(step);
                 long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNs);
                 // The launchers rebuild changed sources, so an edit during the run would be tested instead.
                 tree.requireCleanAt(commit);
-                results.save(step, new Result.Origin(commit, sources.of(step), date, machine()), seconds, outcome);
-                listener.onSaved(results.all());
+                listener.onOutcome(step, outcome);
+                progress.save(step, progress.of(step).followedBy(outcome, commit, seconds));
             }
-            print(results.of(step));
+            out.println(step.name() + ": " + progress.of(step).summary());
+            progress.of(step).notes().forEach(note -> out.println("  " + note));
         }
         List<Status> statuses =
-                selected.stream().map(step -> results.of(step).status()).toList();
+                steps.stream().map(step -> progress.of(step).status()).toList();
         for (Status status : Status.values()) {
             out.println(status.label() + ": "
                     + statuses.stream().filter(status::equals).count());
         }
-        out.println("from other product sources: "
-                + selected.stream()
-                        .filter(step -> results.of(step).isOutdatedBy(sources.of(step)))
-                        .count());
         if (statuses.contains(Status.FAILED)) {
             return FAILED;
         }
         return statuses.contains(Status.NOT_RUN) ? INCOMPLETE : 0;
     }
 
-    private void print(Result result) {
-        out.println(result.step().name() + ": " + result.status().label() + ", " + result.seconds() + " s");
-        result.outcome().notes().forEach(note -> out.println("  " + note));
-        result.outcome().limits().stream().filter(Limit::missed).forEach(limit -> out.println("  missed: " + limit));
+    /** Prints each step with its planned time and its result, and the sums. */
+    void list(List<Step> steps) {
+        for (String section : steps.stream().map(Step::section).distinct().toList()) {
+            List<Step> own = steps.stream()
+                    .filter(step -> step.section().equals(section))
+                    .toList();
+            out.println(section + ": " + total(own));
+            own.forEach(step -> out.printf(
+                    Locale.ROOT,
+                    "  %-36s %5.1f min  %s%n",
+                    step.name(),
+                    step.seconds() / 60.0,
+                    progress.of(step).summary()));
+        }
+        out.println("total: " + total(steps));
     }
 
-    private static String machine() {
-        return System.getProperty("os.name") + " " + System.getProperty("os.arch") + ", "
-                + Runtime.getRuntime().availableProcessors() + " cores, Java "
-                + Runtime.version().feature();
+    private boolean isDue(Step step) {
+        return again || progress.of(step).status() != Status.PASSED;
+    }
+
+    private String total(List<Step> steps) {
+        long all = steps.stream().mapToLong(Step::seconds).sum();
+        long left = steps.stream().filter(this::isDue).mapToLong(Step::seconds).sum();
+        return String.format(
+                Locale.ROOT, "%d steps, %.0f min planned, %.0f min left", steps.size(), all / 60.0, left / 60.0);
     }
 }

@@ -1,6 +1,7 @@
 package io.lograft.torture.release;
 
-import io.lograft.torture.release.ReleaseCheck.Repeat;
+import io.lograft.base.Version;
+import io.lograft.bench.results.ResultsFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.channels.FileChannel;
@@ -10,7 +11,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,10 +23,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "torture/release-check",
         sortOptions = false,
-        description = "Run the checks that CI has no time for. Steps that already have a result are skipped.",
+        description = "Run the gate of a release, or measure its reports. Steps that have passed are skipped.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:No step failed; time limits may have been missed.",
+            "0:Every step passed.",
             "1:A step found an anomaly or failed.",
             "2:Usage error, or uncommitted changes.",
             "3:No step failed, but some could not run on this machine."
@@ -40,20 +40,17 @@ public final class ReleaseCheckMain implements Callable<Integer> {
     @Parameters(paramLabel = "SECTION|STEP", arity = "0..*", description = "What to run; see --list. Default: all.")
     private List<String> names = new ArrayList<>();
 
-    @Option(names = "--list", description = "List the steps with their estimated minutes and results.")
+    @Option(names = "--list", description = "List the steps with their planned minutes and results.")
     private boolean list;
 
-    @Option(names = "--current", description = "Also run steps whose result is from other product sources.")
-    private boolean current;
-
-    @Option(names = "--again", description = "Also run steps that have a result.")
+    @Option(names = "--again", description = "Also run steps that have passed.")
     private boolean again;
 
     @Option(
-            names = "--results",
-            paramLabel = "FILE",
-            description = "Use this file instead of " + Results.FILE + ", and leave the reliability page unchanged.")
-    private @Nullable Path otherFile;
+            names = "--reports",
+            description =
+                    "Instead of the gate, measure times and run soaks, and save them in " + ResultsFile.PUBLISHED + ".")
+    private boolean reports;
 
     @Option(names = "--base-port", paramLabel = "PORT", description = "The first port of the scenarios' nodes.")
     private int basePort;
@@ -84,38 +81,27 @@ public final class ReleaseCheckMain implements Callable<Integer> {
     }
 
     private int execute() throws IOException, InterruptedException {
-        List<Step> steps = Steps.all(root);
-        List<Step> selected = select(steps);
+        String plan = reports ? "reports" : "gate";
         SourceTree tree = new SourceTree(root);
-        Path file = otherFile == null ? root.resolve(Results.FILE) : otherFile.toAbsolutePath();
-        Results results = new Results(file, steps);
+        List<Step> selected = select(new Plan(root, tree::suites).steps(plan));
+        Path logs =
+                Files.createDirectories(root.resolve("torture/target/release-check/" + plan + "-" + Version.current()));
         PrintWriter out = spec.commandLine().getOut();
-        Repeat repeat = again ? Repeat.ALL : current ? Repeat.OUTDATED : Repeat.FIXED;
+        ReleaseCheck check = new ReleaseCheck(tree, new Progress(logs.resolve("progress.json")), again, out);
         if (list) {
-            new StepList(tree.sources(), repeat)
-                    .print(selected.stream().map(results::of).toList(), out);
+            check.list(selected);
             return 0;
         }
-        if (!Files.isDirectory(file.resolve("..").normalize())) {
-            throw new IOException("the directory of " + file + " does not exist; create it");
-        }
-        Path logs = Files.createDirectories(root.resolve("torture/target/release-check"));
         try (FileChannel lock =
-                FileChannel.open(logs.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                FileChannel.open(logs.resolveSibling("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             if (lock.tryLock() == null) {
                 throw new IOException("another release check is running in this tree; wait for it to end");
             }
             StepRunner runner = new StepRunner(root, logs, List.of("--base-port", Integer.toString(basePort)));
             Runtime.getRuntime().addShutdownHook(new Thread(runner::stop, "end-of-step"));
-            out.println("Results go to " + file + ", and each step's output to " + logs);
-            return new ReleaseCheck(tree, results, runner, this::updatePage, out).run(selected, repeat);
-        }
-    }
-
-    private void updatePage(List<Result> results) throws IOException {
-        if (otherFile == null) {
-            Path page = root.resolve(ReliabilityPage.FILE);
-            Files.writeString(page, ReliabilityPage.render(Files.readString(page), results));
+            out.println("Each step's output goes to " + logs);
+            ResultsFile published = new ResultsFile(root.resolve(ResultsFile.PUBLISHED));
+            return check.run(selected, runner, reports ? new PublishedReports(published) : (step, outcome) -> {});
         }
     }
 
@@ -132,6 +118,6 @@ public final class ReleaseCheckMain implements Callable<Integer> {
     }
 
     private static boolean isCalled(Step step, String name) {
-        return step.name().equals(name) || step.section().label().equals(name);
+        return step.name().equals(name) || step.section().equals(name);
     }
 }

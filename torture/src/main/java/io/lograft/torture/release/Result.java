@@ -1,30 +1,24 @@
 package io.lograft.torture.release;
 
 import io.lograft.torture.release.Outcome.Status;
+import java.util.List;
 
 /**
- * One entry of the results file.
+ * The latest run of a step.
  *
- * @param earlierFailures how often the step failed on the same sources before it was run again
+ * @param earlierFailures how often the step had failed before
  */
-record Result(Step step, Origin origin, long seconds, int earlierFailures, Outcome outcome) {
-    /**
-     * What was tested, when and where.
-     *
-     * @param sources the {@linkplain Sources#of hash of the sources that the step runs}
-     */
-    record Origin(String commit, String sources, String date, String machine) {}
+record Result(String commit, long seconds, int earlierFailures, Status status, List<String> notes) {
+    static final Result NONE = new Result("", 0, 0, Status.NOT_RUN, List.of());
 
-    static Result notRun(Step step) {
-        return new Result(step, new Origin("", "", "", ""), 0, 0, Outcome.of(Status.NOT_RUN));
+    Result followedBy(Outcome outcome, String newCommit, long newSeconds) {
+        int failures = earlierFailures + (status == Status.FAILED ? 1 : 0);
+        return new Result(newCommit, newSeconds, failures, outcome.status(), outcome.notes());
     }
 
-    /** Whether the step ran on other product sources than these. */
-    boolean isOutdatedBy(String sources) {
-        return status() != Status.NOT_RUN && !origin.sources().equals(sources);
-    }
-
-    Status status() {
-        return outcome.status();
+    String summary() {
+        return status.label()
+                + (status == Status.NOT_RUN ? "" : " in " + seconds + " s on " + commit.substring(0, 8))
+                + (earlierFailures == 0 ? "" : "; earlier failures: " + earlierFailures);
     }
 }

@@ -1,28 +1,42 @@
 package io.lograft.torture.release;
 
+import java.util.Collections;
 import java.util.List;
 
 /**
  * One command whose result is saved as a whole.
  *
- * @param name unique, and usable as a file name
- * @param row the row of the fault matrix, or empty
- * @param minutes the estimated duration on two cores
+ * @param name unique in its plan, and usable as a file name
+ * @param seconds the planned duration on two cores
  * @param command runs in the root of the source tree
  */
-record Step(Section section, String name, String row, double minutes, Kind kind, List<String> command) {
+record Step(String section, String name, long seconds, List<String> command) {
     /** Determines how the command's output is read. */
     enum Kind {
         SCENARIO,
+        /** A scenario on Apache Kafka, whose anomalies are measurements, not failures. */
+        REFERENCE,
         SIMULATION,
-        CANARY_SEED,
         MAVEN_TEST,
         /** Only the exit status counts. */
         SCRIPT
     }
 
-    /** The word that follows an option in the command. */
-    String argument(String option) {
-        return command.get(command.indexOf(option) + 1);
+    Kind kind() {
+        return switch (command.get(0)) {
+            case "torture/run" ->
+                Collections.indexOfSubList(command, List.of("--broker", "kafka")) < 0 ? Kind.SCENARIO : Kind.REFERENCE;
+            case "torture/sim" -> command.contains("--find-canaries") ? Kind.SCRIPT : Kind.SIMULATION;
+            case "torture/maven-test" -> Kind.MAVEN_TEST;
+            default -> Kind.SCRIPT;
+        };
+    }
+
+    boolean runsScenario() {
+        return kind() == Kind.SCENARIO || kind() == Kind.REFERENCE;
+    }
+
+    String commandLine() {
+        return String.join(" ", command);
     }
 }

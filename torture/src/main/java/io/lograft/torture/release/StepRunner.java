@@ -19,6 +19,9 @@ final class StepRunner implements ReleaseCheck.Runner {
     /** The exit statuses after SIGINT and SIGTERM. */
     private static final Set<Integer> INTERRUPTED = Set.of(130, 143);
 
+    /** A step hangs if it takes this much longer than three times its plan. Suites differ widely, but are planned alike. */
+    private static final long HANG_MINUTES = 60;
+
     private static final Duration GRACE = Duration.ofSeconds(20);
 
     private final Path root;
@@ -48,7 +51,7 @@ final class StepRunner implements ReleaseCheck.Runner {
         // Without it, the tests against the released versions are skipped.
         builder.environment().put("LOGRAFT_RELEASES", "required");
         Process child = start(builder);
-        long limitMinutes = 30 + Math.round(3 * step.minutes());
+        long limitMinutes = HANG_MINUTES + 3 * step.seconds() / 60;
         boolean ended;
         try {
             ended = await(child, Duration.ofMinutes(limitMinutes));
@@ -75,7 +78,7 @@ final class StepRunner implements ReleaseCheck.Runner {
         if (step.kind() != Step.Kind.MAVEN_TEST && step.kind() != Step.Kind.SCRIPT) {
             command.addAll(List.of("--output", "json"));
         }
-        if (step.kind() == Step.Kind.SCENARIO) {
+        if (step.runsScenario()) {
             command.addAll(List.of("--directory", directory.toString()));
             command.addAll(scenarioOptions);
         }

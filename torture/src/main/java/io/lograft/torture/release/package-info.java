@@ -1,4 +1,4 @@
-/** {@code torture/release-check}: runs the checks that CI has no time for, each as a child process, and records them. */
+/** {@code torture/release-check}: runs the steps of a plan, each as a child process, and remembers which have passed. */
 @NullMarked
 package io.lograft.torture.release;
 

@@ -15,22 +15,24 @@ final class Examples {
     private Examples() {}
 
     static Step scenario(String name) {
-        return new Step(Section.MATRIX, name, "M01", 1, Step.Kind.SCENARIO, List.of("torture/run", name));
+        return new Step("faults", name, 60, List.of("torture/run", name));
     }
 
-    /** One round, held against a gap limit of 1 s. */
+    /** A report of one round. */
     static Report withGap(long gapMs) {
         Report report = new Report("kills");
         report.add(new Round("leader", "node 1", gapMs, 4_000));
-        report.limit("worst gap, ms", gapMs, 1_000);
-        report.limit("worst gap, ms", gapMs / 2, 1_000);
         return report;
     }
 
     /** Reads the report as {@code torture/run} prints it. */
     static Outcome outcomeOf(Report report) throws IOException {
+        return outcomeOf(scenario("kills"), report);
+    }
+
+    static Outcome outcomeOf(Step step, Report report) throws IOException {
         ByteArrayOutputStream json = new ByteArrayOutputStream();
         ReportPrinter.json(List.of(report), new PrintStream(json, true, UTF_8));
-        return Outcome.read(scenario("kills"), report.passed() ? 0 : 1, json.toString(UTF_8), "");
+        return Outcome.read(step, report.passed() ? 0 : 1, json.toString(UTF_8), "");
     }
 }

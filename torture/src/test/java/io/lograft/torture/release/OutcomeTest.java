@@ -5,6 +5,8 @@ import static io.lograft.torture.release.Examples.scenario;
 import static io.lograft.torture.release.Examples.withGap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.lograft.torture.history.Checker;
+import io.lograft.torture.history.SendEvent;
 import io.lograft.torture.release.Outcome.Status;
 import io.lograft.torture.scenario.harness.Report;
 import java.io.IOException;
@@ -13,9 +15,8 @@ import org.junit.jupiter.api.Test;
 
 final class OutcomeTest {
     @Test
-    void aMissedTimeLimitIsNeitherAPassNorAFailure() throws IOException {
-        assertEquals(Status.PASSED, outcomeOf(withGap(1_000)).status());
-        assertEquals(Status.MISSED, outcomeOf(withGap(1_001)).status());
+    void aSlowRecoveryPasses() throws IOException {
+        assertEquals(Status.PASSED, outcomeOf(withGap(60_000)).status());
     }
 
     @Test
@@ -24,7 +25,7 @@ final class OutcomeTest {
         violated.violated("lost-write");
         assertEquals(Status.FAILED, outcomeOf(violated).status());
         Report fenced = withGap(10);
-        fenced.limit("brokers fenced", 1, 0);
+        fenced.atMost("brokers fenced", 1, 0);
         assertEquals(Status.FAILED, outcomeOf(fenced).status());
     }
 
@@ -42,29 +43,29 @@ final class OutcomeTest {
     }
 
     @Test
-    void aCanaryPassesOnlyIfItsOwnSeedFindsIt() {
-        Step step = new Step(Section.CANARIES, "c", "", 1, Step.Kind.CANARY_SEED, List.of("--seeds", "2..202"));
-        String found = "{\"violations\": [{\"seed\": %d, \"invariant\": \"Progress\"}]}";
-        assertEquals(Outcome.of(Status.PASSED, "seed 2: Progress"), Outcome.read(step, 1, found.formatted(2), ""));
-        assertEquals(
-                Outcome.of(Status.FAILED, "seed 2 no longer finds it; update its file to seed 21: Progress"),
-                Outcome.read(step, 1, found.formatted(21), ""));
-        assertEquals(
-                Status.FAILED, Outcome.read(step, 0, "{\"violations\": []}", "").status());
-        assertEquals(
-                Status.FAILED, Outcome.read(step, 3, "", "does not compile").status());
+    void kafkasAnomaliesAreMeasuredButARunWithoutRoundsFails() throws IOException {
+        Step step = new Step("reference", "k", 1, List.of("torture/run", "power-cut-all", "--broker", "kafka"));
+        Checker checker = new Checker();
+        checker.accept(new SendEvent(1, 1, io.lograft.torture.history.Outcome.INVOKE, 0, 5, -1));
+        checker.accept(new SendEvent(2, 1, io.lograft.torture.history.Outcome.OK, 0, 5, 0));
+        Report lossy = withGap(10);
+        lossy.verdict(checker.verdict());
+
+        assertEquals(Status.PASSED, outcomeOf(step, lossy).status());
+        assertEquals(1, outcomeOf(step, lossy).figures().get("records lost"));
+        assertEquals(Status.FAILED, outcomeOf(step, new Report("kills")).status());
     }
 
     @Test
     void aScriptIsJudgedByItsExitStatus() {
-        Step step = new Step(Section.LONG_TESTS, "s", "", 1, Step.Kind.SCRIPT, List.of("./script"));
+        Step step = new Step("canaries", "s", 1, List.of("torture/sim", "--find-canaries"));
         assertEquals(Status.PASSED, Outcome.read(step, 0, "", "").status());
         assertEquals(Status.FAILED, Outcome.read(step, 1, "passed", "").status());
     }
 
     @Test
     void aMavenTestPassesOnlyIfItRan() {
-        Step step = new Step(Section.LONG_TESTS, "t", "", 1, Step.Kind.MAVEN_TEST, List.of("./mvnw"));
+        Step step = new Step("canaries", "t", 1, List.of("torture/maven-test"));
         String ran = "[INFO] Tests run: 2, Failures: 0, Errors: 0, Skipped: %d, Time elapsed: 9 s -- in SomeIT";
         assertEquals(Status.PASSED, Outcome.read(step, 0, ran.formatted(0), "").status());
         assertEquals(Status.NOT_RUN, Outcome.read(step, 0, ran.formatted(1), "").status());

@@ -1,13 +1,17 @@
 package io.lograft.torture.release;
 
+import static io.lograft.torture.release.Examples.outcomeOf;
 import static io.lograft.torture.release.Examples.scenario;
+import static io.lograft.torture.release.Examples.withGap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lograft.bench.results.ResultsFile;
+import io.lograft.bench.results.Run;
+import io.lograft.bench.results.Value;
 import io.lograft.torture.release.Outcome.Status;
-import io.lograft.torture.release.ReleaseCheck.Repeat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -27,129 +31,96 @@ final class ReleaseCheckTest {
     @TempDir
     private Path root;
 
+    @TempDir
+    private Path target;
+
     private List<Step> steps = List.of(scenario("a"), scenario("b"));
     private final List<String> ran = new ArrayList<>();
+    private final StringWriter out = new StringWriter();
+    private boolean again;
     private SourceTree tree;
 
     @BeforeEach
     void createRepository() throws Exception {
         tree = new SourceTree(root);
-        tree.git("init", "--quiet");
-        commit(PRODUCT, ReliabilityPage.FILE);
+        tree.output("git", "init", "--quiet");
+        change("docs/results/reliability.md");
+        commit(PRODUCT);
     }
 
     @Test
     void anInterruptedRunResumesAtTheStepThatDidNotEnd() throws Exception {
         assertThrows(
                 InterruptedException.class,
-                () -> check(Repeat.FIXED, step -> {
+                () -> run(step -> {
                     if (step.name().equals("b")) {
                         throw new InterruptedException();
                     }
-                    return Outcome.of(Status.MISSED);
+                    return Outcome.of(Status.PASSED);
                 }));
-        assertEquals(List.of(Status.MISSED, Status.NOT_RUN), statuses());
 
-        assertEquals(0, check(Repeat.FIXED, PASSES));
+        assertEquals(0, run(PASSES));
         assertEquals(List.of("b"), ran);
-        assertEquals(tree.commit(), saved().get(1).origin().commit());
     }
 
     @Test
-    void onlyAChangeOfTheProductOutdatesAResult() throws Exception {
-        check(Repeat.FIXED, PASSES);
-        commit("README.md", "server/src/test/java/NodeTest.java", "torture/run");
-        check(Repeat.OUTDATED, PASSES);
-        assertEquals(List.of(), ran);
-
-        commit(PRODUCT);
-        check(Repeat.OUTDATED, PASSES);
-        assertEquals(List.of("a", "b"), ran);
-    }
-
-    @Test
-    void aChangeOfConnectOutdatesOnlyTheStepsThatRunIt() throws Exception {
-        steps = Steps.all(Path.of("..")).stream()
-                .filter(step -> step.name().matches("killed-leader|rolling-upgrade.*4ae0a58|everything|ConnectIT"))
-                .toList();
-        check(Repeat.FIXED, PASSES);
-        assertEquals(5, ran.size());
-
-        commit("connect/src/main/java/Worker.java");
-        check(Repeat.OUTDATED, PASSES);
-        assertEquals(List.of("rolling-upgrade-services.4ae0a58", "everything", "ConnectIT"), ran);
-
-        commit("service/src/main/java/connect/Client.java");
-        check(Repeat.OUTDATED, PASSES);
-        assertEquals(5, ran.size());
-    }
-
-    @Test
-    void afterAFixOnlyTheFailedStepRunsAgainAndEachKeepsItsCommit() throws Exception {
+    void afterAFixOnlyTheFailedStepRunsAgainAndItsFailureIsCounted() throws Exception {
         String before = tree.commit();
-        check(Repeat.FIXED, step -> Outcome.of(step.name().equals("b") ? Status.FAILED : Status.PASSED));
+        assertEquals(
+                ReleaseCheck.FAILED, run(step -> Outcome.of(step.name().equals("b") ? Status.FAILED : Status.PASSED)));
         commit(PRODUCT);
 
-        assertEquals(0, check(Repeat.FIXED, PASSES));
+        assertEquals(0, run(PASSES));
+        assertEquals(List.of("b"), ran);
         assertEquals(
                 List.of(before, tree.commit()),
-                saved().stream().map(result -> result.origin().commit()).toList());
-        assertEquals(0, saved().get(1).earlierFailures());
+                steps.stream().map(progress()::of).map(Result::commit).toList());
+        assertTrue(out.toString().contains("; earlier failures: 1"), out::toString);
     }
 
     @Test
-    void aStepWhoseCommandChangedRunsAgain() throws Exception {
-        check(Repeat.FIXED, PASSES);
-        steps = List.of(scenario("a"), new Step(Section.MATRIX, "b", "", 1, Step.Kind.SCENARIO, List.of("other")));
-        check(Repeat.FIXED, PASSES);
+    void aPassedStepRunsAgainOnRequestOrWithAnotherCommand() throws Exception {
+        run(PASSES);
+        steps = List.of(scenario("a"), new Step("faults", "b", 60, List.of("other")));
+        run(PASSES);
         assertEquals(List.of("b"), ran);
-    }
 
-    @Test
-    void aFailureStaysUntilItIsRunAgainAndIsThenStillCounted() throws Exception {
-        assertEquals(ReleaseCheck.FAILED, check(Repeat.FIXED, step -> Outcome.of(Status.FAILED)));
-        assertEquals(ReleaseCheck.FAILED, check(Repeat.FIXED, PASSES));
-        assertEquals(0, check(Repeat.ALL, PASSES));
-        assertEquals(1, saved().get(0).earlierFailures());
+        again = true;
+        run(PASSES);
+        assertEquals(List.of("a", "b"), ran);
     }
 
     @Test
     void aStepThatCannotRunLeavesTheCheckIncomplete() throws Exception {
-        assertEquals(ReleaseCheck.INCOMPLETE, check(Repeat.FIXED, step -> Outcome.of(Status.NOT_RUN, "needs root")));
-        check(Repeat.FIXED, PASSES);
+        assertEquals(ReleaseCheck.INCOMPLETE, run(step -> Outcome.of(Status.NOT_RUN, "needs root")));
+        run(PASSES);
         assertEquals(List.of("a", "b"), ran);
     }
 
     @Test
-    void theListCountsTheStepsThatTheSameFlagsWouldRun() throws Exception {
-        Step outdated = new Step(Section.MATRIX, "outdated", "", 1, Step.Kind.SCENARIO, List.of("a"));
-        Step current = new Step(Section.MATRIX, "current", "", 2, Step.Kind.SCENARIO, List.of("b"));
-        Step notRun = new Step(Section.MATRIX, "not-run", "", 4, Step.Kind.SCENARIO, List.of("c"));
-        steps = List.of(outdated);
-        check(Repeat.FIXED, PASSES);
-        commit(PRODUCT);
-        steps = List.of(outdated, current);
-        check(Repeat.FIXED, PASSES);
-        steps = List.of(outdated, current, notRun);
+    void theListSumsThePlanAndWhatIsLeft() throws Exception {
+        run(PASSES);
 
-        assertEquals(
-                List.of(
-                        "matrix: 3 steps, about 7 min, 5 min left",
-                        "outdated 1.0 min passed, on other product sources",
-                        "current 2.0 min passed",
-                        "not-run 4.0 min not run",
-                        "total: 3 steps, about 7 min, 5 min left"),
-                list(Repeat.OUTDATED));
-        assertEquals(
-                "matrix: 3 steps, about 7 min, 4 min left", list(Repeat.FIXED).get(0));
-        assertEquals(
-                "matrix: 3 steps, about 7 min, 7 min left", list(Repeat.ALL).get(0));
+        check().list(List.of(scenario("a"), scenario("b"), scenario("c")));
+
+        assertTrue(out.toString().strip().endsWith("total: 3 steps, 3 min planned, 1 min left"), out::toString);
+    }
+
+    @Test
+    void reportsArePublishedWithoutDirtyingTheTree() throws Exception {
+        ResultsFile file = new ResultsFile(root.resolve(ResultsFile.PUBLISHED));
+
+        assertEquals(0, check().run(steps, step -> outcomeOf(withGap(30_000)), new PublishedReports(file)));
+
+        Run run = file.read().get("b");
+        assertEquals("torture/run b", run.command());
+        assertEquals(Value.of(30_000), run.values().get("worst gap, ms"));
     }
 
     @Test
     void aDirtyTreeIsRefused() throws Exception {
         change("server/src/main/java/New.java");
-        IOException refused = assertThrows(IOException.class, () -> check(Repeat.FIXED, PASSES));
+        IOException refused = assertThrows(IOException.class, () -> run(PASSES));
         assertTrue(refused.getMessage().contains("New.java"), refused.getMessage());
         assertEquals(List.of(), ran);
     }
@@ -158,51 +129,39 @@ final class ReleaseCheckTest {
     void anEditDuringAStepDiscardsItsResult() {
         assertThrows(
                 IOException.class,
-                () -> check(Repeat.FIXED, step -> {
+                () -> run(step -> {
                     change(PRODUCT);
                     return Outcome.of(Status.PASSED);
                 }));
-        assertFalse(Files.exists(root.resolve(Results.FILE)));
+        assertFalse(Files.exists(target.resolve("progress.json")));
     }
 
-    private int check(Repeat repeat, ReleaseCheck.Runner runner) throws IOException, InterruptedException {
+    private int run(ReleaseCheck.Runner runner) throws IOException, InterruptedException {
         ran.clear();
-        return new ReleaseCheck(
-                        tree,
-                        new Results(root.resolve(Results.FILE), steps),
-                        step -> {
-                            ran.add(step.name());
-                            return runner.run(step);
-                        },
-                        results -> change(ReliabilityPage.FILE),
-                        new PrintWriter(new StringWriter()))
-                .run(steps, repeat);
+        return check().run(steps, runner, (step, outcome) -> ran.add(step.name()));
     }
 
-    private List<String> list(Repeat repeat) throws IOException, InterruptedException {
-        StringWriter text = new StringWriter();
-        new StepList(tree.sources(), repeat)
-                .print(new Results(root.resolve(Results.FILE), steps).all(), new PrintWriter(text));
-        return text.toString()
-                .lines()
-                .map(line -> line.strip().replaceAll(" +", " "))
-                .toList();
+    private ReleaseCheck check() throws IOException {
+        return new ReleaseCheck(tree, progress(), again, new PrintWriter(out));
     }
 
-    private List<Result> saved() throws IOException {
-        return Results.read(root.resolve(Results.FILE));
+    private Progress progress() throws IOException {
+        return new Progress(target.resolve("progress.json"));
     }
 
-    private List<Status> statuses() throws IOException {
-        return saved().stream().map(Result::status).toList();
-    }
-
-    private void commit(String... files) throws IOException, InterruptedException {
-        for (String file : files) {
-            change(file);
-        }
-        tree.git("add", "--all");
-        tree.git("-c", "user.name=t", "-c", "user.email=t@example.org", "commit", "--no-gpg-sign", "-m", "change");
+    private void commit(String file) throws IOException, InterruptedException {
+        change(file);
+        tree.output("git", "add", "--all");
+        tree.output(
+                "git",
+                "-c",
+                "user.name=t",
+                "-c",
+                "user.email=t@example.org",
+                "commit",
+                "--no-gpg-sign",
+                "-m",
+                "change");
     }
 
     private void change(String name) throws IOException {

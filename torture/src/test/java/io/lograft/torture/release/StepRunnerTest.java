@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,10 +18,12 @@ final class StepRunnerTest {
     @Test
     void notesAreShortAndHaveNoAbsolutePaths(@TempDir Path root) throws Exception {
         String report = """
-                {"scenarios": [{"table": [{"rounds": 0}], "figures": {}, "limits": [], "violations": ["%s/node.log", "%s"]}]}
+                {"scenarios": [{"table": [{"rounds": 0}], "figures": {}, "violations": ["%s/node.log", "%s"]}]}
                 """.formatted(root, "x".repeat(4_000));
-        Files.writeString(root.resolve("report"), report);
-        Step step = new Step(Section.OTHER, "s", "", 1, Step.Kind.SCENARIO, List.of("sh", "-c", "cat report"));
+        Path script = Files.createDirectory(root.resolve("torture")).resolve("run");
+        Files.writeString(script, "#!/bin/sh\necho '" + report + "'");
+        assertTrue(script.toFile().setExecutable(true));
+        Step step = new Step("other", "s", 1, List.of("torture/run"));
 
         Outcome outcome = new StepRunner(root, root, List.of()).run(step);
 
@@ -31,7 +34,7 @@ final class StepRunnerTest {
     void stepsTestTheReleasedVersions(@TempDir Path root) throws Exception {
         List<String> command = List.of("sh", "-c", "printf %s \"$LOGRAFT_RELEASES\"");
 
-        new StepRunner(root, root, List.of()).run(new Step(Section.OTHER, "s", "", 1, Step.Kind.SCRIPT, command));
+        new StepRunner(root, root, List.of()).run(new Step("other", "s", 1, command));
 
         assertEquals("required", Files.readString(root.resolve("s/stdout")));
     }
@@ -40,8 +43,7 @@ final class StepRunnerTest {
     void stoppingEndsTheChildsDescendantsAndGivesNoResult(@TempDir Path root) throws Exception {
         List<String> command = List.of("sh", "-c", "sleep 600 & echo $! >next; mv next pid; wait; wait");
         StepRunner runner = new StepRunner(root, root, List.of());
-        FutureTask<Outcome> run =
-                new FutureTask<>(() -> runner.run(new Step(Section.OTHER, "s", "", 1, Step.Kind.MAVEN_TEST, command)));
+        FutureTask<Outcome> run = new FutureTask<>(() -> runner.run(new Step("other", "s", 1, command)));
         new Thread(run).start();
         await().until(() -> Files.exists(root.resolve("pid")));
         long pid = Long.parseLong(Files.readString(root.resolve("pid")).strip());

@@ -143,8 +143,8 @@ public final class QueuesMain implements Callable<Integer> {
             TimeUnit.SECONDS.sleep(KILLED_SECONDS);
             Workers.Period period = workers.endPeriod();
             gapsMs.add(period.gapMs());
-            results.add((controller ? "controller" : "another node") + ": pause, ms", period.gapMs());
-            results.add("repeats", period.repeats());
+            results.add((controller ? "controller" : "another node") + ": pause, ms", (double) period.gapMs());
+            results.add("repeats", (double) period.repeats());
             System.out.printf(
                     Locale.ROOT,
                     "kill of node %d%s: pause %d ms, %d repeats%n",

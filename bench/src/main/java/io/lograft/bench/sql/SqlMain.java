@@ -119,7 +119,7 @@ public final class SqlMain implements Callable<Integer> {
                 client,
                 FIRST_ROWS,
                 i -> "SELECT origin, COUNT(*) + " + i + " FROM flights GROUP BY origin EMIT CHANGES LIMIT 1");
-        results.add("peak RSS, MiB", server.residentMiB());
+        results.add("peak RSS, MiB", (double) server.residentMiB());
         print("peak RSS of the server on Lograft: %d MiB", server.residentMiB());
     }
 

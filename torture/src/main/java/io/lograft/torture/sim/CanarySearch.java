@@ -47,36 +47,52 @@ record CanarySearch(Path root, int seedsMax, PrintWriter out) {
         }
     }
 
+    /** A seed that also fails without the canary shows nothing about it. */
     private boolean isFound(Canary canary) throws IOException {
-        String[] arguments = {
-            "--canary",
-            canary.name(),
-            "--seeds",
-            "1.." + seedsMax,
-            "--threads=1",
-            "--stop",
-            "--no-shrink",
-            "--output=json"
-        };
+        Simulator planted = new CanaryLoader(new CanaryCompiler(root).compile(canary))::run;
+        long first = 1;
+        while (first <= seedsMax) {
+            JsonArray violations = violations(planted, canary, first, seedsMax);
+            if (violations.isEmpty()) {
+                break;
+            }
+            JsonObject violation = violations.get(0).getAsJsonObject();
+            long seed = violation.get("seed").getAsLong();
+            if (violations(SimMain::runPlanted, canary, seed, seed).isEmpty()) {
+                print(
+                        canary,
+                        "found by seed " + seed + ", "
+                                + violation.get("invariant").getAsString()
+                                + (seed > SEEDS_EXPECTED_MAX ? "; give it a directed test" : ""));
+                return true;
+            }
+            print(canary, "seed " + seed + " fails without the canary too");
+            first = seed + 1;
+        }
+        print(canary, "not found by seeds 1 to " + seedsMax);
+        return false;
+    }
+
+    /** Runs the canary's workload up to its first violation. */
+    private static JsonArray violations(Simulator simulator, Canary canary, long first, long last) {
+        String options = "--canary " + canary.name() + " --seeds " + first + ".." + last
+                + " --threads 1 --stop --no-shrink --output json";
         StringWriter report = new StringWriter();
         StringWriter errors = new StringWriter();
-        int exit = new CanaryLoader(new CanaryCompiler(root).compile(canary))
-                .run(arguments, new PrintWriter(report), new PrintWriter(errors));
+        int exit = simulator.run(options.split(" ", -1), new PrintWriter(report), new PrintWriter(errors));
         if (exit > 1) {
             throw new IllegalStateException("the simulator failed with canary " + canary.name() + ":\n" + errors);
         }
-        JsonArray violations =
-                JsonParser.parseString(report.toString()).getAsJsonObject().getAsJsonArray("violations");
-        boolean found = !violations.isEmpty();
-        String result = found ? describe(violations.get(0).getAsJsonObject()) : "not found by seeds 1 to " + seedsMax;
-        out.println(canary.name() + ": " + result);
-        out.flush();
-        return found;
+        return JsonParser.parseString(report.toString()).getAsJsonObject().getAsJsonArray("violations");
     }
 
-    private static String describe(JsonObject violation) {
-        long seed = violation.get("seed").getAsLong();
-        return "found by seed " + seed + ", " + violation.get("invariant").getAsString()
-                + (seed > SEEDS_EXPECTED_MAX ? "; give it a directed test" : "");
+    private void print(Canary canary, String result) {
+        out.println(canary.name() + ": " + result);
+        out.flush();
+    }
+
+    /** {@code torture/sim} on the classes of some class loader. */
+    private interface Simulator {
+        int run(String[] arguments, PrintWriter out, PrintWriter err);
     }
 }

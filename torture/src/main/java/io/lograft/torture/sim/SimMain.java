@@ -128,7 +128,7 @@ public final class SimMain implements Callable<Integer> {
         return new CommandLine(new SimMain(false)).execute(args);
     }
 
-    /** Called in a class loader that has planted what {@code --canary} names. */
+    /** Runs on the classes of the calling class loader, and plants nothing: {@code --canary} only selects the workload. */
     public static int runPlanted(String[] args, PrintWriter out, PrintWriter err) {
         return new CommandLine(new SimMain(true)).setOut(out).setErr(err).execute(args);
     }

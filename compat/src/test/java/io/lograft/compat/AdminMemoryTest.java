@@ -23,10 +23,12 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An admin response that is far larger than its request stays within {@code connection.state.bytes.max}. */
 @NullMarked
+@Tag("integration")
 class AdminMemoryTest {
     private final LograftCluster cluster = LograftCluster.start(1, Map.of("connection.state.bytes.max", "1MiB"));
 

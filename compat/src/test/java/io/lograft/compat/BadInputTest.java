@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Bad input costs at most its own connection, and leaves no memory reserved. */
+@Tag("integration")
 class BadInputTest {
     private static final long SEED = Long.getLong("lograft.seed", 1);
     private static final int ROUNDS = Integer.getInteger("lograft.rounds", 4);
@@ -192,7 +193,6 @@ class BadInputTest {
     }
 
     @Test
-    @Tag("integration")
     void clientsThatStallLoseTheirMemoryToThoseThatDoNot() throws IOException {
         for (int i = 0; i < 8; i++) {
             assertEquals(Errors.NONE, produce(Requests.record(1_000_000)));

@@ -26,11 +26,13 @@ import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node at a connection limit keeps serving its clients, says so, and can still be administered. */
+@Tag("integration")
 class ConnectionLimitsTest {
     private final List<WireClient> served = new ArrayList<>();
 

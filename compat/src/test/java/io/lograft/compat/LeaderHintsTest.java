@@ -22,11 +22,13 @@ import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** A broker that refuses a request describes the leader (KIP-951) exactly as Metadata does. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("integration")
 class LeaderHintsTest {
     private static final String TOPIC = "moved";
     private static final String MEMBER = new Uuid(1, 1).toString();

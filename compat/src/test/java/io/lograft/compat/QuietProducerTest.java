@@ -31,11 +31,13 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** What Kafka's producers send to a partition that does not know them. */
 @LograftTest(options = "producer.state.bytes.max=1MiB")
+@Tag("integration")
 class QuietProducerTest {
     private static final long TIMESTAMP_MS = System.currentTimeMillis();
 

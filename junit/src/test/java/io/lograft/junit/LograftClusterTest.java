@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ class LograftClusterTest {
     private static final Duration WARM_LIMIT = Duration.ofSeconds(15);
 
     @Test
+    @Tag("integration")
     void aWarmStartIsQuickAndLeavesNothingBehind() {
         LograftCluster.start().close();
         Set<String> before = threads();
@@ -67,6 +69,7 @@ class LograftClusterTest {
     }
 
     @Test
+    @Tag("integration")
     void threeBrokersBearTheEndOfOne() {
         try (LograftCluster cluster = LograftCluster.start(3, Map.of())) {
             cluster.createTopic("flights", 6);
@@ -82,6 +85,7 @@ class LograftClusterTest {
     }
 
     @Test
+    @Tag("integration")
     void deletedRecordsAreGoneOnEveryBroker() {
         try (LograftCluster cluster = LograftCluster.start(3, Map.of())) {
             cluster.createTopic("flights", 1);

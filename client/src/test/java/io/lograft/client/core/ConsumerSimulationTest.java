@@ -17,11 +17,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever breaks: a consumer sees each committed record of its partitions once, in order, and nothing else. */
+@Tag("integration")
 class ConsumerSimulationTest {
     private static final int PARTITIONS = 4;
     private static final String TOPIC = "flights";

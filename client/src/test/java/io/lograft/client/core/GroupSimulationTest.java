@@ -8,6 +8,7 @@ import io.lograft.client.ConsumerConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Whatever breaks: what is committed of a partition was done by the member that committed it, from where the one before had
  * stopped, so nothing is skipped, and nothing that was committed is done twice.
  */
+@Tag("integration")
 class GroupSimulationTest {
     static LongStream seeds() {
         long first = Long.getLong("client.sim.seed", 1L);

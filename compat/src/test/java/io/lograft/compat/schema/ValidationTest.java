@@ -57,11 +57,13 @@ import org.apache.avro.generic.GenericRecordBuilder;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @LograftTest
+@Tag("integration")
 class ValidationTest {
     private static final String ORDER = record("Order", "{'name':'id','type':'int'},{'name':'note','type':'string'}");
     private static final byte[] GOOD = {2, 2, 'x'};

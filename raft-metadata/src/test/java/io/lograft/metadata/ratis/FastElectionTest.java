@@ -19,10 +19,12 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The two survivors of a dead leader elect its successor in one term, also when Raft's own timeouts interfere. */
+@Tag("integration")
 final class FastElectionTest {
     private static final RaftOptions PATIENT =
             new RaftOptions("127.0.0.1", 1, 3_000, 6_000, 1_000, 1_000, 600_000, 5_000);

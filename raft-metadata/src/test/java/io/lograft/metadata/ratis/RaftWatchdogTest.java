@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.util.CodeInjectionForTesting;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("integration")
 class RaftWatchdogTest {
     private static final RaftOptions OPTIONS = new RaftOptions("127.0.0.1", 1, 250, 500, 1_000, 1_000, 600_000, 5_000);
     private static final String APPEND_ENTRIES = "RaftServerImpl.appendEntries";

@@ -31,10 +31,12 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.SizeInBytes;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where Ratis' defaults give less than the metadata log promises. */
+@Tag("integration")
 class RatisAssumptionsTest {
     private static final RaftOptions PATIENT =
             new RaftOptions("127.0.0.1", 1, 3_000, 6_000, 1_000, 1_000, 600_000, 5_000);

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A seed and its faults determine the whole run. */
+@Tag("integration")
 class ReplayTest {
     @Test
     void aSeedRunTwiceGivesTheSameEvents() {

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A few seeds in every build; more with {@code torture/sim}. */
+@Tag("integration")
 class SimulationTest {
     private static final long FIRST_SEED = Long.getLong("lograft.sim.first", 2);
     private static final int SEEDS = Integer.getInteger("lograft.sim.whole.seeds", 7);

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
  * and a damaged segment is always noticed. Compared byte for byte, since the batch's own checksum leaves out its offset and
  * its epoch.
  */
+@Tag("integration")
 class BitFlipTest {
     private static final long SEED = Long.getLong("lograft.flip.seed", 1);
 

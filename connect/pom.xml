@@ -188,7 +188,7 @@
         <executions>
           <execution>
             <id>inventory</id>
-            <phase>${packaging.phase}</phase>
+            <phase>package</phase>
             <goals>
               <goal>exec</goal>
             </goals>

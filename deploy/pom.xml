@@ -138,6 +138,7 @@
                   <includes>
                     <include>*.tar.gz</include>
                     <include>*.built</include>
+                    <include>suites.prepared</include>
                   </includes>
                 </fileset>
               </filesets>

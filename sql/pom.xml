@@ -254,7 +254,7 @@
         <executions>
           <execution>
             <id>inventory</id>
-            <phase>${packaging.phase}</phase>
+            <phase>package</phase>
             <goals>
               <goal>exec</goal>
             </goals>

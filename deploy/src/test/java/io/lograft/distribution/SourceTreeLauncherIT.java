@@ -1,7 +1,7 @@
 package io.lograft.distribution;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -101,6 +101,27 @@ final class SourceTreeLauncherIT {
 
         run("./lograft up; ./lograft up");
         assertEquals(List.of("made"), Files.readAllLines(tree.resolve("archives")));
+    }
+
+    @Test
+    void anInterruptedClassArchiveEndsTheCommandAndIsMadeLater() throws IOException, InterruptedException {
+        String stopped = run("""
+            rm "$built/lib/classes.tried" archives
+            cp "$built/bin/class-archive" whole
+            printf '#!/bin/sh\\nexit 130\\n' >"$built/bin/class-archive"
+            ./lograft up || echo "status $?"
+            cat whole >"$built/bin/class-archive"
+            """).out();
+        assertEquals("status 130\n", stopped);
+
+        run("./lograft up");
+        assertEquals(List.of("made"), Files.readAllLines(tree.resolve("archives")));
+    }
+
+    @Test
+    void servicesAreBuiltBeforeTheDistributionThatCopiesThem() throws IOException, InterruptedException {
+        run("change server; ./lograft up --with sql");
+        assertEquals(List.of(DISTRIBUTION, "-B -DskipTests -Pnode -T1 -pl deploy,sql -am package"), builds());
     }
 
     @Test

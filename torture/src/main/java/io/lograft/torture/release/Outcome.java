@@ -52,7 +52,7 @@ record Outcome(Status status, List<String> notes, Map<String, Long> figures) {
             return ofMaven(exit, stdout);
         }
         if (step.kind() == Step.Kind.SCRIPT) {
-            return exit == 0 ? of(Status.PASSED) : of(Status.FAILED, "exit status " + exit);
+            return exit == 0 ? unlessSkipped(stdout) : of(Status.FAILED, "exit status " + exit);
         }
         if (step.runsScenario() && exit == UNSUPPORTED) {
             return of(Status.NOT_RUN, stderr.strip().lines().reduce("", (earlier, later) -> later));
@@ -122,9 +122,18 @@ record Outcome(Status status, List<String> notes, Map<String, Long> figures) {
         if (!tests.find() || tests.group(1).equals("0")) {
             return of(Status.FAILED, "Maven ran no test");
         }
-        return tests.group(2).equals("0")
-                ? of(Status.PASSED)
-                : of(Status.NOT_RUN, tests.group(2) + " of " + tests.group(1) + " tests were skipped");
+        return unlessSkipped(output);
+    }
+
+    /** Maven succeeds although it skips the tests whose programs are missing. */
+    private static Outcome unlessSkipped(String output) {
+        return TEST_CLASS
+                .matcher(output)
+                .results()
+                .filter(tests -> !tests.group(2).equals("0"))
+                .findFirst()
+                .map(tests -> of(Status.NOT_RUN, tests.group(2) + " of " + tests.group(1) + " tests were skipped"))
+                .orElse(of(Status.PASSED));
     }
 
     private static List<String> violations(JsonObject simulation) {

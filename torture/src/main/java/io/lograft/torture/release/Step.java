@@ -18,7 +18,7 @@ record Step(String section, String name, long seconds, List<String> command) {
         REFERENCE,
         SIMULATION,
         MAVEN_TEST,
-        /** Only the exit status counts. */
+        /** Only the exit status counts, and whether Maven skipped a test. */
         SCRIPT
     }
 

@@ -64,6 +64,17 @@ final class OutcomeTest {
     }
 
     @Test
+    void aSuiteWithASkippedTestHasNotRun() {
+        Step step = new Step("suites", "s", 1, List.of(".ci/run", "--suite", "s"));
+        String ran = "[INFO] Tests run: 2, Failures: 0, Errors: 0, Skipped: %d, Time elapsed: 9 s -- in SomeIT\n";
+
+        assertEquals(Status.PASSED, Outcome.read(step, 0, ran.formatted(0), "").status());
+        assertEquals(
+                Status.NOT_RUN,
+                Outcome.read(step, 0, ran.formatted(0) + ran.formatted(1), "").status());
+    }
+
+    @Test
     void aMavenTestPassesOnlyIfItRan() {
         Step step = new Step("canaries", "t", 1, List.of("torture/maven-test"));
         String ran = "[INFO] Tests run: 2, Failures: 0, Errors: 0, Skipped: %d, Time elapsed: 9 s -- in SomeIT";

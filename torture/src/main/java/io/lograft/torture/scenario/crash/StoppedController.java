@@ -19,7 +19,6 @@ public final class StoppedController implements RepeatedFault {
     /** Longer than the 60 s after which Ratis gives its server up for good. */
     private static final long STOPPED_MS = 70_000;
 
-    private static final long BACK_GIVE_UP_MS = 60_000;
     private static final long WATCH_MS = 5_000;
     private static final long WATCH_STEP_MS = 100;
     private static final String WHILE_STOPPED = "made-while-the-controller-was-stopped-";
@@ -93,7 +92,7 @@ public final class StoppedController implements RepeatedFault {
         Map<Integer, ClusterState> latest = new TreeMap<>();
         long resumedAt = bench.nowNs();
         long backMs = -1;
-        for (long ms = 0; ms < WATCH_MS || backMs < 0 && ms < BACK_GIVE_UP_MS; ) {
+        for (long ms = 0; ms < WATCH_MS || backMs < 0 && ms < Await.HANG_MS; ) {
             for (NodeProcess node : bench.cluster().nodes()) {
                 if (node != old) {
                     ClusterState now = bench.view().describe(node);
@@ -108,7 +107,11 @@ public final class StoppedController implements RepeatedFault {
             }
             bench.await().pass(WATCH_STEP_MS);
         }
-        return backMs < 0 ? BACK_GIVE_UP_MS : backMs;
+        if (backMs < 0) {
+            report.violated("hang: the old controller neither rejoined nor exited");
+            return Await.HANG_MS;
+        }
+        return backMs;
     }
 
     private static boolean isBack(Bench bench, NodeProcess old, Collection<ClusterState> others) {

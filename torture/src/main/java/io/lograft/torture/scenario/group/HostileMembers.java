@@ -73,6 +73,9 @@ public final class HostileMembers implements BenchScenario {
                     .longestMsWithoutCommit(fromMs, toMs);
             report.figure("longest time without a commit of the other group, ms", pause);
             report.time("longest time without a commit of the other group, ms", pause);
+            if (pause >= toMs - fromMs) {
+                report.violated("hang: the other group committed nothing during the attack");
+            }
         }
     }
 

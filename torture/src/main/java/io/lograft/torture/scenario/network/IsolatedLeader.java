@@ -84,5 +84,8 @@ public final class IsolatedLeader implements NetworkFault {
         }
         long waitedMs = believer.longestWaitNs(aloneAt) / 1_000_000;
         report.time("time until the isolated leader returns an error, ms", waitedMs);
+        if (waitedMs > CUT_MS * 9 / 10) {
+            report.violated("hang: the isolated leader left a request unanswered throughout the partition");
+        }
     }
 }

@@ -21,6 +21,10 @@ import java.util.Random;
 public final class SplitQuorum implements NetworkFault {
     private static final long CUT_MS = 10_000;
     private static final long STEP_MS = 2_000;
+
+    /** More is an election storm, however slow the machine is. */
+    private static final int TERMS_MAX = 20;
+
     private static final long SEED = 20_261_217;
 
     private enum Kind {
@@ -73,8 +77,9 @@ public final class SplitQuorum implements NetworkFault {
                 case SWIZZLE -> swizzle(bench, network, new Random(SEED + round));
             }
         });
-        report.worst(
-                "new terms in a round (" + label + ")", bench.describe().controllerEpoch() - before.controllerEpoch());
+        long terms = bench.describe().controllerEpoch() - before.controllerEpoch();
+        report.worst("new terms in a round (" + label + ")", terms);
+        report.atMost("the number of new terms in a round (" + label + ")", terms, TERMS_MAX);
         if (kind != Kind.SWIZZLE) {
             report.time("gap while a majority sees each other (" + label + "), ms", result.gapMs());
         }

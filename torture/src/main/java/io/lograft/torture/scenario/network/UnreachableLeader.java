@@ -51,7 +51,12 @@ public final class UnreachableLeader implements NetworkFault {
                     bench.await().pass(SEND_EVERY_MS);
                 }
             });
-            report.time("time until a send to an unreachable leader fails, ms", impatient.longestWaitNs() / 1_000_000);
+            long waitedMs = impatient.longestWaitNs() / 1_000_000;
+            report.time("time until a send to an unreachable leader fails, ms", waitedMs);
+            if (waitedMs > CUT_MS * 9 / 10) {
+                report.violated(
+                        "hang: a send waited throughout the partition, although delivery.timeout.ms had passed");
+            }
             long elsewhere = bench.gapMsSince(begun, before.notLedBy(leader.id(), Bench.TOPIC));
             report.time("gap of partitions that are led elsewhere, ms", elsewhere);
             return result;

@@ -22,6 +22,10 @@ public final class HostilePeers implements BenchScenario {
     private static final int TRICKLES = 10;
     private static final long TRICKLE_MS = 500;
     private static final long CALM_MS = 3_000;
+
+    /** A heap that merely fills up grows by less than this. */
+    private static final long LEAK_MIB = 256;
+
     private static final long SEED = 20_261_122;
 
     @Override
@@ -64,6 +68,7 @@ public final class HostilePeers implements BenchScenario {
         }
         checkUnharmed(before, bench.describe(), report);
         report.figure("memory grown, MiB", worstGrowth);
+        report.atMost("memory grown, MiB", worstGrowth, LEAK_MIB);
     }
 
     private static Round attack(Bench bench, NodeProcess node, long seed) throws Exception {

@@ -22,12 +22,14 @@ import java.util.zip.ZipFile;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command line's contract, on one cluster of three nodes that all tests share; each has topics of its own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 final class CommandLineIT {
     private static final int LINES = 20_000;
     private static final Duration LIMIT = Duration.ofSeconds(60);

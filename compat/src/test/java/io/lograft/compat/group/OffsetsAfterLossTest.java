@@ -35,7 +35,7 @@ class OffsetsAfterLossTest {
     private static final List<String> GROUPS = List.of("plain", "transactional", "native");
 
     @Test
-    void groupsReadTheRecordsThatReuseTheirOffsets(@TempDir Path volume) throws IOException {
+    void groupsReadTheRecordsThatReuseTheirOffsets(@TempDir Path volume) throws Exception {
         try (LograftCluster cluster = LograftCluster.start(1, Map.of("data.dirs", volume.toString()))) {
             cluster.admin().createTopic(new NewTopic(ORDERS.topic(), 1, 1)).join();
             produce(cluster, "lost", 3);
@@ -93,14 +93,16 @@ class OffsetsAfterLossTest {
         }
     }
 
-    private static List<String> produce(LograftCluster cluster, String prefix, int count) {
+    private static List<String> produce(LograftCluster cluster, String prefix, int count) throws Exception {
         List<String> values =
                 IntStream.range(0, count).mapToObj(i -> prefix + i).toList();
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", cluster.bootstrapServers()),
                 new StringSerializer(),
                 new StringSerializer())) {
-            values.forEach(value -> producer.send(new ProducerRecord<>(ORDERS.topic(), value)));
+            for (String value : values) {
+                producer.send(new ProducerRecord<>(ORDERS.topic(), value)).get();
+            }
         }
         return values;
     }

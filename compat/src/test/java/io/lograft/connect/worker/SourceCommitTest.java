@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A worker in this process, so that the test can pause its producer's network thread. */
 @Tag("integration")
 @LograftTest
+@Tag("long")
 final class SourceCommitTest {
     /** Replaces the producer's set of unacknowledged batches. Pauses a thread that has found it empty, as a scheduler can. */
     private static final class PausingBatches extends HashSet<Object> {

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What we compress, Kafka's own decoder reads, and the other way round: each codec, batches of every size. */
 @Tag("integration")
+@Tag("long")
 class CompressionInteropTest {
     private static final int ROUNDS = 60;
     private static final byte MAGIC = BatchLayout.MAGIC_V2;

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The places where Ratis, left to itself, does something else than one would think. */
 @Tag("integration")
+@Tag("long")
 class RatisTrapsTest {
     private static final RaftOptions SMALL = new RaftOptions("127.0.0.1", 1, 500, 1_000, 10, 1, 600_000, 5_000);
 

@@ -66,6 +66,7 @@ class OnlyReplicaTest {
     }
 
     @Test
+    @Tag("long")
     void metadataFromAnOlderCopyDeletesNoNewerTopic(@TempDir Path temp) throws IOException {
         Path volume = temp.resolve("volume");
         Path home = temp.resolve("node");

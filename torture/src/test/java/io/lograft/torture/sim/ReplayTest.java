@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** A seed and its faults determine the whole run. */
 @Tag("integration")
+@Tag("long")
 class ReplayTest {
     @Test
     void aSeedRunTwiceGivesTheSameEvents() {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * its epoch.
  */
 @Tag("integration")
+@Tag("long")
 class BitFlipTest {
     private static final long SEED = Long.getLong("lograft.flip.seed", 1);
 

@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -53,7 +54,7 @@ final class LoopReplicas implements OfferIntake, LeaderLines, ReplicaRepairs {
 
     /** One step of metadata, as far as this loop is concerned; {@code brokers} is null where nothing changed. */
     record Step(
-            long version,
+            ToLongFunction<TopicIdPartition> removedAt,
             boolean complete,
             List<PartitionState> changed,
             List<TopicIdPartition> removed,
@@ -116,7 +117,7 @@ final class LoopReplicas implements OfferIntake, LeaderLines, ReplicaRepairs {
                 .filter(state -> hosts.containsKey(state.topic()))
                 .forEach(this::change);
         if (step.complete()) {
-            setStraysAside(step.changed(), step.version());
+            setStraysAside(step.changed(), step.removedAt());
         }
         if (newEpoch) {
             List.copyOf(partitions.values()).forEach(Partition::onOwnBrokerEpoch);
@@ -378,7 +379,7 @@ final class LoopReplicas implements OfferIntake, LeaderLines, ReplicaRepairs {
     }
 
     /** What metadata does not know is kept under another name. */
-    private void setStraysAside(List<PartitionState> known, long version) {
+    private void setStraysAside(List<PartitionState> known, ToLongFunction<TopicIdPartition> removedAt) {
         Set<TopicIdPartition> mine = new HashSet<>();
         known.forEach(state -> mine.add(state.id()));
         Set<TopicIdPartition> strays = new HashSet<>(partitions.keySet());
@@ -387,9 +388,9 @@ final class LoopReplicas implements OfferIntake, LeaderLines, ReplicaRepairs {
         strays.removeAll(ending.keySet());
         unclaimed.clear();
         for (TopicIdPartition id : strays) {
-            LOG.warn("{}: this replica is not in the metadata; its data is quarantined as stray", id);
+            LOG.warn("{}: this replica is not in the metadata; its data is set aside", id);
             end(id, "metadata does not know the replica", () -> {
-                context.store().setAside(id, version);
+                context.store().setAside(id, removedAt.applyAsLong(id));
                 ended(id);
             });
         }

@@ -164,7 +164,7 @@ public final class NodeDataPlane implements DataPlane, MirrorLogs {
         for (int i = 0; i < loops.size(); i++) {
             LoopReplicas target = replicas.get(i);
             LoopReplicas.Step step = new LoopReplicas.Step(
-                    update.version(),
+                    update.removedAt(),
                     update.complete(),
                     changed.get(i),
                     removed.get(i),

@@ -133,7 +133,7 @@ final class MemoryStore implements LogStore {
     }
 
     @Override
-    public void setAside(TopicIdPartition id, long metadataVersion) {
+    public void setAside(TopicIdPartition id, long removedAt) {
         open.remove(id);
         medium.images.remove(id);
     }

@@ -38,7 +38,7 @@ final class RecreatedTopicTest {
 
         follower.deliverMetadata(
                 new MetadataUpdate(
-                        1_000, false, List.of(recreated), List.of(old.id()), null, cluster.brokerEpoch(follower)),
+                        id -> 1_000, false, List.of(recreated), List.of(old.id()), null, cluster.brokerEpoch(follower)),
                 0);
         cluster.runFor(1_000);
 

@@ -556,7 +556,8 @@ final class TinyController {
                 removed.add(id);
             }
         }
-        MetadataUpdate update = new MetadataUpdate(index, complete, states, removed, peers(), registered.get(to).epoch);
+        MetadataUpdate update =
+                new MetadataUpdate(id -> Long.MAX_VALUE, complete, states, removed, peers(), registered.get(to).epoch);
         long delay = calm || !rng.chance(metadataLate) ? rng.between(0, 4) : rng.between(10, 200);
         long at = Math.max(scheduler.nowMs() + delay, lastDelivery.getOrDefault(to, 0L));
         lastDelivery.put(to, at);

@@ -128,9 +128,9 @@ public final class WitnessedLogs implements LogStore {
     }
 
     @Override
-    public void setAside(TopicIdPartition id, long metadataVersion) {
+    public void setAside(TopicIdPartition id, long removedAt) {
         forget(id);
-        real.setAside(id, metadataVersion);
+        real.setAside(id, removedAt);
     }
 
     private void forget(TopicIdPartition id) {

@@ -3,7 +3,9 @@ package io.lograft.server;
 import com.google.protobuf.ByteString;
 import io.lograft.base.TopicId;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.ImageDelta;
+import io.lograft.metadata.image.LevelRecords;
 import io.lograft.proto.metadata.v1.BrokerChangeRecord;
 import io.lograft.proto.metadata.v1.BrokerRegistrationRecord;
 import io.lograft.proto.metadata.v1.ClusterIdRecord;
@@ -15,6 +17,8 @@ import io.lograft.proto.metadata.v1.PartitionChange;
 import io.lograft.proto.metadata.v1.PartitionChangesRecord;
 import io.lograft.proto.metadata.v1.PartitionsRecord;
 import io.lograft.proto.metadata.v1.RemoveTopicRecord;
+import io.lograft.proto.metadata.v1.ReplicaChange;
+import io.lograft.proto.metadata.v1.ReplicaChangesRecord;
 import io.lograft.proto.metadata.v1.TopicRecord;
 import java.util.List;
 
@@ -94,6 +98,27 @@ public final class TestImages {
                                 .setLeaderEpoch(1)
                                 .setPartitionEpoch(1)
                                 .addAllIsr(List.of(isr))))
+                .build();
+    }
+
+    /** Partition 0 with its only replica on this broker. */
+    public static MetadataRecord moved(TopicId id, int epoch, int broker) {
+        return MetadataRecord.newBuilder()
+                .setReplicaChanges(ReplicaChangesRecord.newBuilder()
+                        .setTopicId(bytes(id))
+                        .addChanges(ReplicaChange.newBuilder()
+                                .addReplicas(broker)
+                                .setState(PartitionChange.newBuilder()
+                                        .setLeader(broker)
+                                        .setLeaderEpoch(epoch)
+                                        .setPartitionEpoch(epoch)
+                                        .addIsr(broker))))
+                .build();
+    }
+
+    public static MetadataRecord newestLevel() {
+        return MetadataRecord.newBuilder()
+                .setFeatureLevel(LevelRecords.record(FeatureLevel.NEWEST))
                 .build();
     }
 

@@ -26,14 +26,14 @@ final class IdlePartitions {
         SystemClock clock = new SystemClock();
         NodeDataPlane plane = new NodeDataPlane(
                 DataPlaneOptions.of(1), List.of(store.loop), store.logs, null, new Silence(), clock::monotonicMs);
-        plane.apply(new MetadataUpdate(1, true, List.of(), List.of(), Map.of(), 1));
+        plane.apply(new MetadataUpdate(id -> -1, true, List.of(), List.of(), Map.of(), 1));
         long heapBefore = settledHeap(store);
         long filesBefore = openFiles();
         List<PartitionState> states = new ArrayList<>();
         for (int i = 0; i < partitions; i++) {
             states.add(state(BenchStore.id(i)));
         }
-        plane.apply(new MetadataUpdate(2, false, states, List.of(), null, 1));
+        plane.apply(new MetadataUpdate(id -> -1, false, states, List.of(), null, 1));
         states = null;
         long heap = settledHeap(store) - heapBefore;
         long files = openFiles() - filesBefore;

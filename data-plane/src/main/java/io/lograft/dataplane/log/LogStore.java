@@ -57,10 +57,12 @@ public interface LogStore {
     default void enableEvictedFiles() {}
 
     /**
-     * Renames the data of a replica that metadata of this version does not know. It is deleted a day later, unless the
-     * store has seen newer metadata before.
+     * Renames the data of a replica that the metadata does not assign to this node. It is deleted a day later if the metadata
+     * removed it in a version that the store had not seen before this start. Otherwise the data is newer than the metadata, and is kept.
+     *
+     * @param removedAt that version, or -1 if the metadata knows of no removal
      */
-    void setAside(TopicIdPartition id, long metadataVersion);
+    void setAside(TopicIdPartition id, long removedAt);
 
     /** What may be the matter with a replica after recovery. */
     enum Health {

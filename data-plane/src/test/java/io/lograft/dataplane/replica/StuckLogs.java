@@ -128,7 +128,7 @@ final class StuckLogs implements LogStore, ReplicaLog {
     }
 
     @Override
-    public void setAside(TopicIdPartition which, long metadataVersion) {
+    public void setAside(TopicIdPartition which, long removedAt) {
         throw unused();
     }
 

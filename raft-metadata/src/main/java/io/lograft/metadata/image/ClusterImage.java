@@ -38,7 +38,8 @@ public final class ClusterImage {
             ReplicaCounts.NONE,
             SecurityImage.EMPTY,
             SchemaImage.EMPTY,
-            LinksImage.EMPTY);
+            LinksImage.EMPTY,
+            Removals.NONE);
 
     private final long version;
     private final long term;
@@ -56,6 +57,7 @@ public final class ClusterImage {
     private final SecurityImage security;
     private final SchemaImage schemas;
     private final LinksImage links;
+    private final Removals removals;
 
     ClusterImage(
             long version,
@@ -73,7 +75,8 @@ public final class ClusterImage {
             ReplicaCounts counts,
             SecurityImage security,
             SchemaImage schemas,
-            LinksImage links) {
+            LinksImage links,
+            Removals removals) {
         this.version = version;
         this.term = term;
         this.clusterId = clusterId;
@@ -90,6 +93,7 @@ public final class ClusterImage {
         this.security = security;
         this.schemas = schemas;
         this.links = links;
+        this.removals = removals;
     }
 
     /**
@@ -208,6 +212,18 @@ public final class ClusterImage {
         return links;
     }
 
+    /**
+     * The version in which a replica that the broker no longer has was taken from it, as {@link Removals#versionOf} defines
+     * it. Lower feature levels remember no removals, so there it may have been the latest change.
+     */
+    public long removedAt(TopicIdPartition id, BrokerId broker) {
+        return level.number() < FeatureLevel.REMOVALS ? version : removals.versionOf(id, broker.value());
+    }
+
+    Removals removals() {
+        return removals;
+    }
+
     /** Settings of the cluster, by key. */
     public PSortedMap<String, String> clusterConfigs() {
         return clusterConfigs;
@@ -251,7 +267,8 @@ public final class ClusterImage {
                 && brokerConfigs.equals(that.brokerConfigs)
                 && security.equals(that.security)
                 && schemas.equals(that.schemas)
-                && links.equals(that.links);
+                && links.equals(that.links)
+                && removals.equals(that.removals);
     }
 
     @Override

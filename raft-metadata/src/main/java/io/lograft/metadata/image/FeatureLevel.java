@@ -77,6 +77,9 @@ public record FeatureLevel(int number, String release) {
     /** From here on every node knows partitions that wait for an operator to accept a loss. */
     public static final int ACCEPTED_LOSS = 10;
 
+    /** From here on the metadata remembers deleted topics and removed replicas. */
+    public static final int REMOVALS = 10;
+
     /** Whether every node of a cluster at this level can read the message; its definition says since when it exists. */
     public boolean allows(Message message) {
         return SinceLevel.of(message) <= number && (number >= TIMESTAMP_SETTINGS || !setsTimestampSetting(message));

@@ -48,6 +48,7 @@ final class ImageBuilder {
     private SecurityImage security;
     private SchemaImage schemas;
     private LinksImage links;
+    private Removals removals;
     private PSortedMap<Integer, BrokerImage> brokers;
     private PSortedMap<TopicId, TopicImage> topics;
     private PSortedMap<String, TopicId> topicIds;
@@ -66,6 +67,7 @@ final class ImageBuilder {
         security = from.security();
         schemas = from.schemas();
         links = from.links();
+        removals = from.removals();
         brokers = from.brokersById();
         topics = from.topicsById();
         topicIds = from.topicIds();
@@ -91,7 +93,8 @@ final class ImageBuilder {
                 counts.appliedTo(from.counts()),
                 security,
                 schemas,
-                links);
+                links,
+                removals);
         return ImageDelta.of(from, to, touchedBrokers, touchedTopics);
     }
 
@@ -250,6 +253,11 @@ final class ImageBuilder {
         changes.forEach((partition, after) -> {
             counts.remove(topic.partition(partition));
             counts.add(after);
+            for (int broker : topic.partition(partition).replicas()) {
+                if (remembersRemovals() && !after.hasReplicaOn(broker)) {
+                    removals = removals.withReplica(topic.id(), partition, broker, index);
+                }
+            }
         });
         replace(topic.withPartitions(topic.partitions().with(changes)));
     }
@@ -277,6 +285,13 @@ final class ImageBuilder {
         topicIds = topicIds.minus(topic.name());
         topic.partitions().forEach(counts::remove);
         touchedTopics.add(topic.id());
+        if (remembersRemovals()) {
+            removals = removals.withTopic(topic.id(), index);
+        }
+    }
+
+    private boolean remembersRemovals() {
+        return level.number() >= FeatureLevel.REMOVALS;
     }
 
     private void configure(ConfigRecord record) {

@@ -156,6 +156,12 @@ public final class ImageDelta {
                     local.add(id, index, before.partition(index), after.partition(index));
                 }
             }
+            // Only metadata that was restored from a copy has fewer partitions.
+            for (int index = after.partitions().size();
+                    before != null && index < before.partitions().size();
+                    index++) {
+                local.add(id, index, before.partition(index), null);
+            }
         }
         for (TopicId id : removedTopics) {
             PartitionTable gone = from.topic(id).partitions();

@@ -27,6 +27,7 @@ final class SnapshotAssembly {
     private SecurityImage security = SecurityImage.EMPTY;
     private SchemaImage schemas = SchemaImage.EMPTY;
     private LinksImage links = LinksImage.EMPTY;
+    private Removals removals = Removals.NONE;
     private TopicSnapshot topic;
     private List<PartitionImage> partitionsOfTopic = new ArrayList<>();
     private final ReplicaCounts.Change counts = new ReplicaCounts.Change();
@@ -54,6 +55,7 @@ final class SnapshotAssembly {
             case SECURITY -> security = security.apply(item.getSecurity());
             case SCHEMAS -> schemas = schemas.apply(item.getSchemas());
             case LINKS -> links = links.apply(item.getLinks());
+            case REMOVAL -> removals = removals.with(item.getRemoval());
             case END -> end(item.getEnd());
             case ITEM_NOT_SET ->
                 throw new MetadataFormatException(
@@ -84,7 +86,8 @@ final class SnapshotAssembly {
                 counts.appliedTo(ReplicaCounts.NONE),
                 security,
                 schemas,
-                links);
+                links,
+                removals);
     }
 
     private void broker(BrokerSnapshot broker) {

@@ -10,6 +10,7 @@ import io.lograft.proto.metadata.v1.PartitionSnapshot;
 import io.lograft.proto.metadata.v1.PartitionsSnapshot;
 import io.lograft.proto.metadata.v1.ReassignmentSnapshot;
 import io.lograft.proto.metadata.v1.ReassignmentsSnapshot;
+import io.lograft.proto.metadata.v1.RemovalSnapshot;
 import io.lograft.proto.metadata.v1.SchemaRecord;
 import io.lograft.proto.metadata.v1.SecurityRecord;
 import io.lograft.proto.metadata.v1.Setting;
@@ -83,6 +84,9 @@ public final class SnapshotWriter {
         }
         for (LinkRecord one : image.links().records()) {
             item(SnapshotItem.newBuilder().setLinks(one));
+        }
+        for (RemovalSnapshot one : image.removals().stored()) {
+            item(SnapshotItem.newBuilder().setRemoval(one));
         }
         item(SnapshotItem.newBuilder()
                 .setEnd(SnapshotEnd.newBuilder()

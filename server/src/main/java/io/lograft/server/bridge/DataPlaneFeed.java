@@ -17,6 +17,7 @@ import io.lograft.metadata.image.ImageDelta;
 import io.lograft.metadata.image.LinksImage;
 import io.lograft.metadata.image.LocalChanges;
 import io.lograft.metadata.image.PartitionImage;
+import io.lograft.metadata.image.Removals;
 import io.lograft.metadata.image.ReplicaFault;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.AllocateProducerIds;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,6 +50,8 @@ public final class DataPlaneFeed implements MetadataWatcher {
     private final String incarnation;
     private final Consumer<MetadataUpdate> dataPlane;
     private boolean begun;
+    /** The version of the last image that had this registration. */
+    private long seenVersion;
 
     /**
      * @param incarnation names this process: URL-safe base64 of 16 random bytes
@@ -72,20 +76,32 @@ public final class DataPlaneFeed implements MetadataWatcher {
             begun = false;
             return;
         }
-        ImageDelta step = begun ? delta : ImageDelta.between(ClusterImage.EMPTY, delta.to());
-        LocalChanges changes = step.localChanges(self);
-        boolean brokersChanged = !begun || !step.changedBrokers().isEmpty();
-        if (begun && changes.isEmpty() && !brokersChanged) {
+        ToLongFunction<TopicIdPartition> removedAt = removalsAfter(seenVersion, delta.to());
+        seenVersion = delta.to().version();
+        LocalChanges changes = delta.localChanges(self);
+        // A replica that is gone without a removal must not be deleted, and a complete update only sets it aside.
+        boolean complete =
+                !begun || changes.toDelete().stream().anyMatch(id -> removedAt.applyAsLong(id) == Removals.UNKNOWN);
+        if (complete) {
+            changes = ImageDelta.between(ClusterImage.EMPTY, delta.to()).localChanges(self);
+        }
+        boolean brokersChanged = complete || !delta.changedBrokers().isEmpty();
+        if (changes.isEmpty() && !brokersChanged) {
             return;
         }
         dataPlane.accept(new MetadataUpdate(
-                delta.to().version(),
-                !begun,
+                removedAt,
+                complete,
                 states(delta.to(), changes),
                 changes.toDelete(),
                 brokersChanged ? peers(delta.to()) : null,
                 own.epoch()));
         begun = true;
+    }
+
+    /** A removal that this process has seen says nothing about a replica that it was given afterwards. */
+    private ToLongFunction<TopicIdPartition> removalsAfter(long version, ClusterImage image) {
+        return id -> image.removedAt(id, self) > version ? image.removedAt(id, self) : Removals.UNKNOWN;
     }
 
     private List<PartitionState> states(ClusterImage image, LocalChanges changes) {

@@ -139,10 +139,10 @@ final class DiskSet implements LogStore {
     }
 
     @Override
-    public void setAside(TopicIdPartition id, long metadataVersion) {
+    public void setAside(TopicIdPartition id, long removedAt) {
         DiskLogs disk = home.remove(id);
         if (disk != null) {
-            disk.setAside(id, metadataVersion);
+            disk.setAside(id, removedAt);
         }
     }
 }

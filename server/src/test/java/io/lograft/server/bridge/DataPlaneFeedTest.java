@@ -3,6 +3,8 @@ package io.lograft.server.bridge;
 import static io.lograft.server.TestImages.broker;
 import static io.lograft.server.TestImages.controller;
 import static io.lograft.server.TestImages.leader;
+import static io.lograft.server.TestImages.moved;
+import static io.lograft.server.TestImages.newestLevel;
 import static io.lograft.server.TestImages.partitions;
 import static io.lograft.server.TestImages.removed;
 import static io.lograft.server.TestImages.topic;
@@ -17,6 +19,8 @@ import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.MetadataUpdate;
 import io.lograft.dataplane.api.PartitionState;
+import io.lograft.metadata.image.ImageDelta;
+import io.lograft.metadata.image.Removals;
 import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.metadata.v1.RemoveBrokerRecord;
 import io.lograft.server.TestImages;
@@ -43,7 +47,6 @@ class DataPlaneFeedTest {
         assertEquals(1, updates.size());
         MetadataUpdate first = updates.get(0);
         assertTrue(first.complete());
-        assertEquals(3, first.version());
         assertEquals(3, first.ownBrokerEpoch());
         assertEquals(Set.of(1, 2), first.brokers().keySet());
         assertEquals(Set.of(new UUID(0, 0)), first.brokers().get(2).directories());
@@ -66,7 +69,7 @@ class DataPlaneFeedTest {
         assertEquals(new TopicIdPartition(FLIGHTS, 1), state.id());
         assertEquals("flights", state.topic());
         assertEquals(1, state.leader());
-        assertEquals(update.version(), state.leaderEpochIndex());
+        assertEquals(history.image().version(), state.leaderEpochIndex());
         assertEquals(List.of(1, 2, 3), state.replicas());
         assertEquals(2, state.minInsyncReplicas());
         assertEquals(1_048_588, state.config().maxMessageBytes());
@@ -107,6 +110,62 @@ class DataPlaneFeedTest {
         feed.onImage(history.step(broker(1, "this-life")));
         assertTrue(updates.get(2).complete());
         assertTrue(updates.get(2).changed().isEmpty());
+    }
+
+    @Test
+    void aSnapshotDeletesOnlyWhatItRecordsAsRemoved() {
+        TestImages restored = new TestImages();
+        for (TestImages each : List.of(history, restored)) {
+            each.step(newestLevel(), broker(1, "this-life"), topic(FLIGHTS, "flights"), partitions(FLIGHTS, 1, 1));
+        }
+        feed.begin(history.image());
+        feed.onImage(history.step(topic(OTHER, "other"), partitions(OTHER, 1, 1)));
+        restored.step(removed(FLIGHTS));
+        restored.step(controller(2));
+
+        feed.onImage(ImageDelta.between(history.image(), restored.image()));
+
+        MetadataUpdate update = updates.get(2);
+        assertTrue(update.complete());
+        assertEquals(List.of(), update.removed());
+        assertEquals(Long.MAX_VALUE, update.removedAt().applyAsLong(new TopicIdPartition(FLIGHTS, 0)));
+        assertEquals(Removals.UNKNOWN, update.removedAt().applyAsLong(new TopicIdPartition(OTHER, 0)));
+    }
+
+    @Test
+    void aSnapshotWithFewerPartitionsDeletesNone() {
+        TestImages restored = new TestImages();
+        history.step(newestLevel(), broker(1, "this-life"), topic(FLIGHTS, "flights"), partitions(FLIGHTS, 2, 1));
+        restored.step(newestLevel(), broker(1, "this-life"), topic(FLIGHTS, "flights"), partitions(FLIGHTS, 1, 1));
+        feed.begin(history.image());
+
+        feed.onImage(
+                ImageDelta.between(history.image(), restored.step(controller(2)).to()));
+
+        assertTrue(updates.get(1).complete());
+        assertEquals(1, updates.get(1).changed().size());
+        assertEquals(Removals.UNKNOWN, updates.get(1).removedAt().applyAsLong(new TopicIdPartition(FLIGHTS, 1)));
+    }
+
+    @Test
+    void aReplicaThatWasGivenBackIsNotDeletedForItsEarlierRemoval() {
+        TestImages restored = new TestImages();
+        for (TestImages each : List.of(history, restored)) {
+            each.step(newestLevel(), broker(1, "this-life"), topic(FLIGHTS, "flights"), partitions(FLIGHTS, 1, 1));
+        }
+        TopicIdPartition replica = new TopicIdPartition(FLIGHTS, 0);
+        feed.begin(history.image());
+        feed.onImage(history.step(moved(FLIGHTS, 1, 2)));
+        assertEquals(List.of(replica), updates.get(1).removed());
+        feed.onImage(history.step(moved(FLIGHTS, 2, 1)));
+        restored.step(moved(FLIGHTS, 1, 2));
+        restored.step(controller(2));
+
+        feed.onImage(
+                ImageDelta.between(history.image(), restored.step(controller(3)).to()));
+
+        assertEquals(List.of(), updates.get(3).removed());
+        assertEquals(Removals.UNKNOWN, updates.get(3).removedAt().applyAsLong(replica));
     }
 
     private void register() {

@@ -78,14 +78,19 @@ class OnlyReplicaTest {
             start(node, volume);
             try (LograftClient client = LograftClient.connect(node.clientAddress())) {
                 client.admin().createTopic(new NewTopic("t", 1, 1)).join();
-                for (int later = 0; later < 30; later++) {
-                    client.admin().createTopic(new NewTopic("u" + later, 1, 1)).join();
-                }
             }
             assertEquals(0, send(node));
             node.stop();
             Files.move(home, temp.resolve("lost"));
             Files.move(temp.resolve("backup"), home);
+            // The restored metadata grows past every version that the volume has seen.
+            start(node, temp.resolve("mount point"));
+            try (LograftClient client = LograftClient.connect(node.clientAddress())) {
+                for (int later = 0; later < 30; later++) {
+                    client.admin().createTopic(new NewTopic("u" + later, 1, 1)).join();
+                }
+            }
+            node.stop();
 
             start(node, volume);
             await().atMost(PATIENCE).until(() -> directoryOfTopic(volume).contains("~"));

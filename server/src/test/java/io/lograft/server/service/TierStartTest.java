@@ -10,9 +10,6 @@ import io.lograft.broker.tier.TierResources;
 import io.lograft.broker.tier.Tiers;
 import io.lograft.dataplane.tier.RemoteSettings;
 import io.lograft.dataplane.tier.RemoteStorage;
-import io.lograft.metadata.image.FeatureLevel;
-import io.lograft.metadata.image.LevelRecords;
-import io.lograft.proto.metadata.v1.MetadataRecord;
 import io.lograft.proto.tier.v1.MetadataBackup;
 import io.lograft.server.TestImages;
 import java.nio.file.Path;
@@ -31,11 +28,8 @@ class TierStartTest {
                 store, RemoteSettings.of(300_000, 8 << 20), Runnable::run, Runnable::run, bench.node.rng("objects"));
         var backup = storage.uncheckedBucket(bench.intake)
                 .write("metadata", MetadataBackup.newBuilder().setGeneration(1).build());
-        MetadataRecord level = MetadataRecord.newBuilder()
-                .setFeatureLevel(LevelRecords.record(FeatureLevel.NEWEST))
-                .build();
-        bench.intake.execute(() ->
-                bench.view.publish(new TestImages().step(TestImages.cluster(), level, TestImages.broker(1, "a"))));
+        bench.intake.execute(() -> bench.view.publish(
+                new TestImages().step(TestImages.cluster(), TestImages.newestLevel(), TestImages.broker(1, "a"))));
         bench.settle();
         assertTrue(backup.isDone());
         Tiers tiers = new Tiers(

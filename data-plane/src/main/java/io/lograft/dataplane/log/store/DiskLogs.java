@@ -328,9 +328,9 @@ public final class DiskLogs implements LogStore {
     }
 
     @Override
-    public void setAside(TopicIdPartition id, long metadataVersion) {
+    public void setAside(TopicIdPartition id, long removedAt) {
         refuseIfOpen(id);
-        if (metadataVersion < earlierMark) {
+        if (removedAt < earlierMark) {
             disposal.keepUnknown(id);
         } else {
             disposal.setAside(id);

@@ -62,15 +62,15 @@ final class PartitionDisposal {
         });
     }
 
-    /** Renames a partition that restored metadata does not know, and keeps it: it may never have been deleted. */
+    /** Renames a partition of whose removal the metadata knows nothing, and keeps it. */
     void keepUnknown(TopicIdPartition id) {
         Removal removal = new Removal(id, PartitionDirectory.UNKNOWN_MARK);
         submit(id, "setting aside partition " + id, () -> {
             String renamed = removal.run();
             if (renamed != null) {
                 LOG.error(
-                        "Partition {} is not in the metadata, which is older than the data in {}. Was the metadata restored"
-                                + " from a copy? The partition is kept as {} until you delete it.",
+                        "Partition {} in {} is not in the metadata, which has no record of its deletion. Was the metadata"
+                                + " restored from a copy? The partition is kept as {} until you delete it.",
                         id,
                         directory,
                         renamed);

@@ -62,7 +62,8 @@ final class Backups {
                     folders.addAll(names);
                     return Steps.done();
                 })
-                .thenCompose(listed -> raiseGeneration())
+                .thenCompose(listed -> new StoreCheck(cluster).requireReplaceableBackup())
+                .thenCompose(checked -> raiseGeneration())
                 .thenCompose(raised -> cluster.currentImage())
                 .thenCompose(image -> bucket.write(
                                 METADATA,

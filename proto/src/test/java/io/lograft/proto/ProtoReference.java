@@ -20,7 +20,7 @@ final class ProtoReference {
             # The gRPC API
 
             Package `lograft.v1`, served on the client port of every node. Generated from the comments of the
-            [.proto files](../../proto/src/main/protobuf/lograft/v1); `ProtoReferenceTest` fails when this page is stale.
+            [.proto files](../../proto/src/main/protobuf/lograft/v1).
             Start with [MessagingService](#messagingservice): it is sufficient to produce and consume.
             [Other languages](../how-to/other-languages.md) has examples; [errors](errors.md) lists the error codes.
             """;

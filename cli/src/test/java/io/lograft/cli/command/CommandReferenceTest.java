@@ -21,7 +21,7 @@ final class CommandReferenceTest {
         GeneratedFile.assertUpToDate(PAGE, """
                 # Command reference
 
-                The output of `lograft COMMAND --help`. Generated from the commands; `CommandReferenceTest` fails when it is stale.
+                The output of `lograft COMMAND --help`. Generated from the commands.
                 [The command line](command-line.md) describes common options; [errors](errors.md) lists the exit codes.
 
                 | command | |

@@ -84,7 +84,7 @@ final class ErrorsTest {
         StringBuilder page = new StringBuilder("""
                 # Errors
 
-                Generated from `ErrorCode` and `ExitStatus`; `ErrorsTest` fails when this page is stale. On the command line:
+                Generated from `ErrorCode` and `ExitStatus`. On the command line:
                 `lograft errors lookup CODE`.
 
                 ## Error codes

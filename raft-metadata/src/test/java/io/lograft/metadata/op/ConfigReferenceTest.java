@@ -13,7 +13,7 @@ class ConfigReferenceTest {
             # Topic, cluster, broker and group settings
 
             These settings are stored in the cluster metadata. Change them at run time with `lograft config set` or `lograft topic config set`.
-            For the configuration file, see [node options](options.md). Generated from the tables; `ConfigReferenceTest` fails when this page is stale.
+            For the configuration file, see [node options](options.md). Generated from the tables.
             """);
 
     @Test

@@ -12,7 +12,7 @@ public final class MetricDocuments {
         StringBuilder page = new StringBuilder("""
                 # Metrics
 
-                Generated from the code; `MetricDocumentsTest` fails when this page is stale.
+                Generated from the code.
 
                 Every node serves `/metrics` on `http.port`, in the Prometheus text format. Counters reset when the node restarts.
                 A histogram has `_bucket`, `_count` and `_sum` series; a summary has `_count` and `_sum`. A metric without series is

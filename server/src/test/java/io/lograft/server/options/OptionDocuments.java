@@ -8,7 +8,7 @@ public final class OptionDocuments {
     public static String reference(OptionTable table) {
         StringBuilder page = new StringBuilder();
         page.append("# Node options\n\n")
-                .append("Generated from the option tables; `OptionDocumentsTest` fails when this page is stale.\n\n")
+                .append("Generated from the option tables.\n\n")
                 .append(
                         "`lograft server --config node.properties` reads one file of `name=value` lines ([syntax and units](command-line.md#files-and-values)), or\n[Kafka's](../coming-from-kafka.md#kafkas-serverproperties). Each")
                 .append(" option can also be set in the\nenvironment (`client.port` as `LOGRAFT_CLIENT_PORT`), which")

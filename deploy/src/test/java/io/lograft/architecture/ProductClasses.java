@@ -3,6 +3,7 @@ package io.lograft.architecture;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.regex.Pattern;
 
 /** The classes that the rules are about, and the packages that several rules name. */
 final class ProductClasses {
@@ -28,6 +29,10 @@ final class ProductClasses {
         "io.lograft.serde",
     };
 
+    /** Reading these would double the time. They are still resolved where other classes use them. One test needs the error codes. */
+    private static final Pattern GENERATED_FILE =
+            Pattern.compile(".*/io/lograft/proto/(\\w+/)?v1/(?!ErrorCode\\.class).*");
+
     private static JavaClasses imported;
 
     private ProductClasses() {}
@@ -37,6 +42,7 @@ final class ProductClasses {
         if (imported == null) {
             imported = new ClassFileImporter()
                     .withImportOption(new ImportOption.DoNotIncludeTests())
+                    .withImportOption(location -> !location.matches(GENERATED_FILE))
                     .importPackages("io.lograft");
         }
         return imported;

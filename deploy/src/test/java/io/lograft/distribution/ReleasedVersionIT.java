@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The data of each release opens whole, its client works, and a rollback is possible. */
+@Tag("long")
 final class ReleasedVersionIT {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final String WRITE = """
@@ -91,7 +92,6 @@ final class ReleasedVersionIT {
     private Path directory;
 
     @Test
-    @Tag("long")
     void anUpgradeAndARollbackLoseNothing() throws IOException, InterruptedException {
         Shell shell = new Shell(directory);
         String old = release(shell, 1);
@@ -132,7 +132,6 @@ final class ReleasedVersionIT {
     }
 
     @Test
-    @Tag("long")
     void everyKindOfStateSurvivesACrashOfTheSecondRelease() throws Exception {
         Shell shell = new Shell(directory);
         String old = release(shell, 2);

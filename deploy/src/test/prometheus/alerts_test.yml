@@ -541,6 +541,27 @@ tests:
       - alertname: LograftSqlQueryStalled
         eval_time: 6m
         exp_alerts: []
+  # LograftSqlQueryDropsRecords
+  - interval: 1m
+    input_series:
+      - series: 'lograft_sql_query_records_late_total{job="sql",query="CTAS_A_1"}'
+        values: '0x5 3x5'
+      - series: 'lograft_sql_query_records_skipped_total{job="sql",query="CTAS_B_2"}'
+        values: '0x5 1x5'
+      - series: 'lograft_sql_query_records_skipped_total{job="sql",query="CTAS_C_3"}'
+        values: '4x10'
+    promql_expr_test:
+      - expr: ALERTS{alertname="LograftSqlQueryDropsRecords",alertstate="firing"}
+        eval_time: 9m
+        exp_samples:
+          - labels: 'ALERTS{alertname="LograftSqlQueryDropsRecords",alertstate="firing",severity="warning",query="CTAS_A_1",job="sql"}'
+            value: 1
+          - labels: 'ALERTS{alertname="LograftSqlQueryDropsRecords",alertstate="firing",severity="warning",query="CTAS_B_2",job="sql"}'
+            value: 1
+    alert_rule_test:
+      - alertname: LograftSqlQueryDropsRecords
+        eval_time: 4m
+        exp_alerts: []
   # LograftLinkBehind
   - interval: 1m
     input_series:

@@ -1,6 +1,7 @@
 -- Each query runs on Lograft and on PostgreSQL, as the same text unless "-- postgres" gives another. Marks after the name:
 --   ordered: the rows' order is compared      cluster: also runs on a standalone Flink cluster
 --   stream, table: also runs as a persistent query, whose stored result must become the same
+--   current: joins a table's current rows, as PostgreSQL does
 -- flights and earthquakes are undeclared topics. departures and quakes are streams on them with event time, which PostgreSQL has as ts.
 -- late_out and late_in are tables of the flights per airport that are more than an hour late.
 
@@ -151,7 +152,7 @@ SELECT s AS windowstart, COUNT(*) AS n, COUNT(DISTINCT origin) AS airports
 FROM flights, GENERATE_SERIES(ts - ts % 259200000, ts - 604800000 + 1, -259200000) s GROUP BY 1 ORDER BY 1 LIMIT 20
 
 -- session window: cluster table
-SELECT origin, WINDOWSTART, WINDOWEND, COUNT(*) AS n FROM departures WINDOW SESSION (3 HOURS)
+SELECT origin, WINDOWSTART, WINDOWEND, COUNT(*) AS n FROM departures WINDOW SESSION (3 HOURS, GRACE PERIOD 0 SECONDS)
 WHERE origin IN ('SEA', 'BOS') AND ROWTIME < '2001-02-01' GROUP BY origin
 -- postgres
 SELECT origin, MIN(ts) AS windowstart, MAX(ts) AS windowend, COUNT(*) AS n
@@ -174,6 +175,14 @@ SELECT UNIX_TIMESTAMP(window_start) AS s, COUNT(*) AS n
 FROM TABLE(TUMBLE(TABLE quakes, DESCRIPTOR(ROWTIMESTAMP), INTERVAL '1' DAY)) GROUP BY window_start, window_end
 -- postgres
 SELECT ts - ts % 86400000 AS s, COUNT(*) AS n FROM earthquakes GROUP BY 1
+
+-- correlated subquery with arithmetic
+SELECT o.origin, o.n FROM late_out o WHERE EXISTS (SELECT 1 FROM late_in i WHERE i.n + 1 = o.n AND i.destination = o.origin AND o.n IN (2.0, 3.5))
+
+-- a set of more than 1,000 values
+SELECT ARRAY_LENGTH(COLLECT_SET(date)) AS n FROM flights
+-- postgres
+SELECT COUNT(DISTINCT date) AS n FROM flights
 
 -- syntax that only Flink has
 SELECT origin, destination, COUNT(*) AS n FROM flights WHERE distance > 2600 GROUP BY GROUPING SETS ((origin), (destination))
@@ -206,15 +215,15 @@ SELECT a.id AS one, b.id AS other FROM quakes a FULL OUTER JOIN quakes b WITHIN 
 SELECT a.id AS one, b.id AS other FROM earthquakes a
 FULL JOIN earthquakes b ON a.place = b.place AND a.mag > b.mag AND ABS(a.ts - b.ts) <= 7200000
 
--- stream-table join: cluster stream
+-- stream-table join: cluster stream current
 SELECT f.date, f.origin, l.n FROM departures f JOIN late_out l ON f.origin = l.origin WHERE f.distance > 2400
 -- postgres
 SELECT f.date, f.origin, l.n FROM flights f JOIN late_out l ON f.origin = l.origin WHERE f.distance > 2400
 
--- left stream-table join
+-- left stream-table join: current
 SELECT f.date, f.destination, n FROM flights f LEFT JOIN late_in l ON l.destination = f.destination AND l.n = 2 WHERE f.distance < 150
 
--- window over two stream-table joins
+-- window over two stream-table joins: current
 SELECT WINDOWSTART, SUM(o.n + i.n) AS n FROM departures f JOIN late_out o ON f.origin = o.origin
 JOIN late_in i ON f.destination = i.destination WINDOW TUMBLING (SIZE 10 DAYS)
 -- postgres

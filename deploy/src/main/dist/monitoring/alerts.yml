@@ -277,6 +277,17 @@ groups:
           description: "It has failed, or has not completed a checkpoint for a long time."
           runbook: docs/runbooks/LograftSqlQueryStalled.md
 
+      - alert: LograftSqlQueryDropsRecords
+        expr: >-
+          increase(lograft_sql_query_records_skipped_total[15m]) > 0
+          or increase(lograft_sql_query_records_late_total[15m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "The persistent query {{ $labels.query }} leaves records out"
+          description: "It could not read or write them, or they arrived after the grace period."
+          runbook: docs/runbooks/LograftSqlQueryDropsRecords.md
+
   - name: lograft-links
     rules:
       - alert: LograftLinkBehind

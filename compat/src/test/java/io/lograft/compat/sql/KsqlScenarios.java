@@ -117,15 +117,20 @@ record KsqlScenarios(SqlCluster cluster) {
     private void outsideTheSample() throws Exception {
         String output = cluster.workspace.run("""
                 ./lograft topic create wide --partitions 1
-                seq 11000 | sed -e '5000c{"a":"01067","b":1}' -e '6000c{"a":1,"b":1,"rare":2}' -e 's/^[0-9]*$/{"a":1,"b":1}/' | ./lograft produce wide
-                ./lograft sql --output json -e 'SELECT COUNT(*) AS records FROM wide; SELECT * FROM wide' 2>&1 | grep -v '{"a":1,"b":1}'
+                seq 11000 | sed -e '5000c{"a":"01067","b":1}' -e 's/^[0-9]*$/{"a":1,"b":1}/' | ./lograft produce wide
+                ./lograft sql --output json -e 'SELECT COUNT(*) AS records FROM wide; SELECT * FROM wide' 2>&1 | grep -v '{"a":1,"b":1}' || true
+                ./lograft topic create widened --partitions 1
+                seq 11000 | sed -e '6000c{"a":1,"rare":2}' -e 's/^[0-9]*$/{"a":1}/' | ./lograft produce widened
+                ./lograft sql --output json -e 'SELECT * FROM widened' 2>&1 | grep -v '{"a":1}'
                 """).output();
         for (String expected : List.of(
                 "{\"records\":11000}",
                 "a is '01067', which is not BIGINT; the type was inferred",
-                "the field 'rare' of topic wide")) {
+                "the field 'rare' of topic widened")) {
             assertTrue(output.contains(expected), output);
         }
+        String error = cluster.error("SELECT SUM(a) FROM wide");
+        assertTrue(error.contains("offset 4999: a is '01067'"), error);
     }
 
     private void awaitRecords(String topic, String... expected) {

@@ -63,8 +63,9 @@ final class Oracle implements AutoCloseable {
 
     void assertBounded(OracleQuery query) throws Exception {
         List<String> expected = expected(query.postgres());
-        List<String> actual =
-                cluster.rows(query.sql()).stream().map(Oracle::canonical).toList();
+        List<String> actual = cluster.rows(query.settings() + query.sql()).stream()
+                .map(Oracle::canonical)
+                .toList();
         if (query.marks().contains("ordered")) {
             assertEquals(expected, actual, query.name());
         } else {

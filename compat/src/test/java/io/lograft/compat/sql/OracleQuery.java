@@ -34,7 +34,12 @@ record OracleQuery(String name, Set<String> marks, String sql, String postgres) 
         return name.replaceAll("\\W+", "_");
     }
 
+    String settings() {
+        return marks.contains("current") ? "SET 'sql.join.rows' = 'current'; " : "";
+    }
+
     String create() {
-        return "CREATE " + (marks.contains("table") ? "TABLE " : "STREAM ") + sink() + " AS " + sql + " EMIT CHANGES";
+        return settings() + "CREATE " + (marks.contains("table") ? "TABLE " : "STREAM ") + sink() + " AS " + sql
+                + " EMIT CHANGES";
     }
 }

@@ -33,8 +33,9 @@ record QueryScenarios(SqlCluster cluster) {
     Stream<DynamicTest> all() {
         return Stream.of(
                 dynamicTest("a record in a backlog is late for its own partition", this::lateInBacklog),
+                dynamicTest("a time in the future makes no other record late", this::futureTime),
                 dynamicTest("a bounded query ends at its limit, before its input does", this::limit),
-                dynamicTest("a declared stream skips blanks after commas", this::blanks),
+                dynamicTest("a declared stream keeps a blank before a string", this::blanks),
                 dynamicTest("with ksqlDB's semantics, a window's update is one record", this::windowUpdates),
                 dynamicTest("deleted records and a recreated topic are reported", this::gaps),
                 dynamicTest("a jar's functions run, and a replaced query keeps its state", this::functionsAndReplace));
@@ -88,6 +89,14 @@ record QueryScenarios(SqlCluster cluster) {
                 """));
     }
 
+    private void futureTime() throws Exception {
+        assertEquals(List.of("{'s':0,'n':2}", "{'s':60000,'n':1}"), cluster.texts(EARLIEST + """
+            CREATE STREAM skewed (t BIGINT) WITH (partitions=1, timestamp='t');
+            INSERT INTO skewed VALUES (1), (4102444800000), (2), (61000), (130000);
+            SELECT WINDOWSTART AS s, COUNT(*) AS n FROM skewed WINDOW TUMBLING (SIZE 1 MINUTE, GRACE PERIOD 1 SECOND) EMIT FINAL LIMIT 2
+            """));
+    }
+
     /** The input would take years. */
     private void limit() throws Exception {
         assertEquals(List.of("{'n':1}", "{'n':1}"), cluster.texts("""
@@ -102,7 +111,7 @@ SELECT n FROM slow WHERE n > 0 LIMIT 2
         try (var producer = producer(Map.of())) {
             producer.send(new ProducerRecord<>("spaced", "1, Bonn")).get();
         }
-        assertEquals(List.of("{'n':1,'city':'Bonn'}"), cluster.texts("SELECT * FROM spaced"));
+        assertEquals(List.of("{'n':1,'city':' Bonn'}"), cluster.texts("SELECT * FROM spaced"));
     }
 
     private void windowUpdates() throws Exception {

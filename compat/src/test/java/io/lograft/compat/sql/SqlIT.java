@@ -118,7 +118,7 @@ final class SqlIT {
             String copying = pauseACopy();
             cluster.rows("""
             CREATE STREAM beats (t BIGINT) WITH (partitions=1, timestamp='t');
-            CREATE TABLE beat_counts AS SELECT COUNT(*) AS n FROM beats WINDOW TUMBLING (SIZE 1 SECOND) EMIT FINAL;
+            CREATE TABLE beat_counts AS SELECT COUNT(*) AS n FROM beats WINDOW TUMBLING (SIZE 1 SECOND, GRACE PERIOD 0 SECONDS) EMIT FINAL;
             INSERT INTO beats VALUES (1), (2), (1500);
             """);
             String firstWindow = "SELECT n FROM beat_counts WHERE WINDOWSTART = 0";

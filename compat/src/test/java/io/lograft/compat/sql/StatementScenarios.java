@@ -41,6 +41,7 @@ record StatementScenarios(SqlCluster cluster) {
                 dynamicTest("streams are rekeyed and merged", this::partitionByAndInsert),
                 dynamicTest("push queries are limited, and end with their clients", this::pushQueries),
                 dynamicTest("an array of numbers is exploded in a bounded query", this::explodedNumbers),
+                dynamicTest("a view means what its query means", this::views),
                 dynamicTest("Flink SQL passes through", this::flinkSql),
                 dynamicTest("the API refuses web pages and malformed requests", this::refusals));
     }
@@ -148,13 +149,21 @@ record StatementScenarios(SqlCluster cluster) {
         INSERT INTO visits VALUES (1, 500), (1, 2000), (1, 4000), (2, 5000);
         """);
         String[] expected = {
-            "{'t':2000,'tier':'gold'}",
-            "{'t':4000,'tier':'silver'}",
-            "{'t':500,'tier':'silver'}",
-            "{'t':5000,'tier':null}"
+            "{'t':2000,'tier':'gold'}", "{'t':4000,'tier':'silver'}", "{'t':500,'tier':null}", "{'t':5000,'tier':null}"
         };
         cluster.awaitTexts("SELECT t, tier FROM tiered WHERE ROWTIME = t", expected);
         cluster.awaitTexts("SELECT v.t, tier FROM visits v LEFT JOIN tiers ON v.id = tiers.id", expected);
+        cluster.awaitTexts(
+                "SET 'sql.join.rows' = 'current'; SELECT tier FROM visits v JOIN tiers ON v.id = tiers.id WHERE t = 500",
+                "{'tier':'silver'}");
+        cluster.rows(
+                "SET 'auto.offset.reset' = 'earliest'; CREATE TABLE seen AS SELECT id, COUNT(*) AS n FROM visits GROUP BY id");
+        cluster.awaitTexts(
+                "SELECT v.t, n FROM visits v JOIN seen ON v.id = seen.id WHERE v.id = 1",
+                "{'t':2000,'n':2}",
+                "{'t':4000,'n':3}",
+                "{'t':500,'n':1}");
+        cluster.terminateQueryOf("seen");
         assertContains("tiers is used by CSAS_TIERED_", cluster.error("DROP TABLE tiers"));
         cluster.terminateQueryOf("tiered");
     }
@@ -176,7 +185,7 @@ record StatementScenarios(SqlCluster cluster) {
                 cluster.rows("""
                 SET 'auto.offset.reset' = 'earliest';
                 SET 'table.exec.source.idle-timeout' = '1 s';
-                CREATE TABLE %s_counts AS SELECT k, COUNT(*) AS n FROM %1$s WINDOW TUMBLING (SIZE 1 MINUTE) GROUP BY k EMIT FINAL;
+                CREATE TABLE %s_counts AS SELECT k, COUNT(*) AS n FROM %1$s WINDOW TUMBLING (SIZE 1 MINUTE, GRACE PERIOD 0 SECONDS) GROUP BY k EMIT FINAL;
                 """.formatted(stream));
             }
             cluster.awaitTexts("SELECT WINDOWSTART, n FROM ticks_counts WHERE k = 'a'", closed);
@@ -238,6 +247,26 @@ record StatementScenarios(SqlCluster cluster) {
 
     private Workspace.Running push(String statement) throws Exception {
         return cluster.workspace.start("exec ./lograft sql -e '" + statement + "'");
+    }
+
+    private void views() throws Exception {
+        String select =
+                "SELECT n IN (5.1) AS hit, CAST(n * 1000000000.0 AS INT) AS big, TRANSFORM(ARRAY[n], x => x + 1) AS next, STRUCT(v := n) AS s FROM ";
+        cluster.rows(
+                "CREATE STREAM fives (n INT) WITH (partitions=1); INSERT INTO fives VALUES (5); CREATE VIEW plain_fives AS SELECT * FROM fives; CREATE VIEW computed AS "
+                        + select + "fives LIMIT 1");
+        for (String query : List.of(
+                select + "fives",
+                select + "plain_fives",
+                "SELECT * FROM computed",
+                "CREATE TEMPORARY VIEW brief_view AS " + select + "fives; SELECT * FROM brief_view")) {
+            assertEquals(List.of("{'hit':false,'big':null,'next':[6],'s':{'v':5}}"), cluster.texts(query), query);
+        }
+        assertContains(
+                "does not fit into INT",
+                cluster.error(
+                        "SELECT SUM(n * 400000000) FROM (SELECT n FROM fives UNION ALL SELECT n FROM plain_fives)"));
+        cluster.rows("DROP VIEW computed; DROP VIEW plain_fives");
     }
 
     private void flinkSql() throws Exception {

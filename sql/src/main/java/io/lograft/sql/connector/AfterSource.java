@@ -66,7 +66,10 @@ final class AfterSource extends AbstractStreamOperator<RowData>
             due = Math.max(due, subtask[DUE]);
             slowestActive = subtask[IDLE] == 0 ? Math.min(slowestActive, subtask[WATERMARK]) : slowestActive;
         }
-        watermark = Math.min(watermark, slowestActive);
+        // A stored time may be far in the future.
+        long latest = lateness.watermark(System.currentTimeMillis());
+        watermark = Math.min(Math.min(watermark, slowestActive), latest);
+        due = Math.min(due, latest);
         gapCounts = context.getOperatorStateStore()
                 .getListState(new ListStateDescriptor<>("gaps", LongSerializer.INSTANCE));
         lastGaps = context.getOperatorStateStore()
@@ -99,7 +102,8 @@ final class AfterSource extends AbstractStreamOperator<RowData>
         }
         progress.countRead();
         if (record.hasTimestamp()) {
-            due = Math.max(due, lateness.watermark(record.getTimestamp()));
+            due = Math.max(
+                    due, lateness.watermark(Lateness.progressOf(record.getTimestamp(), System.currentTimeMillis())));
             if (lateness.missesAny(record.getValue().left(), record.getTimestamp(), watermark)) {
                 progress.countLate();
             }

@@ -25,7 +25,7 @@ final class DelayedWatermarks<T> implements WatermarkGenerator<T> {
 
     @Override
     public void onEvent(T event, long timeMs, WatermarkOutput output) {
-        newest = Math.max(newest, timeMs - graceMs - 1);
+        newest = Math.max(newest, Lateness.progressOf(timeMs, System.currentTimeMillis()) - graceMs - 1);
         if (!announced) {
             announced = true;
             output.markActive();

@@ -26,6 +26,10 @@ import org.jspecify.annotations.Nullable;
 public final class Lateness implements Serializable {
     private static final long serialVersionUID = 1L;
 
+    private static final Duration SKEW_MAX = Duration.ofHours(1);
+    /** Before every time, with room to subtract a grace period. */
+    private static final long NO_PROGRESS = Long.MIN_VALUE / 2;
+
     private final long graceMs;
     private final boolean declared;
 
@@ -63,6 +67,14 @@ public final class Lateness implements Serializable {
 
     boolean hasWindows() {
         return windows != null;
+    }
+
+    /**
+     * How far a record with this time moves its partition's time: never past the clock, because that would make all correct records
+     * late. One that is far ahead does not move it at all, since the others may be a backlog.
+     */
+    static long progressOf(long timeMs, long nowMs) {
+        return timeMs > nowMs + SKEW_MAX.toMillis() ? NO_PROGRESS : Math.min(timeMs, nowMs);
     }
 
     /** The time up to which windows are closed, once a record with this time has been read. */

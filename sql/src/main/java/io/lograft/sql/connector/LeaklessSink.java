@@ -40,9 +40,11 @@ final class LeaklessSink
     private static final long serialVersionUID = 1L;
 
     private final KafkaSink<RowData> kafka;
+    private final String checkpoints;
 
     /** The sink must be exactly-once. */
-    LeaklessSink(KafkaSink<RowData> kafka) {
+    LeaklessSink(KafkaSink<RowData> kafka, String checkpoints) {
+        this.checkpoints = checkpoints;
         this.kafka = kafka;
     }
 
@@ -59,7 +61,7 @@ final class LeaklessSink
             Method initialize = writer.getClass().getDeclaredMethod("initialize");
             initialize.setAccessible(true);
             initialize.invoke(writer);
-            return writer;
+            return new PreparingWriter(writer, new CheckpointDirectory(checkpoints));
         } catch (ReflectiveOperationException failure) {
             throw unwrap(failure);
         } finally {
@@ -107,7 +109,7 @@ final class LeaklessSink
 
     @Override
     public Committer<KafkaCommittable> createCommitter(CommitterInitContext context) {
-        return new ResumingCommitter(kafka.createCommitter(context));
+        return new ResumingCommitter(kafka.createCommitter(context), new CheckpointDirectory(checkpoints));
     }
 
     @Override

@@ -63,7 +63,7 @@ final class PartitionState extends KafkaPartitionSplitState {
             ByteBuffer added = ByteBuffer.wrap(bytes).position(super.serialize(state).length);
             if (added.remaining() >= ADDED_BYTES) {
                 state.topicId = new Uuid(added.getLong(), added.getLong());
-                state.newestMs = added.getLong();
+                state.newestMs = Math.min(added.getLong(), System.currentTimeMillis());
             }
             if (added.hasRemaining()) {
                 state.leaderEpoch = added.getInt();

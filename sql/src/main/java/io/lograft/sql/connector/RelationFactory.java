@@ -7,6 +7,7 @@ import io.lograft.sql.schema.Relation;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import org.apache.flink.configuration.CheckpointingOptions;
 import org.apache.flink.configuration.ConfigOption;
 import org.apache.flink.configuration.ConfigOptions;
 import org.apache.flink.configuration.Configuration;
@@ -54,6 +55,13 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
     public static final ConfigOption<String> GROUP =
             ConfigOptions.key("lograft.group").stringType().defaultValue("");
 
+    /**
+     * Job configuration: whether overflows are checked, a join ignores a table's later rows, and a table keeps event time. Only the
+     * queries of releases up to 0.2.0 lack it. Their state and results depend on that, so their replacements lack it too.
+     */
+    public static final ConfigOption<Boolean> EXACT =
+            ConfigOptions.key("lograft.exact").booleanType().defaultValue(false);
+
     /** Flink aborts all transactions with its prefix, so no query's prefix may start with another's. */
     public static String transactionPrefix(String group) {
         return group + "/";
@@ -87,7 +95,8 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
                         job.get(GROUP),
                         job.getOptional(GRACE),
                         job.get(ExecutionConfigOptions.TABLE_EXEC_SOURCE_IDLE_TIMEOUT)),
-                context.getPhysicalRowDataType());
+                context.getPhysicalRowDataType(),
+                job.get(EXACT));
     }
 
     @Override
@@ -97,6 +106,9 @@ public final class RelationFactory implements DynamicTableSourceFactory, Dynamic
                 Json.read(options.get(RELATION), Relation.class),
                 new Clients(context.getConfiguration().get(CLIENT)),
                 context.getConfiguration().get(GROUP),
+                context.getConfiguration()
+                        .getOptional(CheckpointingOptions.CHECKPOINTS_DIRECTORY)
+                        .orElse(""),
                 DataType.getFieldNames(context.getPhysicalRowDataType()),
                 options.get(STAMPS),
                 options.get(NULL_KEYS),

@@ -8,11 +8,13 @@ import io.lograft.sql.operator.Operators;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.schema.Trailing;
 import io.lograft.sql.syntax.SqlError;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.apache.flink.api.common.functions.OpenContext;
 import org.apache.flink.api.common.functions.RichFilterFunction;
+import org.apache.flink.api.common.state.CheckpointListener;
 import org.apache.flink.connector.base.DeliveryGuarantee;
 import org.apache.flink.connector.kafka.lineage.DefaultKafkaDatasetFacet;
 import org.apache.flink.connector.kafka.lineage.DefaultKafkaDatasetIdentifier;
@@ -36,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * A relation as a Flink sink. A row has the relation's columns, optionally followed by {@link Trailing} ones.
  *
  * @param group empty for a job without checkpoints, which cannot use transactions
+ * @param checkpoints the directory of the checkpoints of a job that has a group
  * @param fields the names of a row's fields
  * @param stamps whether the relation's timestamp column gives a record's time
  * @param nullKeys see {@link RelationFactory#NULL_KEYS}
@@ -46,6 +49,7 @@ record RelationSink(
         Relation relation,
         Clients clients,
         String group,
+        String checkpoints,
         List<String> fields,
         boolean stamps,
         boolean nullKeys,
@@ -75,7 +79,7 @@ record RelationSink(
         }
         // Another parallelism would redistribute the rows, and reorder the updates of a key.
         var counted = rows.filter(new Counting(this)).name("count").setParallelism(rows.getParallelism());
-        var written = counted.sinkTo(group.isEmpty() ? sink.build() : new LeaklessSink(sink.build()))
+        var written = counted.sinkTo(group.isEmpty() ? sink.build() : new LeaklessSink(sink.build(), checkpoints))
                 .name(relation.topic())
                 .setParallelism(rows.getParallelism());
         ids.generateUid("count").ifPresent(counted::uid);
@@ -159,7 +163,7 @@ record RelationSink(
     }
 
     /** Skips the rows that the topic would refuse, because failing would replay them for ever. */
-    private static final class Counting extends RichFilterFunction<RowData> {
+    private static final class Counting extends RichFilterFunction<RowData> implements CheckpointListener {
         private static final long serialVersionUID = 1L;
 
         private final String topic;
@@ -171,10 +175,12 @@ record RelationSink(
         /** False for a schema that refuses some values, such as a NULL in an array. */
         private final boolean takesEveryValue;
 
+        private final @Nullable CheckpointDirectory checkpoints;
         private Progress progress = new Progress();
 
         Counting(RelationSink sink) {
             topic = sink.relation.topic();
+            checkpoints = sink.group.isEmpty() ? null : new CheckpointDirectory(sink.checkpoints);
             trial = new Encoding(sink);
             rowsStay = sink.rowsStay;
             futureMs = sink.futureMs;
@@ -185,6 +191,14 @@ record RelationSink(
         @Override
         public void open(OpenContext context) {
             progress = Progress.of(getRuntimeContext());
+        }
+
+        /** The committer does the same before a commit, but is not called for a checkpoint without results. */
+        @Override
+        public void notifyCheckpointComplete(long checkpointId) throws IOException {
+            if (checkpoints != null) {
+                checkpoints.sync();
+            }
         }
 
         @Override

@@ -30,10 +30,13 @@ final class RelationSource
                 SupportsReadingMetadata,
                 SupportsSourceWatermark {
     private final TopicRead read;
+    private final boolean exact;
     private Projection projection;
     private DataType produced;
 
-    RelationSource(TopicRead read, DataType produced) {
+    /** @param exact see {@link RelationFactory#EXACT} */
+    RelationSource(TopicRead read, DataType produced, boolean exact) {
+        this.exact = exact;
         this.read = read;
         this.produced = produced;
         projection = Projection.all(read.relation());
@@ -69,7 +72,7 @@ final class RelationSource
             throw new SqlError(read.relation().name() + " is a stream, and only a table can be looked up");
         }
         int[] fields = Stream.of(context.getKeys()).mapToInt(path -> path[0]).toArray();
-        return LookupFunctionProvider.of(new TableLookup(projection, read.clients(), fields));
+        return LookupFunctionProvider.of(new TableLookup(projection, read.clients(), fields, exact));
     }
 
     @Override
@@ -108,7 +111,7 @@ final class RelationSource
 
     @Override
     public RelationSource copy() {
-        RelationSource copy = new RelationSource(read, produced);
+        RelationSource copy = new RelationSource(read, produced, exact);
         copy.projection = projection;
         return copy;
     }

@@ -7,34 +7,35 @@ import org.apache.flink.api.connector.sink2.Committer;
 import org.apache.flink.connector.kafka.sink.KafkaCommittable;
 import org.apache.flink.util.ExceptionUtils;
 import org.apache.kafka.common.errors.InvalidPidMappingException;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A resumed job repeats its checkpoint's commits. Flink's committer fails the job if their transactional IDs have expired since, and would
- * do so at every retry. An ID expires only after its transaction has ended, so there is nothing left to commit.
+ * Commits a checkpoint's transactions once it is durable. A resumed job repeats those commits, and the brokers refuse one that was
+ * committed long ago just as one that they have aborted. The first is harmless, but after the second the query must not continue.
  */
 @SuppressWarnings("try") // The interface's close() may throw InterruptedException.
-record ResumingCommitter(Committer<KafkaCommittable> kafka) implements Committer<KafkaCommittable> {
-    private static final Logger LOG = LogManager.getLogger(ResumingCommitter.class);
-
+record ResumingCommitter(Committer<KafkaCommittable> kafka, CheckpointDirectory checkpoints)
+        implements Committer<KafkaCommittable> {
     @Override
     public void commit(Collection<CommitRequest<KafkaCommittable>> requests) throws IOException, InterruptedException {
+        checkpoints.sync();
         for (CommitRequest<KafkaCommittable> request : requests) {
-            try {
-                kafka.commit(List.of(request));
-            } catch (IllegalStateException failure) {
-                boolean restored = request.getCommittable().getProducer().isEmpty();
-                if (!restored
-                        || ExceptionUtils.findThrowable(failure, InvalidPidMappingException.class)
-                                .isEmpty()) {
-                    throw failure;
-                }
-                LOG.warn(
-                        "the transactional ID {} has expired, and its query continues. The results of its last checkpoint are"
-                                + " missing only if the query was killed between that checkpoint and its commit",
-                        request.getCommittable().getTransactionalId());
-                request.signalFailedWithKnownReason(failure);
+            KafkaCommittable transaction = request.getCommittable();
+            Attempt attempt = new Attempt(request);
+            kafka.commit(List.of(attempt));
+            Throwable refusal = attempt.refusal;
+            if (refusal != null && checkpoints.isUncommitted(transaction)) {
+                throw new IOException(
+                        "the results of the query's last checkpoint may be missing, because their transaction "
+                                + transaction.getTransactionalId() + " can no longer be committed ("
+                                + refusal.getClass().getSimpleName() + "); it expires after an hour."
+                                + " Drop the query and create it again, or to continue without those results, delete "
+                                + checkpoints.fileOf(transaction));
+            }
+            if (refusal != null) {
+                request.signalAlreadyCommitted();
+            } else if (!attempt.repeated) {
+                checkpoints.noteCommitted(transaction);
             }
         }
     }
@@ -42,5 +43,60 @@ record ResumingCommitter(Committer<KafkaCommittable> kafka) implements Committer
     @Override
     public void close() throws Exception {
         kafka.close();
+    }
+
+    /** Flink's committer tells its outcome only to the request. */
+    private static final class Attempt implements CommitRequest<KafkaCommittable> {
+        private final CommitRequest<KafkaCommittable> request;
+        private @Nullable Throwable refusal;
+        private boolean repeated;
+
+        Attempt(CommitRequest<KafkaCommittable> request) {
+            this.request = request;
+        }
+
+        @Override
+        public KafkaCommittable getCommittable() {
+            return request.getCommittable();
+        }
+
+        @Override
+        public int getNumberOfRetries() {
+            return request.getNumberOfRetries();
+        }
+
+        @Override
+        public void signalFailedWithKnownReason(Throwable reason) {
+            refusal = reason;
+        }
+
+        /** An ID that has expired is no reason that Flink knows. */
+        @Override
+        public void signalFailedWithUnknownReason(Throwable reason) {
+            if (ExceptionUtils.findThrowable(reason, InvalidPidMappingException.class)
+                    .isPresent()) {
+                refusal = reason;
+            } else {
+                repeated = true;
+                request.signalFailedWithUnknownReason(reason);
+            }
+        }
+
+        @Override
+        public void retryLater() {
+            repeated = true;
+            request.retryLater();
+        }
+
+        @Override
+        public void updateAndRetryLater(KafkaCommittable committable) {
+            repeated = true;
+            request.updateAndRetryLater(committable);
+        }
+
+        @Override
+        public void signalAlreadyCommitted() {
+            request.signalAlreadyCommitted();
+        }
     }
 }

@@ -84,7 +84,7 @@ final class RowEmitter
     private boolean isLate(RowData row) {
         PartitionState state = Objects.requireNonNull(partition);
         long timeMs = row.getTimestamp(timeField, 3).getMillisecond();
-        state.newestMs = Math.max(state.newestMs, timeMs);
+        state.newestMs = Math.max(state.newestMs, Lateness.progressOf(timeMs, System.currentTimeMillis()));
         long watermark = lateness.watermark(state.newestMs);
         lateness.stamp((GenericRowData) row, watermark);
         if (timeMs > watermark || !lateness.hasWindows()) {

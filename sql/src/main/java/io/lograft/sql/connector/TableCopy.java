@@ -149,6 +149,10 @@ public final class TableCopy implements AutoCloseable {
         return store.version(keyValues, timeMs);
     }
 
+    boolean startsAfter(List<?> keyValues, long timeMs) throws IOException {
+        return store.startsAfter(keyValues, timeMs);
+    }
+
     /** May lag behind the copy's thread. */
     public Progress progress() {
         return progress.clone();

@@ -1,17 +1,20 @@
 package io.lograft.sql.connector;
 
 import io.lograft.sql.format.JsonWriter;
+import io.lograft.sql.operator.Internals;
 import io.lograft.sql.schema.Pseudocolumn;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.syntax.SqlError;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.apache.flink.api.common.functions.RuntimeContext;
 import org.apache.flink.table.data.GenericRowData;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.functions.FunctionContext;
@@ -38,12 +41,17 @@ public final class TableLookup extends LookupFunction {
     private final RowData.FieldGetter[] lookupValues;
     private final int[] keyFields;
     private final int timeField;
+    /** See {@link RelationFactory#EXACT}. */
+    private final boolean exact;
+
+    private Progress progress = new Progress();
     private transient @Nullable TableCopy copy;
     private transient @Nullable Admin admin;
     private transient long caughtUpNs;
 
     /** @param lookupFields the fields for which the join gives a value, which must include the primary key */
-    TableLookup(Projection projection, Clients clients, int[] lookupFields) {
+    TableLookup(Projection projection, Clients clients, int[] lookupFields, boolean exact) {
+        this.exact = exact;
         this.projection = projection;
         this.clients = clients;
         this.lookupFields = lookupFields;
@@ -69,6 +77,7 @@ public final class TableLookup extends LookupFunction {
 
     @Override
     public void open(FunctionContext context) throws IOException {
+        progress = Progress.of((RuntimeContext) Internals.get(context, "context"));
         admin = clients.admin();
         copy = new TableCopy(projection.relation(), projection.pseudocolumns(), true, clients, admin);
         catchUp();
@@ -98,7 +107,7 @@ public final class TableLookup extends LookupFunction {
         List<Object> key = new ArrayList<>();
         IntStream.of(keyFields).forEach(field -> key.add(wanted.getField(field)));
         long timeMs = timeField < 0 || wanted.isNullAt(timeField) ? Long.MAX_VALUE : wanted.getLong(timeField);
-        RowData found = Objects.requireNonNull(copy).version(key, timeMs);
+        RowData found = find(Objects.requireNonNull(copy), key, timeMs);
         if (found == null) {
             return List.of();
         }
@@ -111,6 +120,21 @@ public final class TableLookup extends LookupFunction {
             }
         }
         return List.of(wanted);
+    }
+
+    private @Nullable RowData find(TableCopy table, List<Object> key, long timeMs) throws IOException {
+        RowData found = table.version(key, timeMs);
+        if (found != null || (exact && progress.note() != null) || !table.startsAfter(key, timeMs)) {
+            return found;
+        }
+        if (!exact) {
+            return table.version(key, Long.MAX_VALUE);
+        }
+        progress.report(
+                Progress.NOTE + "a record of " + Instant.ofEpochMilli(timeMs) + " has no match in "
+                        + projection.relation().name()
+                        + ", whose rows for its key are all later; to join the current rows, first SET 'sql.join.rows' = 'current'");
+        return null;
     }
 
     /** A struct or an array has several internal forms, which are not equal to each other. */

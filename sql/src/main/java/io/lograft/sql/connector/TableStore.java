@@ -43,6 +43,10 @@ final class TableStore implements AutoCloseable {
     private final WriteOptions unlogged;
     private final RocksDB db;
     private boolean closed;
+    /** The version that the last change overwrote, if that was a deletion. */
+    private @Nullable RowData retracted;
+
+    private long retractedMs;
 
     /** A stored row, and the key from which to continue after it. */
     static final class Entry {
@@ -102,8 +106,23 @@ final class TableStore implements AutoCloseable {
     /** Replaces the key's current row, and adds it to the key's history. Deletions are stored as rows. */
     synchronized void putVersion(RowData row, long timeMs) throws IOException {
         byte[] key = key(row);
+        // A query may write an update as a deletion with the old row's time, and then the new row. The old row stays in
+        // the history.
+        if (retracted != null
+                && row.getRowKind() != RowKind.DELETE
+                && timeMs > retractedMs
+                && Arrays.equals(key, key(retracted))) {
+            write(version(key, retractedMs), retracted);
+        }
+        retracted = row.getRowKind() == RowKind.DELETE ? storedAt(version(key, timeMs)) : null;
+        retractedMs = timeMs;
         write(version(key, Long.MAX_VALUE), row);
         write(version(key, timeMs), row);
+    }
+
+    private @Nullable RowData storedAt(byte[] version) throws IOException {
+        Entry entry = first(version, version);
+        return entry == null ? null : entry.row;
     }
 
     /** Deletes the versions of the row's key that were replaced before the time. */
@@ -119,16 +138,21 @@ final class TableStore implements AutoCloseable {
         }
     }
 
-    /** The version at the time or, if the key's history starts later, the current one. Null if deleted. */
+    /** The version at the time. Null if the key had no row then. */
     synchronized @Nullable RowData version(List<?> keyValues, long timeMs) throws IOException {
-        byte[] key = key(keyValues);
+        RowData row = versionAt(key(keyValues), timeMs);
+        return row == null || row.getRowKind() == RowKind.DELETE ? null : row;
+    }
+
+    /** Whether the key has a row, but no version as early as the time. */
+    synchronized boolean startsAfter(List<?> keyValues, long timeMs) throws IOException {
+        return versionAt(key(keyValues), timeMs) == null && version(keyValues, Long.MAX_VALUE) != null;
+    }
+
+    private @Nullable RowData versionAt(byte[] key, long timeMs) throws IOException {
         try (RocksIterator versions = iterator()) {
             versions.seekForPrev(version(key, timeMs));
-            if (!isAt(versions, key)) {
-                versions.seek(version(key, Long.MAX_VALUE));
-            }
-            RowData row = isAt(versions, key) ? row(versions) : null;
-            return row == null || row.getRowKind() == RowKind.DELETE ? null : row;
+            return isAt(versions, key) ? row(versions) : null;
         }
     }
 

@@ -3,6 +3,7 @@ package io.lograft.sql.engine;
 import static io.lograft.sql.connector.Clients.await;
 
 import io.lograft.sql.catalog.Topics;
+import io.lograft.sql.connector.CheckpointDirectory;
 import io.lograft.sql.connector.RelationFactory;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -57,15 +58,18 @@ final class OpenTransactions {
     /** Commits those that the checkpoint includes, as a job that resumed from it would, and aborts the others. */
     void settle(Optional<Path> checkpoint) throws IOException {
         List<String> open = open();
-        if (open.isEmpty()) {
-            return;
-        }
         if (checkpoint.isPresent()) {
+            CheckpointDirectory directory = new CheckpointDirectory(
+                    checkpoint.get().getParent().getParent().toString());
             for (KafkaCommittable transaction : included(checkpoint.get())) {
-                if (open.contains(transaction.getTransactionalId())) {
-                    commit(transaction);
+                if ((open.contains(transaction.getTransactionalId()) || directory.isUncommitted(transaction))
+                        && commit(transaction)) {
+                    directory.noteCommitted(transaction);
                 }
             }
+        }
+        if (open.isEmpty()) {
+            return;
         }
         await(topics.admin().fenceProducers(open()).all());
     }
@@ -80,15 +84,18 @@ final class OpenTransactions {
                 .toList();
     }
 
-    private void commit(KafkaCommittable transaction) {
+    /** Returns false if the transaction has ended otherwise, or long ago. */
+    private boolean commit(KafkaCommittable transaction) {
         try (var producer = new FlinkKafkaInternalProducer<>(properties(), transaction.getTransactionalId())) {
             producer.resumeTransaction(transaction.getProducerId(), transaction.getEpoch());
             producer.commitTransaction();
+            return true;
         } catch (ProducerFencedException
                 | InvalidProducerEpochException
                 | InvalidTxnStateException
                 | InvalidPidMappingException reused) {
             LOG.debug("{} has ended, and its ID belongs to a later transaction", transaction, reused);
+            return false;
         }
     }
 

@@ -30,7 +30,6 @@ import org.apache.flink.table.api.bridge.java.StreamTableEnvironment;
 import org.apache.flink.table.api.config.TableConfigOptions;
 import org.apache.flink.table.api.internal.TableEnvironmentInternal;
 import org.apache.flink.table.operations.Operation;
-import org.apache.flink.table.planner.calcite.CalciteConfigBuilder;
 import org.apache.flink.table.planner.delegation.FlinkSqlParserFactories;
 import org.apache.flink.table.planner.parse.CalciteParser;
 
@@ -109,6 +108,7 @@ public final class Planner {
                     + settings.parallelism() + " slots per query; raise its setting parallelism");
         }
         query.grace().ifPresent(grace -> options.put(RelationFactory.GRACE.key(), grace.toMillis() + " ms"));
+        options.put(RelationFactory.EXACT.key(), "true");
         options.putAll(query.operators());
         if (query.windowUpdates()) {
             options.put("table.exec.emit.early-fire.enabled", "true");
@@ -139,10 +139,7 @@ public final class Planner {
                         .withConfiguration(configuration)
                         .withClassLoader(cluster.functions().loader())
                         .build());
-        flink.getConfig()
-                .setPlannerConfig(new CalciteConfigBuilder()
-                        .replaceSqlParserConfig(PARSER)
-                        .build());
+        PlannerRules.install(flink, configuration.get(RelationFactory.EXACT));
         register(flink, new TopicCatalog(metastore, relations, range));
         flink.loadModule("ksql", new KsqlModule());
         flink.loadModule("jars", cluster.functions());

@@ -34,6 +34,7 @@ public record Session(
 
     private static final String OFFSET_RESET = "auto.offset.reset";
     private static final String DIALECT = "sql.dialect";
+    private static final String JOIN_ROWS = "sql.join.rows";
     private static final int SETUP_MAX = 100;
     private static final int VARIABLES_MAX = 1_000;
     /** The first value is the default. */
@@ -44,6 +45,8 @@ public record Session(
             List.of("ksql", "flink"),
             SEMANTICS,
             List.of("standard", "ksqldb"),
+            JOIN_ROWS,
+            List.of("versioned", "current"),
             RUNTIME_MODE,
             List.of("streaming", "batch"));
 
@@ -143,6 +146,11 @@ public record Session(
 
     public boolean followsKsqlDb() {
         return choice(SEMANTICS).equals("ksqldb");
+    }
+
+    /** Whether a stream-table join takes a key's current row, instead of the one as of the record's time. */
+    public boolean joinsCurrentRows() {
+        return choice(JOIN_ROWS).equals("current");
     }
 
     public boolean isFlinkDialect() {

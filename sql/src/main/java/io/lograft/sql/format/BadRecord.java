@@ -13,6 +13,15 @@ public sealed class BadRecord extends RuntimeException {
         }
     }
 
+    /** A value that a column could hold, had its type not been inferred from other records. The record is valid, so it is not skipped. */
+    static final class Unsampled extends BadRecord {
+        private static final long serialVersionUID = 1L;
+
+        Unsampled(String message) {
+            super(message);
+        }
+    }
+
     public BadRecord(String message) {
         super(message, null, false, false);
     }

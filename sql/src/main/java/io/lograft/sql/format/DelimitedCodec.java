@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class DelimitedCodec implements Codec {
     private static final String BYTE_ORDER_MARK =
             new String(Character.toString(0xFEFF).getBytes(UTF_8), ISO_8859_1);
+    private static final Pattern QUOTE_AFTER_BLANKS = Pattern.compile(" {1,100}\"");
     private static final Pattern WHOLE = Pattern.compile("-?[0-9]{1,18}");
     private static final Pattern SINGLE_DIGIT = Pattern.compile("(?<=-)(?=[0-9](-|$))");
 
@@ -96,7 +97,7 @@ final class DelimitedCodec implements Codec {
                 }
                 return kept.append(row, i, row.length()).toString().getBytes(ISO_8859_1);
             }
-            if (fieldStarts && i > start && next == ' ' && skipsBlanks) {
+            if (fieldStarts && i > start && next == ' ' && (skipsBlanks || precedesQuote(row, i))) {
                 continue;
             }
             kept.append(next);
@@ -106,6 +107,13 @@ final class DelimitedCodec implements Codec {
             fieldStarts = !quoted && row.startsWith(delimiter, i + 1 - delimiter.length());
         }
         return kept.toString().getBytes(ISO_8859_1);
+    }
+
+    /** Blanks between a delimiter and a quoted field are outside the field. */
+    private boolean precedesQuote(String row, int blank) {
+        return !epochTimes
+                && !delimiter.equals(" ")
+                && QUOTE_AFTER_BLANKS.matcher(row).region(blank, row.length()).lookingAt();
     }
 
     /** A single text that equals its column's name is more likely data. */

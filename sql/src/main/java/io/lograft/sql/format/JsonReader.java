@@ -149,9 +149,12 @@ public final class JsonReader {
             }
             return scalar(parser);
         } catch (IllegalArgumentException | ArithmeticException | DateTimeException misfit) {
-            throw new BadRecord(name + " is " + Values.shown(token.isScalarValue() ? parser.getText() : copy(parser))
-                    + ", which is not " + (root == LogicalTypeRoot.ROW ? "a JSON object" : Types.shown(type))
-                    + advice());
+            String problem = name + " is " + Values.shown(token.isScalarValue() ? parser.getText() : copy(parser))
+                    + ", which is not " + (root == LogicalTypeRoot.ROW ? "a JSON object" : Types.shown(type));
+            throw unknownFields != null && !parser.getParsingContext().inRoot()
+                    ? new BadRecord.Unsampled(problem
+                            + "; the type was inferred from a sample, so declare the columns with CREATE STREAM")
+                    : new BadRecord(problem + advice());
         }
     }
 
@@ -168,9 +171,6 @@ public final class JsonReader {
     }
 
     private String advice() {
-        if (unknownFields != null && !name.equals("it")) {
-            return "; the type was inferred from a sample, so declare the columns with CREATE STREAM";
-        }
         return switch (type.getTypeRoot()) {
             case BOOLEAN -> "; use true or false";
             case VARBINARY -> "; use Base64";

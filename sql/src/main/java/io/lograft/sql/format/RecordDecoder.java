@@ -10,6 +10,7 @@ import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Column.Role;
 import io.lograft.sql.schema.Pseudocolumn;
 import io.lograft.sql.schema.Relation;
+import io.lograft.sql.syntax.SqlError;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -101,6 +102,7 @@ public final class RecordDecoder {
      * A table's rows are of kind UPDATE_AFTER or DELETE. Null for a header row, and for a stream's tombstone unless its pseudocolumn is requested.
      *
      * @throws BadRecord naming the record's offset
+     * @throws SqlError if a value does not fit an inferred column
      * @throws LograftException if the schema registry fails
      */
     public @Nullable GenericRowData decode(ConsumerRecord<byte[], byte[]> record) {
@@ -126,8 +128,9 @@ public final class RecordDecoder {
             return null;
         } catch (BadRecord bad) {
             String cause = String.valueOf(bad.getMessage());
-            throw new BadRecord("topic " + record.topic() + ", partition " + record.partition() + ", offset "
-                    + record.offset() + ": " + cause.substring(0, Math.min(cause.length(), MESSAGE_LENGTH_MAX)));
+            String located = "topic " + record.topic() + ", partition " + record.partition() + ", offset "
+                    + record.offset() + ": " + cause.substring(0, Math.min(cause.length(), MESSAGE_LENGTH_MAX));
+            throw bad instanceof BadRecord.Unsampled ? new SqlError(located) : new BadRecord(located);
         }
     }
 
@@ -161,7 +164,7 @@ public final class RecordDecoder {
         RowData parsed;
         try {
             parsed = codec.read(record);
-        } catch (LograftException | BadRecord.Header passed) {
+        } catch (LograftException | BadRecord.Header | BadRecord.Unsampled passed) {
             throw passed;
         } catch (JsonProcessingException malformed) {
             throw new BadRecord("the " + part + " is not JSON: " + Values.shown(new String(bytes, UTF_8)));

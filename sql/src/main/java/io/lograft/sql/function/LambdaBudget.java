@@ -56,7 +56,7 @@ final class LambdaBudget {
         return kept + size;
     }
 
-    private static long size(@Nullable Object value) {
+    static long size(@Nullable Object value) {
         if (value instanceof Collection<?> elements) {
             return 1 + elements.stream().mapToLong(LambdaBudget::size).sum();
         }

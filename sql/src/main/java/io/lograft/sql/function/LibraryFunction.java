@@ -3,6 +3,7 @@ package io.lograft.sql.function;
 import io.lograft.sql.function.library.ByteStrings;
 import io.lograft.sql.function.library.Casts;
 import io.lograft.sql.function.library.Containers;
+import io.lograft.sql.function.library.Exact;
 import io.lograft.sql.function.library.JsonTexts;
 import io.lograft.sql.function.library.Masks;
 import io.lograft.sql.function.library.Numbers;
@@ -46,6 +47,7 @@ public final class LibraryFunction extends ScalarFunction implements Specialized
                     ByteStrings.class,
                     Casts.class,
                     Containers.class,
+                    Exact.class,
                     JsonTexts.class,
                     Masks.class,
                     Numbers.class,

@@ -1,6 +1,7 @@
 package io.lograft.sql.function;
 
 import io.lograft.sql.schema.Types;
+import io.lograft.sql.syntax.SqlError;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -205,7 +206,7 @@ record Overload(Method method) {
                     || failed.getCause() instanceof IndexOutOfBoundsException) {
                 return null;
             }
-            throw new IllegalStateException(failed.getCause());
+            throw failed.getCause() instanceof SqlError error ? error : new IllegalStateException(failed.getCause());
         } catch (IllegalAccessException impossible) {
             throw new IllegalStateException(impossible);
         }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param inferred whether the columns were inferred from a sample of the records
  * @param windowMs for a key that ends with its window, as in Kafka Streams: the window's size, or 0 for a session
  * @param optionalFields whether a Protobuf message that is made from the columns keeps NULL, although its format would not
- * @param skipsBlanks whether blanks after a delimiter belong to it, also before a string
+ * @param skipsBlanks whether blanks after a delimiter belong to it, also before a string, as in the declarations of 0.2.0
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record Layout(
@@ -35,9 +35,5 @@ public record Layout(
 
     public Layout windowed(@Nullable Long sizeMs) {
         return new Layout(unwrapped, ksqlDb, inferred, sizeMs, optionalFields, skipsBlanks);
-    }
-
-    public Layout skippingBlanks() {
-        return new Layout(unwrapped, ksqlDb, inferred, windowMs, optionalFields, true);
     }
 }

@@ -49,9 +49,10 @@ record Call(Services services, Statement statement, Session session, Relations r
     /** For one translation. */
     Context context() {
         return new Context(
-                relations::find,
-                session.followsKsqlDb(),
-                () -> services.planner().open(session.setup(), relations, TopicCatalog.Range.ALL, Map.of()));
+                        relations::find,
+                        session.followsKsqlDb(),
+                        () -> services.planner().open(session.setup(), relations, TopicCatalog.Range.ALL, Map.of()))
+                .joiningCurrentRows(session.joinsCurrentRows());
     }
 
     void notices(Translation translation) throws IOException {

@@ -208,11 +208,13 @@ final class Create {
     }
 
     private Context context() {
-        boolean replacesOldPlan = metastore.queries.all().stream()
-                .anyMatch(query -> query.writes(name)
-                        && query.active()
-                        && !query.plan().contains(Pseudocolumn.LOGRAFT_WATERMARK.name()));
-        return replacesOldPlan ? call.context().withoutWatermarks() : call.context();
+        Context context = call.context()
+                .withExpiringResult(
+                        with.retentionMs().filter(ms -> !ms.equals("-1")).isPresent());
+        metastore.queries.all().stream()
+                .filter(query -> query.writes(name) && query.created() != null && query.active())
+                .forEach(query -> context.replacing(query.plan(), query.configuration()));
+        return context;
     }
 
     /** Records keep their ROWTIME, by which retention would delete old events at once. */

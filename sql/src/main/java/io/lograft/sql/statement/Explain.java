@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** EXPLAIN, of a statement or of a persistent query. */
@@ -77,6 +78,7 @@ record Explain(Call call) {
         rows.add(row("skipped", Long.toString(report.progress().skipped())));
         rows.add(row("late", Long.toString(report.progress().late())));
         rows.add(row("input gaps", Long.toString(report.progress().gaps())));
+        Optional.ofNullable(report.progress().note()).ifPresent(note -> rows.add(row("note", note)));
         report.progress().reasons().forEach(reason -> rows.add(row("skipped record", reason)));
         return call.services()
                 .planner()

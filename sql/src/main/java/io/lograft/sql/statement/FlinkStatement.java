@@ -15,6 +15,7 @@ import io.lograft.sql.translate.Translation;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -58,7 +59,10 @@ record FlinkStatement(Call call) {
             Planner.checkSyntax(translation.sql());
         }
         call.access().useAdministration("a statement in Flink's own SQL");
-        warnOfMeaning();
+        Optional<Sql> view = new View(call).translate();
+        if (view.isEmpty()) {
+            warnOfMeaning();
+        }
         if (statement.word(0).equals("INSERT")) {
             if (limit.isPresent()) {
                 throw new SqlError(
@@ -69,7 +73,8 @@ record FlinkStatement(Call call) {
         }
         try (TransientQueries.Query admitted = call.admit(push)) {
             if (!statement.isQuery()) {
-                return executeWithoutJob(translation);
+                return executeWithoutJob(view.map(sql -> Translation.verbatim(sql, OptionalLong.empty(), false))
+                        .orElse(translation));
             }
             call.services().runner().run(call.request(translation, admitted), call.out());
             return call.session();
@@ -108,7 +113,7 @@ record FlinkStatement(Call call) {
             throw new SqlError(call.statement().word(0)
                     + " is not supported in this form; docs/sql/reference.md lists the statements");
         }
-        Session session = temporary ? call.session().withSetup(call.statement().text()) : call.session();
+        Session session = temporary ? call.session().withSetup(sql.toString()) : call.session();
         TableResultInternal result = FlinkErrors.translating(sql, () -> flink.executeInternal(operation));
         if (!listing) {
             call.out().message("done");

@@ -3,6 +3,7 @@ package io.lograft.sql.statement;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lograft.sql.catalog.Metastore;
 import io.lograft.sql.catalog.StoredQuery;
+import io.lograft.sql.connector.RelationFactory;
 import io.lograft.sql.engine.PlanUpgrade;
 import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Encoding.Format;
@@ -83,6 +84,7 @@ record Replace(Call call) {
     /** The options that shape the operators' state, beside the plan. */
     private static Map<String, String> timing(StoredQuery query) {
         Map<String, String> options = new TreeMap<>(query.configuration());
+        options.putIfAbsent(RelationFactory.EXACT.key(), "false");
         options.keySet()
                 .removeIf(name -> !name.startsWith("lograft.") && !name.matches("table\\.exec\\.(emit|uid)\\..*"));
         return options;

@@ -26,7 +26,7 @@ final class SourceColumns {
         columns = new ArrayList<>(declared);
         TopicSubject keys = relations.subject(topic, true);
         TopicSubject values = relations.subject(topic, false);
-        Encoding named = value(values, tolerant(with.value(Encoding.of(Format.JSON))));
+        Encoding named = value(values, with.value(Encoding.of(Format.JSON)));
         boolean infers = !has(Role.VALUE);
         List<Column> inferred = infers
                         && exists
@@ -38,7 +38,7 @@ final class SourceColumns {
                 ? named.with(named.layout().asInferred())
                 : infers && !with.namesFormat("value") ? values.latest().orElse(named) : named;
 
-        Encoding namedKey = tolerant(with.key(Encoding.of(with.followsKsqlDb() ? Format.KAFKA : keyFormat(columns))));
+        Encoding namedKey = with.key(Encoding.of(with.followsKsqlDb() ? Format.KAFKA : keyFormat(columns)));
         boolean findsKey = table
                 && !has(Role.KEY)
                 && !with.namesFormat("key")
@@ -125,14 +125,5 @@ final class SourceColumns {
 
     Encoding value() {
         return value;
-    }
-
-    /** ksqlDB keeps the blank before a string. */
-    private static Encoding tolerant(Encoding encoding) {
-        return encoding.format() == Format.DELIMITED
-                        && encoding.delimiter() != ' '
-                        && !encoding.layout().ksqlDb()
-                ? encoding.with(encoding.layout().skippingBlanks())
-                : encoding;
     }
 }

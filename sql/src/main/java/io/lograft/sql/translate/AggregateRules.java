@@ -94,13 +94,9 @@ final class AggregateRules {
         rules.put("COUNT_DISTINCT", new Rule(1, 1, f -> f.sql("COUNT(DISTINCT", f.arg(0), ")")));
         rules.put("SUM", new Rule(1, 1, AggregateRules::sum));
         // Flink's average of integers is an integer.
-        rules.put("AVG", new Rule(1, 1, f -> orZero(f, f.sql("AVG(" + f.quantifier(), real(f, 0), ")"))));
+        rules.put("AVG", new Rule(1, 1, f -> f.sql("AVG(" + f.quantifier(), real(f, 0), ")")));
         Rule.put(rules, "STDDEV_POP VAR_POP VAR_SAMP", new Rule(1, 1, f -> f.sql(f.name + "(", real(f, 0), ")")));
-        // ksqlDB's STDDEV_SAMP is the variance.
-        rules.put(
-                "STDDEV_SAMP",
-                new Rule(1, 1, f -> orZero(f, f.sql(f.ksqlDb ? "VAR_SAMP(" : "STDDEV_SAMP(", real(f, 0), ")"))));
-        rules.put("STDDEV_SAMPLE", new Rule(1, 1, f -> orZero(f, f.sql("STDDEV_SAMP(", real(f, 0), ")"))));
+        Rule.put(rules, "STDDEV_SAMP STDDEV_SAMPLE", new Rule(1, 1, f -> f.sql("STDDEV_SAMP(", real(f, 0), ")")));
         rules.put("CORRELATION", new Rule(2, 2, f -> f.library(f.name, List.of(real(f, 0), real(f, 1)))));
         Rule.put(rules, "LATEST_BY_OFFSET EARLIEST_BY_OFFSET", new Rule(1, 3, AggregateRules::byOffset));
         Rule.put(
@@ -155,7 +151,7 @@ final class AggregateRules {
                         : f.unchanged());
     }
 
-    /** In ksqlDB, an aggregate of no values is 0. */
+    /** In ksqlDB, the sum of no values is 0. */
     private static Sql orZero(Invocation f, Sql aggregate) {
         return f.ksqlDb && f.call.over() == null && f.call.expression() == null
                 ? f.sql("COALESCE(", aggregate, ", 0)")

@@ -1,8 +1,10 @@
 package io.lograft.sql.translate;
 
 import io.lograft.base.text.Values;
+import io.lograft.sql.function.KsqlModule;
 import io.lograft.sql.function.library.Casts;
 import io.lograft.sql.grammar.DialectParser.CastContext;
+import io.lograft.sql.schema.NumberTypes;
 import io.lograft.sql.schema.Types;
 import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
@@ -31,8 +33,8 @@ import org.apache.flink.table.types.logical.utils.LogicalTypeMerging;
 
 /** Casts, and the common type of values that are compared or stand in one array. Flink does the rest, such as widening numbers. */
 record Coercion(Context context) {
-    /** One bad value must not stop a query for ever, so a failed cast gives NULL. */
-    Sql cast(CastContext cast, Sql value) {
+    /** One bad value must not stop a query for ever, so a failed cast gives NULL. See {@link Expressions#checked} about lambdas. */
+    Sql cast(CastContext cast, Sql value, boolean inLambda) {
         Typing typing = context.typing;
         String target = Types.flink(cast.type());
         Sql type = Sql.of(cast.type(), target);
@@ -45,7 +47,7 @@ record Coercion(Context context) {
         boolean toTime = to.get().is(LogicalTypeRoot.TIME_WITHOUT_TIME_ZONE);
         if (!context.ksqlDb
                 && (toTime || to.get().is(LogicalTypeRoot.DATE))
-                && typing.of(value)
+                && Optional.of(typing.require(value, cast.expression()))
                         .filter(known -> known.is(LogicalTypeRoot.TIMESTAMP_WITHOUT_TIME_ZONE)
                                 || (toTime && Types.isString(known)))
                         .isPresent()) {
@@ -63,6 +65,10 @@ record Coercion(Context context) {
                         cast, "there is no cast from " + Types.shown(from.get()) + " to " + Types.shown(to.get()));
             }
             return typing.typed(cast, "CAST", Types.loose(to.get()), List.of(value));
+        }
+        if (inLambda && NumberTypes.narrows(typing.require(value, cast.expression()), to.get())) {
+            Sql fitting = Sql.of(cast, KsqlModule.INTERNAL + "FITTING(" + Typing.literal(to.get()) + ",", value, ")");
+            return typing.known(Sql.of(cast, "TRY_CAST(", fitting, "AS", type, ")"), to.get());
         }
         return typing.known(
                 target.equals("TIMESTAMP(3)")

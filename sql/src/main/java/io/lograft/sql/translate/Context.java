@@ -1,11 +1,15 @@
 package io.lograft.sql.translate;
 
+import io.lograft.sql.connector.RelationFactory;
+import io.lograft.sql.schema.Pseudocolumn;
 import io.lograft.sql.schema.Relation;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.flink.configuration.Configuration;
 import org.apache.flink.table.api.internal.TableEnvironmentInternal;
 
 /** What all parts of one statement's translation share. Not thread-safe. */
@@ -19,6 +23,12 @@ public final class Context {
     final Typing typing;
 
     boolean passesWatermarks = true;
+    /** See {@link RelationFactory#EXACT}. */
+    boolean exact = true;
+    /** Whether a stream-table join takes a key's current row, whatever the record's time. */
+    boolean joinsCurrentRows;
+    /** Whether the statement limits the retention of its result. */
+    boolean resultExpires;
 
     /** @param flink is asked at most once, and only if a type is needed that is not evident */
     public Context(
@@ -28,9 +38,19 @@ public final class Context {
         typing = new Typing(flink);
     }
 
-    /** For the replacement of a query whose plan has no LOGRAFT_WATERMARK, and whose state must stay as it is. */
-    public Context withoutWatermarks() {
-        passesWatermarks = false;
+    /** For the replacement of a stored query, whose state must stay as it is. */
+    public void replacing(String plan, Map<String, String> configuration) {
+        passesWatermarks = plan.contains(Pseudocolumn.LOGRAFT_WATERMARK.name());
+        exact = Configuration.fromMap(configuration).get(RelationFactory.EXACT);
+    }
+
+    public Context withExpiringResult(boolean expires) {
+        resultExpires = expires;
+        return this;
+    }
+
+    public Context joiningCurrentRows(boolean current) {
+        joinsCurrentRows = current;
         return this;
     }
 }

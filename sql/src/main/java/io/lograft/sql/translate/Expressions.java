@@ -33,6 +33,7 @@ import io.lograft.sql.grammar.DialectParser.SignContext;
 import io.lograft.sql.grammar.DialectParser.SortKeyContext;
 import io.lograft.sql.grammar.DialectParser.StructContext;
 import io.lograft.sql.schema.Column;
+import io.lograft.sql.schema.NumberTypes;
 import io.lograft.sql.schema.Types;
 import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
@@ -43,7 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.ParseTree;
@@ -66,11 +67,11 @@ final class Expressions extends DialectBaseVisitor<Sql> {
     final Map<String, Sql> parameters = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
     private final Typing typing;
-    private final Function<QueryContext, Sql> subqueries;
+    private final BiFunction<QueryContext, Scope, Sql> subqueries;
     private final Map<String, ExpressionContext> resultColumns = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private boolean inAlias;
 
-    Expressions(Scope scope, Context context, Function<QueryContext, Sql> subqueries) {
+    Expressions(Scope scope, Context context, BiFunction<QueryContext, Scope, Sql> subqueries) {
         this.scope = scope;
         this.context = context;
         typing = context.typing;
@@ -142,7 +143,28 @@ final class Expressions extends DialectBaseVisitor<Sql> {
 
     @Override
     public Sql visitSign(SignContext sign) {
-        return narrowedChildren(sign);
+        Sql value = narrowed(sign.value());
+        return checked(
+                sign,
+                Sql.join(List.of(visit(sign.getChild(0)), value)),
+                sign.getStart().getText(),
+                Sql.of(sign, "0"),
+                value);
+    }
+
+    /** Flink compiles the body of a lambda without its optimizer, which checks all other expressions for an overflow. */
+    Sql checked(ParserRuleContext node, Sql plain, String operator, Sql left, Sql right) {
+        if (parameters.isEmpty()
+                || operator.equals("%")
+                || !typing.is(left, LogicalTypeFamily.EXACT_NUMERIC)
+                || !typing.is(right, LogicalTypeFamily.EXACT_NUMERIC)) {
+            return plain;
+        }
+        return typing.of(plain)
+                .filter(NumberTypes::mayOverflow)
+                .map(type ->
+                        typing.typed(node, "EXACTLY", type, List.of(Sql.of(node, Sql.string(operator)), left, right)))
+                .orElse(plain);
     }
 
     @Override
@@ -176,7 +198,7 @@ final class Expressions extends DialectBaseVisitor<Sql> {
 
     @Override
     public Sql visitQuery(QueryContext query) {
-        return subqueries.apply(query);
+        return subqueries.apply(query, scope);
     }
 
     @Override
@@ -245,9 +267,14 @@ final class Expressions extends DialectBaseVisitor<Sql> {
             inAlias = false;
             return typing.like(Sql.of(reference, "(", value, ")"), value);
         }
-        return bare && WITHOUT_PARENTHESES.contains(Words.upper(reference))
-                ? Sql.of(reference, Words.upper(reference))
-                : visitChildren(reference);
+        if (bare && WITHOUT_PARENTHESES.contains(Words.upper(reference))) {
+            return Sql.of(reference, Words.upper(reference));
+        }
+        Sql name = visitChildren(reference);
+        return scope.typeOf(reference.identifier().stream().map(Words::text).toList())
+                .map(type -> typing.known(
+                        Sql.of(reference, new Sql.Operand(name.toString(), type.asSerializableString())), type))
+                .orElse(name);
     }
 
     /** Notes that the SQL is this field. */
@@ -377,7 +404,7 @@ final class Expressions extends DialectBaseVisitor<Sql> {
 
     @Override
     public Sql visitCast(CastContext cast) {
-        return new Coercion(context).cast(cast, visit(cast.expression()));
+        return new Coercion(context).cast(cast, visit(cast.expression()), !parameters.isEmpty());
     }
 
     @Override
@@ -395,11 +422,9 @@ final class Expressions extends DialectBaseVisitor<Sql> {
         }
         boolean guarded =
                 "/%".contains(operator) && !arithmetic.value(1).getText().matches("[0-9.]*[1-9][0-9.]*");
-        return Sql.of(
-                arithmetic,
-                numbers.get(0),
-                Sql.of(arithmetic.operator),
-                guarded ? Sql.of(arithmetic, "NULLIF(", numbers.get(1), ", 0)") : numbers.get(1));
+        Sql right = guarded ? Sql.of(arithmetic, "NULLIF(", numbers.get(1), ", 0)") : numbers.get(1);
+        Sql plain = Sql.of(arithmetic, numbers.get(0), Sql.of(arithmetic.operator), right);
+        return checked(arithmetic, plain, operator, numbers.get(0), right);
     }
 
     private boolean concatenates(List<Sql> sides) {

@@ -4,6 +4,7 @@ import io.lograft.sql.grammar.DialectParser;
 import io.lograft.sql.grammar.DialectParser.AndContext;
 import io.lograft.sql.grammar.DialectParser.ComparisonContext;
 import io.lograft.sql.grammar.DialectParser.JoinContext;
+import io.lograft.sql.grammar.DialectParser.NamedTableContext;
 import io.lograft.sql.grammar.DialectParser.SelectContext;
 import io.lograft.sql.grammar.DialectParser.WithinContext;
 import io.lograft.sql.schema.Column;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.ParseTree;
+import org.apache.flink.table.types.logical.LogicalTypeFamily;
 
 /** A FROM clause. WITHIN becomes an interval join, and a stream-table join a lookup. Other joins are Flink's regular ones. */
 final class From {
@@ -54,9 +56,17 @@ final class From {
 
     private Sql source(Source source, String period) {
         Relation relation = source.relation();
-        return relation == null
-                ? expressions.visit(source.node())
-                : Sql.of(source.node(), Sql.name(relation.name()) + period + " AS " + Sql.name(source.alias()));
+        if (relation != null) {
+            return Sql.of(source.node(), Sql.name(relation.name()) + period + " AS " + Sql.name(source.alias()));
+        }
+        Sql sql = expressions.visit(source.node());
+        // A period is valid only in a join.
+        boolean periodic = source.node().table() instanceof NamedTableContext named && named.expression() != null;
+        scope.derived.put(
+                source.node(),
+                expressions.context.typing.columns(
+                        periodic ? expressions.visit(source.node().table().getChild(0)) : sql));
+        return sql;
     }
 
     /** Flink's lookup syntax needs a processing time column. */
@@ -76,14 +86,15 @@ final class From {
     private Sql join(int index) {
         JoinContext join = select.join(index - 1);
         Source right = scope.sources.get(index);
+        Sql table = source(right, "");
         if (join.expression() == null) {
-            return Sql.of(join, join.CROSS() == null ? "," : "CROSS JOIN", source(right, ""));
+            return Sql.of(join, join.CROSS() == null ? "," : "CROSS JOIN", table);
         }
         String kind = join.side == null ? "JOIN" : join.side.getText() + " JOIN";
         Sql condition =
                 Sql.of(join.expression(), "ON (", expressions.visit(join.expression()), ")" + sameWindow(join, right));
         if (join.within() != null) {
-            return Sql.of(join, kind, source(right, ""), condition, within(join, index));
+            return Sql.of(join, kind, table, condition, within(join, index));
         }
         if (isLookup(index)) {
             String period = " FOR SYSTEM_TIME AS OF " + scope.sources.get(0).field(NOW);
@@ -103,7 +114,7 @@ final class From {
             expressions.context.notices.add(
                     "a subquery's join with a table keeps all its rows, and updates them when the table changes");
         }
-        return Sql.of(join, kind, source(right, ""), condition);
+        return Sql.of(join, kind, table, condition);
     }
 
     /** As in Kafka Streams, a window is part of the key that is compared. */
@@ -147,16 +158,30 @@ final class From {
             String type = key.column().orElseThrow().type();
             conditions.add(Sql.of(
                     join,
-                    "AND " + key + " = CAST(",
+                    "AND " + key
+                            + (expressions.context.exact && Types.parse(type).is(LogicalTypeFamily.INTEGER_NUMERIC)
+                                    ? " = TRY_CAST("
+                                    : " = CAST("),
                     Types.isString(Types.parse(type))
                             ? expressions.visit(value)
                             : expressions.narrowed((ParserRuleContext) value),
                     "AS " + type + ")"));
         }
+        if (expressions.context.joinsCurrentRows) {
+            return Sql.join(conditions);
+        }
+        Source stream = scope.sources.get(0);
+        if (Objects.requireNonNull(stream.relation()).time() != null
+                && Objects.requireNonNull(table.relation()).time() == null
+                && expressions.context.exact
+                && timing.push) {
+            expressions.context.notices.add(
+                    "a record of " + stream.alias() + " matches only a row of " + table.alias()
+                            + " whose ROWTIME is not later than its own; to join the current rows, first SET 'sql.join.rows' = 'current'");
+        }
         conditions.add(Sql.of(
                 join,
-                "AND " + table.field(Pseudocolumn.LOGRAFT_AS_OF) + " = "
-                        + scope.sources.get(0).field(Pseudocolumn.LOGRAFT_AS_OF)));
+                "AND " + table.field(Pseudocolumn.LOGRAFT_AS_OF) + " = " + stream.field(Pseudocolumn.LOGRAFT_AS_OF)));
         return Sql.join(conditions);
     }
 
@@ -172,7 +197,7 @@ final class From {
             throw new SqlError(within, "WITHIN joins two streams or topics; remove it to join a table");
         }
         // An outer join reports a missing partner only after the grace period.
-        timing.waitFor(within.grace(), join.side != null);
+        timing.waitFor(within, within.grace(), join.side != null);
         Duration before = Words.duration(within.duration(0));
         Duration after = Words.duration(within.duration(within.duration().size() - 1));
         Field time = left.field(Pseudocolumn.ROWTIMESTAMP);

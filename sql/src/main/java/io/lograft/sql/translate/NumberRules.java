@@ -22,11 +22,13 @@ final class NumberRules {
                         f -> f.ksqlDb && f.count() == 5
                                 ? f.sql("GEO_DISTANCE(", f.args().subList(0, 4), ", COALESCE(", f.arg(4), ", 'KM'))")
                                 : f.unchanged()));
+        rules.put(
+                "ABS", new Rule(1, 1, f -> f.expressions.checked(f.call, f.unchanged(), f.name, f.arg(0), f.sql("0"))));
         rules.put("RANDOM", new Rule(0, 0, f -> f.sql("RAND()")));
         rules.put("GREATEST", new Rule(1, Rule.MANY, f -> f.sql("ARRAY_MAX(ARRAY[", f.commonArgs(true), "])")));
         rules.put("LEAST", new Rule(1, Rule.MANY, f -> f.sql("ARRAY_MIN(ARRAY[", f.commonArgs(true), "])")));
         rules.put("LOG", Rule.libraryIf(f -> f.ksqlDb && f.count() == 2));
-        rules.put("SIGN", new Rule(1, 1, f -> f.ksqlDb ? f.sql("CAST(", f.unchanged(), "AS INT)") : f.unchanged()));
+        rules.put("SIGN", new Rule(1, 1, f -> f.ksqlDb ? f.sql("TRY_CAST(", f.unchanged(), "AS INT)") : f.unchanged()));
         rules.put("TRUNC", new Rule(1, 2, NumberRules::scaled));
         // Flink's throw on zero, NaN and infinity, and one such record would stop a query for ever.
         rules.put("MOD", new Rule(2, 2, f -> f.sql("MOD(", f.arg(0), ", NULLIF(", f.arg(1), ", 0))")));
@@ -60,7 +62,7 @@ final class NumberRules {
         }
         return type.filter(real -> real.is(LogicalTypeFamily.APPROXIMATE_NUMERIC))
                         .isPresent()
-                ? f.sql("CAST(", scaled, "AS BIGINT)")
+                ? f.sql("TRY_CAST(", scaled, "AS BIGINT)")
                 : scaled;
     }
 }

@@ -79,13 +79,11 @@ record Predicates(Expressions expressions, Context context) {
                         true);
         Sql wanted = widened(in, values);
         List<Sql> list = values.subList(1, values.size());
-        // Flink's IN compares arrays by their identity.
-        if (values.stream()
-                        .anyMatch(value -> context.typing
-                                .evident(value)
-                                .filter(type -> !type.is(LogicalTypeFamily.CONSTRUCTED))
-                                .isPresent())
-                || !context.typing.is(wanted, LogicalTypeFamily.CONSTRUCTED)) {
+        // Flink's IN compares arrays by their identity, and a value of unknown type cannot be widened.
+        if (context.typing
+                .of(values.get(0))
+                .filter(type -> !type.is(LogicalTypeFamily.CONSTRUCTED))
+                .isPresent()) {
             return decided(in, Sql.of(in, wanted, "IN (", list, ")"), in.NOT() != null);
         }
         return decided(

@@ -1,5 +1,6 @@
 package io.lograft.sql.translate;
 
+import io.lograft.sql.connector.RelationFactory;
 import io.lograft.sql.function.KsqlModule;
 import io.lograft.sql.grammar.DialectParser;
 import io.lograft.sql.grammar.DialectParser.ExpressionContext;
@@ -24,6 +25,7 @@ import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -31,6 +33,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.antlr.v4.runtime.tree.ParseTree;
+import org.jspecify.annotations.Nullable;
 
 /** Translates one query, clause by clause. */
 public final class QueryTranslator {
@@ -40,7 +43,8 @@ public final class QueryTranslator {
         STREAM,
         TABLE,
         /** One of Flink's own tables. */
-        EXTERNAL
+        EXTERNAL,
+        VIEW
     }
 
     private final TopQueryContext top;
@@ -58,7 +62,9 @@ public final class QueryTranslator {
         this.top = top;
         this.target = target;
         this.context = context;
-        timing = new Timing(top.emit != null || target != Target.CLIENT);
+        timing = new Timing(
+                top.emit != null || (target != Target.CLIENT && target != Target.VIEW),
+                !context.ksqlDb && context.exact);
     }
 
     public static Translation translate(TopQueryContext query, Target target, Context context) {
@@ -67,7 +73,7 @@ public final class QueryTranslator {
 
     /** A name, a list of names, or an expression without columns. */
     public static Sql standalone(ParseTree node, Context context) {
-        return new Expressions(new Scope(List.of()), context, query -> {
+        return new Expressions(new Scope(List.of()), context, (query, outer) -> {
                     throw new SqlError(query, "a subquery is not supported in VALUES; use INSERT INTO ... SELECT");
                 })
                 .visit(node);
@@ -76,10 +82,10 @@ public final class QueryTranslator {
     private Translation translate() {
         LimitContext limit =
                 top.limit() == null && isCounted(top.query()) ? top.query().limit() : top.limit();
-        if (limit != null && target != Target.CLIENT) {
+        if (limit != null && target != Target.CLIENT && target != Target.VIEW) {
             throw new SqlError(limit, "a persistent query cannot have a LIMIT; remove it");
         }
-        Sql sql = query(top.query());
+        Sql sql = query(top.query(), null);
         if (isFinal() && !timing.windows) {
             throw new SqlError(top.emit, "EMIT FINAL needs a WINDOW; use EMIT CHANGES");
         }
@@ -109,18 +115,17 @@ public final class QueryTranslator {
     }
 
     private Map<String, String> operators() {
-        if (!context.ksqlDb || !timing.push) {
-            return Map.of();
+        Map<String, String> options = new HashMap<>();
+        if (!context.exact) {
+            options.put(RelationFactory.EXACT.key(), "false");
         }
-        return Map.of(
-                Operators.HOP_START_MIN.key(),
-                "0",
-                Operators.KEEPS_EMPTY_GROUPS.key(),
-                Boolean.toString(aggregatesTable && selects == 1),
-                Operators.ROWS_STAY.key(),
-                Boolean.toString(windowsStay && selects == 1),
-                Operators.SESSION_UPDATES.key(),
-                sessionUpdates.name());
+        if (context.ksqlDb && timing.push) {
+            options.put(Operators.HOP_START_MIN.key(), "0");
+            options.put(Operators.KEEPS_EMPTY_GROUPS.key(), Boolean.toString(aggregatesTable && selects == 1));
+            options.put(Operators.ROWS_STAY.key(), Boolean.toString(windowsStay && selects == 1));
+            options.put(Operators.SESSION_UPDATES.key(), sessionUpdates.name());
+        }
+        return options;
     }
 
     private boolean isFinal() {
@@ -130,6 +135,7 @@ public final class QueryTranslator {
     /** Whether the query's LIMIT ends the result. With ORDER BY, that of a push query asks for a continuous top N. */
     private boolean isCounted(QueryContext query) {
         return query.getParent().equals(top)
+                && target != Target.VIEW
                 && top.limit() == null
                 && query.offset() == null
                 && !(timing.push && query.orderBy() != null);
@@ -144,22 +150,34 @@ public final class QueryTranslator {
                         && isResult(outer));
     }
 
-    private Sql query(QueryContext query) {
+    private Sql query(QueryContext query, @Nullable Scope outer) {
+        int visible = context.typing.namedQueries.size();
         query.namedQuery().forEach(named -> namedQueries.add(Words.text(named.identifier())));
         SelectContext only = query.term().size() == 1 ? query.term(0).select() : null;
         Scope scope = only == null ? new Scope(List.of()) : scope(only);
+        scope.outer = outer;
         Expressions expressions = new Expressions(scope, context, this::query);
         List<Sql> parts = new ArrayList<>();
         for (ParseTree child : query.children) {
             if (child instanceof DialectParser.TermContext term && term.select() != null) {
                 boolean result = only != null && isResult(query);
-                parts.add(select(term.select(), only == null ? scope(term.select()) : scope, result));
+                Scope own = only == null ? scope(term.select()) : scope;
+                own.outer = outer;
+                parts.add(select(term.select(), own, result));
+            } else if (child instanceof DialectParser.NamedQueryContext) {
+                Sql named = expressions.visit(child);
+                parts.add(named);
+                context.typing.namedQueries.add(named);
             } else if (child instanceof OrderByContext order && only != null) {
                 parts.add(expressions.orderBy(order, only));
             } else if (!(child instanceof LimitContext && isCounted(query))) {
                 parts.add(expressions.visit(child));
             }
         }
+        context.typing
+                .namedQueries
+                .subList(visible, context.typing.namedQueries.size())
+                .clear();
         return Sql.join(parts);
     }
 
@@ -273,6 +291,7 @@ public final class QueryTranslator {
                 sessionUpdates = select.having == null ? SessionUpdates.BOUNDS : SessionUpdates.ALL;
             }
             timing.waitFor(
+                    node,
                     node.grace().isEmpty() ? null : node.grace(0),
                     isFinal() || (window.isSession() && sessionUpdates == SessionUpdates.NONE));
         }

@@ -9,10 +9,12 @@ import io.lograft.sql.grammar.DialectParser.SourceContext;
 import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Pseudocolumn;
 import io.lograft.sql.schema.Relation;
+import io.lograft.sql.schema.Types;
 import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
 import io.lograft.sql.syntax.Words;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.ParseTree;
+import org.apache.flink.table.types.logical.LogicalType;
 import org.jspecify.annotations.Nullable;
 
 /** What the names in one SELECT refer to. Flink resolves them too; this knows only enough to rewrite KSQL's constructs. */
@@ -35,6 +38,13 @@ final class Scope {
     Window window;
     /** The arguments of EXPLODE. */
     final List<Sql> exploded = new ArrayList<>();
+
+    /** The scope of the query around this one, whose columns a correlated subquery uses. */
+    @Nullable
+    Scope outer;
+
+    /** The columns of the sources that are no relations, as far as FROM has been translated. Empty if Flink cannot tell them. */
+    final Map<SourceContext, Optional<LogicalType>> derived = new HashMap<>();
 
     /** Only with ksqlDB's semantics. */
     @Nullable
@@ -155,6 +165,29 @@ final class Scope {
         boolean ambiguous = found.size() > 1
                 && found.stream().anyMatch(field -> field.column().isPresent());
         return ambiguous ? Optional.empty() : found.stream().findFirst();
+    }
+
+    /** The type of what {@link #resolve} does not know: a column of a subquery, a view or an outer query, or a path into a struct. */
+    Optional<LogicalType> typeOf(List<String> path) {
+        Stream<Optional<LogicalType>> qualified = sources.stream()
+                .filter(source -> path.size() > 1 && source.alias.equalsIgnoreCase(path.get(0)))
+                .map(source -> typeOf(source, path.subList(1, path.size())));
+        Optional<LogicalType> own = Stream.concat(qualified, sources.stream().map(source -> typeOf(source, path)))
+                .flatMap(Optional::stream)
+                .findFirst();
+        return own.isPresent() || outer == null || derived.containsValue(Optional.<LogicalType>empty())
+                ? own
+                : outer.typeOf(path);
+    }
+
+    private Optional<LogicalType> typeOf(Source source, List<String> path) {
+        Optional<LogicalType> type = source.has(path.get(0))
+                ? Optional.of(Types.parse(source.field(path.get(0)).operand().type()))
+                : derived.getOrDefault(source.node, Optional.empty()).flatMap(row -> Coercion.field(row, path.get(0)));
+        for (String name : path.subList(1, path.size())) {
+            type = type.flatMap(struct -> Coercion.field(struct, name));
+        }
+        return type;
     }
 
     /** The name, or else the name with a number that is higher than any that a column has after it. */

@@ -264,7 +264,7 @@ final class SinkColumns {
         }
         if (!aggregates) {
             List<String> keys = primaryKey();
-            if (ksqlDb) {
+            if (keepsTime()) {
                 addTrailing(Trailing.TIME, time(source -> true));
             }
             return keys;
@@ -285,7 +285,7 @@ final class SinkColumns {
             list.add(select, "ROWKEY", "", Sql.of(select, "1"));
             keys.add("ROWKEY");
         }
-        if (ksqlDb && scope.sources.stream().allMatch(source -> source.relation() != null)) {
+        if (keepsTime()) {
             addTrailing(
                     Trailing.TIME,
                     Sql.of(
@@ -296,6 +296,17 @@ final class SinkColumns {
                             ")"));
         }
         return keys;
+    }
+
+    /** Whether a table's rows get the time of those that they are made from, instead of the time of writing. A RETENTION would delete old ones at once. */
+    private boolean keepsTime() {
+        boolean expires = expressions.context.resultExpires
+                || (scope.window != null && scope.window.retention().isPresent());
+        return (ksqlDb || (expressions.context.exact && select.DISTINCT() == null && !expires))
+                && !scope.sources.isEmpty()
+                && scope.sources.stream()
+                        .allMatch(source -> source.relation() != null
+                                && (ksqlDb || source.relation().pseudocolumns().contains(Pseudocolumn.ROWTIME)));
     }
 
     /** The first table's key identifies a row, provided that each join adds at most one row. */

@@ -104,8 +104,12 @@ final class TextRules {
     }
 
     private static Sql regexpExtract(Invocation f) {
-        // KSQL takes the pattern first and Flink second. The pattern is the literal.
-        boolean flinkOrder = !f.ksqlDb && f.text(1).isPresent() && f.text(0).isEmpty();
-        return flinkOrder ? f.unchanged() : f.sql(f.name + "(", List.of(f.arg(1), f.arg(0), f.argOr(2, "0")), ")");
+        // KSQL takes the pattern first, and Flink second.
+        if (f.text(1).isPresent() && f.text(0).isEmpty()) {
+            f.expressions.context.notices.add(
+                    f.name
+                            + " takes the pattern first, and the text second; swap the arguments if the literal is the pattern");
+        }
+        return f.sql(f.name + "(", List.of(f.arg(1), f.arg(0), f.argOr(2, "0")), ")");
     }
 }

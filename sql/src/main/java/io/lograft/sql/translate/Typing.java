@@ -5,11 +5,15 @@ import io.lograft.sql.function.KsqlModule;
 import io.lograft.sql.schema.Types;
 import io.lograft.sql.syntax.Sql;
 import io.lograft.sql.syntax.SqlError;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.apache.flink.table.api.internal.TableEnvironmentInternal;
 import org.apache.flink.table.operations.QueryOperation;
@@ -24,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * typed NULL in the place of each column.
  */
 final class Typing {
+    /** The queries of the WITH clauses around the current expression. */
+    final List<Sql> namedQueries = new ArrayList<>();
+
     private final Supplier<TableEnvironmentInternal> opener;
     private final IdentityHashMap<Sql, Facts> facts = new IdentityHashMap<>();
     private final IdentityHashMap<Sql, Optional<LogicalType>> asked = new IdentityHashMap<>();
@@ -86,7 +93,7 @@ final class Typing {
         return evident(sql).filter(NullType.class::isInstance).isPresent();
     }
 
-    /** Empty if the expression is invalid, or uses a column of a subquery or of a Flink table. */
+    /** Empty if the expression is invalid, or uses a column whose type Flink could not tell. */
     Optional<LogicalType> of(Sql sql) {
         return evident(sql)
                 .or(() -> asked.computeIfAbsent(sql, unused -> {
@@ -108,27 +115,52 @@ final class Typing {
         try {
             return evident(sql).orElseGet(() -> ask(probe(sql)));
         } catch (RuntimeException | AssertionError invalid) {
-            String cause =
-                    String.valueOf(FlinkErrors.translate(Sql.EMPTY, invalid).getMessage());
             throw new SqlError(
                     node,
-                    cause
-                            + (cause.contains("not found")
-                                    ? "; here only columns of a stream, table or topic can be used, not those of a subquery"
-                                    : ""));
+                    String.valueOf(FlinkErrors.translate(Sql.EMPTY, invalid).getMessage()));
         }
     }
 
-    private static String probe(Sql sql) {
-        return "SELECT " + sql.replacing(operand -> "(CAST(NULL AS " + operand.type() + "))");
+    /** The columns of an item of FROM, as a struct. Empty if it is invalid. */
+    Optional<LogicalType> columns(Sql source) {
+        // The second form is for one that uses the columns of other sources.
+        return Stream.of(source.toString(), withNulls(source))
+                .distinct()
+                .flatMap(text -> {
+                    try {
+                        return Stream.of(row(withNamedQueries("SELECT * FROM " + text)));
+                    } catch (RuntimeException | AssertionError invalid) {
+                        return Stream.empty();
+                    }
+                })
+                .findFirst();
+    }
+
+    private String probe(Sql sql) {
+        String text = withNulls(sql);
+        return text.toUpperCase(Locale.ROOT).contains("SELECT") ? withNamedQueries("SELECT " + text) : "SELECT " + text;
+    }
+
+    private static String withNulls(Sql sql) {
+        return sql.replacing(operand -> "(CAST(NULL AS " + operand.type() + "))");
+    }
+
+    private String withNamedQueries(String query) {
+        return namedQueries.isEmpty()
+                ? query
+                : namedQueries.stream().map(Sql::toString).collect(Collectors.joining(", ", "WITH ", " " + query));
     }
 
     private LogicalType ask(String probe) {
+        return row(probe).getChildren().get(0);
+    }
+
+    private LogicalType row(String probe) {
         if (flink == null) {
             flink = opener.get();
         }
         QueryOperation query = (QueryOperation) flink.getParser().parse(probe).get(0);
-        return Types.loose(query.getResolvedSchema().getColumnDataTypes().get(0).getLogicalType());
+        return Types.loose(query.getResolvedSchema().toSourceRowDataType().getLogicalType());
     }
 
     /** A value that inference has widened to STRING, as the type that it usually has. Any other value stays as it is. */

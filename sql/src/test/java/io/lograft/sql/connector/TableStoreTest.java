@@ -1,8 +1,10 @@
 package io.lograft.sql.connector;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.List;
@@ -15,21 +17,35 @@ import org.junit.jupiter.api.Test;
 
 final class TableStoreTest {
     @Test
-    void aLookupFindsTheVersionOfItsTimeOrElseTheCurrentOne() throws IOException {
+    void aLookupFindsTheVersionOfItsTimeAndNoLaterOne() throws IOException {
         try (TableStore store = store()) {
             store.putVersion(GenericRowData.of(0, 99), 1);
             store.putVersion(GenericRowData.of(1, 10), 100);
             store.putVersion(GenericRowData.ofKind(RowKind.DELETE, 1, null), 200);
             store.putVersion(GenericRowData.of(1, 30), 300);
-            assertEquals(30, valueAt(store, 99));
+            assertNull(valueAt(store, 99));
+            assertTrue(store.startsAfter(List.of(1), 99));
+            assertFalse(store.startsAfter(List.of(1), 200));
             assertEquals(10, valueAt(store, 199));
             assertNull(valueAt(store, 200));
             assertEquals(30, valueAt(store, 300));
 
             store.expire(GenericRowData.of(1, null), 250);
-            assertEquals(30, valueAt(store, 199));
+            assertNull(valueAt(store, 199));
             assertNull(valueAt(store, 250));
             assertEquals(99, store.version(List.of(0), 1).getInt(1));
+        }
+    }
+
+    @Test
+    void anUpdateThatIsWrittenAsADeletionAndANewRowKeepsTheOldRowInTheHistory() throws IOException {
+        try (TableStore store = store()) {
+            store.putVersion(GenericRowData.of(1, 10), 100);
+            store.putVersion(GenericRowData.ofKind(RowKind.DELETE, 1, null), 100);
+            assertNull(valueAt(store, 150));
+            store.putVersion(GenericRowData.of(1, 20), 200);
+            assertEquals(10, valueAt(store, 150));
+            assertEquals(20, valueAt(store, 200));
         }
     }
 

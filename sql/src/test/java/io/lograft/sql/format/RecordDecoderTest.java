@@ -14,6 +14,7 @@ import io.lograft.sql.schema.Encoding.Format;
 import io.lograft.sql.schema.Layout;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.schema.Relation.Kind;
+import io.lograft.sql.syntax.SqlError;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
@@ -100,8 +101,15 @@ final class RecordDecoderTest {
     }
 
     @Test
-    void blanksAfterADelimiterAreSkippedUnlessTheyAreQuoted() throws IOException {
-        Encoding csv = Encoding.of(Format.DELIMITED).with(Layout.PLAIN.skippingBlanks());
+    void aBlankBeforeAStringIsPartOfItUnlessAQuoteFollows() {
+        Relation relation = Fixtures.relation(
+                "s", Kind.STREAM, Encoding.of(Format.DELIMITED), "a STRING", "b STRING", "c STRING", "n INT");
+        assertEquals("+I(a, b,c, d,1)", String.valueOf(decode(relation, null, "a, b, \"c, d\", 1".getBytes(UTF_8))));
+    }
+
+    @Test
+    void aStoredDeclarationThatSkipsBlanksKeepsDoingSo() throws IOException {
+        Encoding csv = Encoding.of(Format.DELIMITED).with(new Layout(false, false, false, null, false, true));
         Relation relation = Fixtures.relation("s", Kind.STREAM, csv, "n INT", "a STRING", "b STRING", "c STRING");
         assertEquals(
                 "+I(1,Köln am Rhein, a, b,null)",
@@ -196,8 +204,8 @@ final class RecordDecoderTest {
             outcome = String.valueOf(
                     new RecordDecoder(relation, column -> column == used, List.of(), new MemoryRegistry())
                             .decode(new ConsumerRecord<>("s", 0, 0, null, json.getBytes(UTF_8))));
-        } catch (BadRecord bad) {
-            outcome = bad.getMessage();
+        } catch (SqlError endsTheQuery) {
+            outcome = endsTheQuery.getMessage();
         }
         assertTrue(outcome.contains(expected), outcome);
     }

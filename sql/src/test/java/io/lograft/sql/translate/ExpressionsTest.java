@@ -3,26 +3,31 @@ package io.lograft.sql.translate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.sql.Fixtures;
+import io.lograft.sql.engine.FlinkErrors;
 import io.lograft.sql.format.JsonWriter;
 import io.lograft.sql.grammar.DialectParser.SelectStatementContext;
 import io.lograft.sql.schema.Column;
 import io.lograft.sql.schema.Relation;
 import io.lograft.sql.schema.Relation.Kind;
 import io.lograft.sql.syntax.Script;
-import io.lograft.sql.syntax.Sql;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.flink.table.api.internal.TableEnvironmentInternal;
 import org.apache.flink.table.api.internal.TableResultInternal;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ExpressionsTest {
     private static final String ROW =
             "SELECT CAST(NULL AS INT) AS n, ARRAY[2, 5] AS a, CAST(ARRAY[2, 5] AS ARRAY<BIGINT>) AS b, CAST(NULL AS ARRAY<INT>) AS nothing,"
-                    + " MAP['x', 1] AS m, CAST('1067' AS STRING) AS mixed, CAST('01067' AS STRING) AS zip, CAST(x'616263' AS BYTES) AS raw3, CAST(ROW(1, 2) AS ROW<lo INT, hi INT>) AS range2, i FROM (VALUES (10), (20)) v(i) WHERE i + RAND() < 15";
+                    + " MAP['x', 1] AS m, CAST('1067' AS STRING) AS mixed, CAST('01067' AS STRING) AS zip, CAST(x'616263' AS BYTES) AS raw3, CAST(ROW(1, 2) AS ROW<lo INT, hi INT>) AS range2, TIMESTAMP '1969-12-31 23:59:59.990' AS early, i FROM (VALUES (10), (20)) v(i) WHERE i + RAND() < 15";
 
     private static final Relation RELATION = withMixed(Fixtures.json(
             "s",
@@ -43,6 +48,7 @@ final class ExpressionsTest {
             "m MAP<STRING, INT>",
             "raw3 BYTES",
             "range2 ROW<lo INT, hi INT>",
+            "early TIMESTAMP(3)",
             "i INT"));
 
     /** An expression, its JSON, and its JSON with ksqlDB's semantics if that is another. */
@@ -113,6 +119,18 @@ final class ExpressionsTest {
             mixed + 1                                          | 1068
             mixed > 999                                        | true
             zip = '01067'                                      | true
+            i IN (10.1)                                        | false
+            CAST(early AS DATE)                                | "1969-12-31"
+            CAST(early AS TIME)                                | "23:59:59.99"
+            CAST(3000000000 AS INT)                            | null
+            CAST(i * 300000000.5 AS INT)                       | null
+            CAST(i * -1.99 AS INT)                             | -19
+            CAST(i * 1E30 AS BIGINT)                           | null
+            CAST(ARRAY[i, 3000000000] AS ARRAY<INT>)           | null
+            TRANSFORM(b, x => CAST(x * 1000000000 AS INT))     | [2000000000,null]
+            (i - 17) / (i - 8)                                 | -3
+            2147483637 + i                                     | 2147483647
+            REGEXP_EXTRACT(SUBSTRING(zip, 2, 1) + '.', 'a123') | "12"
             """;
 
     private static final String AGGREGATES = """
@@ -121,6 +139,9 @@ final class ExpressionsTest {
             SUM(n)                                             | null | 0
             MAX(raw3)                                          | "YWJj"
             SUM(mixed)                                         | 2134
+            SUM(i + 1073741813)                                | 2147483646
+            AVG(n)                                             | null
+            STDDEV_SAMP(ROWOFFSET * 4)                         | 2.8284271247461903
             TOPK(i, raw3, 1)                                   | [{"sort_col":10,"col0":"YWJj"}]
             LATEST_BY_OFFSET(ROWOFFSET, 1)                     | [1]
             EARLIEST_BY_OFFSET(ROWOFFSET, 5)                   | [0,1]
@@ -148,6 +169,85 @@ final class ExpressionsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anExpressionHasTheSameValueAtAnyDepth(boolean ksqlDb) throws Exception {
+        RandomExpressions random = new RandomExpressions(new Random(ksqlDb ? 1 : 2));
+        List<String> expressions = Stream.concat(
+                        Stream.of(
+                                "i IN (10.1)",
+                                "CAST(early AS DATE)",
+                                "CAST(early AS TIME)",
+                                "(SELECT MAX(i) FROM s) IN (10.1)"),
+                        Stream.generate(() -> random.any(2)).limit(Integer.getInteger("lograft.expressions", 12)))
+                .toList();
+        String select = "SELECT " + String.join(", ", expressions) + " FROM ";
+        List<String> direct = query(select + "s", ksqlDb).get(0);
+        for (String nested : List.of(
+                "WITH w AS (SELECT * FROM s) " + select + "(SELECT * FROM (SELECT * FROM w) x)", select + "viewed")) {
+            List<String> values = query(nested, ksqlDb).get(0);
+            assertAll(IntStream.range(0, expressions.size())
+                    .mapToObj(i -> () -> assertEquals(direct.get(i), values.get(i), expressions.get(i))));
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void anUnnestedColumnHasItsType() throws Exception {
+        assertEquals(
+                List.of("false"),
+                query("SELECT u.e IN (2.1, 5.1) FROM s o, UNNEST(o.a) u(e)", false)
+                        .get(0));
+    }
+
+    @Test
+    @Tag("long")
+    void aSumOfLargeDistinctValuesThatFitsIsExact() throws Exception {
+        assertEquals(
+                List.of(List.of("2305843009213693953")), rows("SUM(DISTINCT ROWOFFSET + 1152921504606846976)", false));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2147483638 + i",
+                "i * 922337203685477581",
+                "ABS(-2147483638 - i)",
+                "ROUND(2147483637 + i, -1)",
+                "REDUCE(a, 2147483641, (t, x) => t + x)",
+                "CAST(i AS DECIMAL(38, 36)) * CAST(i * 10000 AS DECIMAL(38, 30)) * 1000000000000000000 * 10000000000",
+                "SUM(i + 1073741814)",
+                "SUM(i + 4611686018427387904)",
+                "SUM(CAST(i * 9 AS DECIMAL(38, 36)))",
+                "SUM(i + 1073741814) OVER (ORDER BY ROWOFFSET)",
+                "(SELECT SUM(i + 1073741814) FROM viewed)"
+            })
+    @Tag("long")
+    void noNumberWraps(String expression) {
+        assertDoesNotFit(() -> rows(expression, false));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"CAST(3000000000 AS INT)", "CAST(i + 3000000000 AS INT)", "SUM(i + 1073741814)", "2147483647 + 1"
+            })
+    @Tag("long")
+    void noNumberWrapsInFlinksDialect(String expression) {
+        assertDoesNotFit(() -> run(open(), "SELECT " + expression + " FROM s"));
+    }
+
+    @Test
+    void flinksDialectRefusesToFindANumberAmongOthers() {
+        String cause = FlinkErrors.cause(
+                assertThrows(RuntimeException.class, () -> run(open(), "SELECT i IN (10.1, 3) FROM s")));
+        assertTrue(cause.contains("would cut 10.1"), cause);
+    }
+
+    private static void assertDoesNotFit(Executable query) {
+        String cause = FlinkErrors.cause(assertThrows(RuntimeException.class, query));
+        assertTrue(cause.contains("does not fit into"), cause);
+    }
+
     @Test
     void severalExplodesAreZipped() throws Exception {
         assertEquals(
@@ -160,19 +260,32 @@ final class ExpressionsTest {
     }
 
     /** The table has the row twice. */
-    private static List<List<String>> rows(String select, boolean ksqlDb) throws Exception {
+    private static TableEnvironmentInternal open() {
         TableEnvironmentInternal flink = LocalFlink.open();
         flink.executeSql("CREATE VIEW s AS SELECT *, 0 AS ROWPARTITION, ROWOFFSET AS ROWTIME FROM (" + ROW
                 + "), UNNEST(CAST(ARRAY[0, 1] AS ARRAY<BIGINT>)) o(ROWOFFSET)");
-        var query = ((SelectStatementContext)
-                        new Script("SELECT " + select + " FROM s").next().parse())
-                .topQuery();
-        Sql sql = QueryTranslator.translate(
-                        query,
-                        QueryTranslator.Target.CLIENT,
-                        new Context(name -> Optional.of(RELATION), ksqlDb, () -> flink))
-                .sql();
-        var result = (TableResultInternal) flink.executeSql(sql.toString());
+        flink.executeSql("CREATE VIEW viewed AS SELECT * FROM s");
+        return flink;
+    }
+
+    private static List<List<String>> rows(String select, boolean ksqlDb) throws Exception {
+        return query("SELECT " + select + " FROM s", ksqlDb);
+    }
+
+    private static List<List<String>> query(String text, boolean ksqlDb) throws Exception {
+        TableEnvironmentInternal flink = open();
+        var query = ((SelectStatementContext) new Script(text).next().parse()).topQuery();
+        Context context =
+                new Context(name -> Optional.of(RELATION).filter(s -> s.name().equals(name)), ksqlDb, () -> flink);
+        return run(
+                flink,
+                QueryTranslator.translate(query, QueryTranslator.Target.CLIENT, context)
+                        .sql()
+                        .toString());
+    }
+
+    private static List<List<String>> run(TableEnvironmentInternal flink, String sql) {
+        var result = (TableResultInternal) flink.executeSql(sql);
         List<LogicalType> types = result.getResolvedSchema()
                 .toSourceRowDataType()
                 .getLogicalType()

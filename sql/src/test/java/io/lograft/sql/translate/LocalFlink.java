@@ -1,11 +1,10 @@
 package io.lograft.sql.translate;
 
-import io.lograft.sql.engine.Planner;
+import io.lograft.sql.engine.PlannerRules;
 import io.lograft.sql.function.KsqlModule;
 import org.apache.flink.table.api.EnvironmentSettings;
 import org.apache.flink.table.api.TableEnvironment;
 import org.apache.flink.table.api.internal.TableEnvironmentInternal;
-import org.apache.flink.table.planner.calcite.CalciteConfigBuilder;
 
 /** Flink without a broker. */
 final class LocalFlink {
@@ -14,10 +13,7 @@ final class LocalFlink {
     static TableEnvironmentInternal open() {
         TableEnvironment flink = TableEnvironment.create(EnvironmentSettings.inBatchMode());
         flink.getConfig().set("parallelism.default", "1").set("table.local-time-zone", "UTC");
-        flink.getConfig()
-                .setPlannerConfig(new CalciteConfigBuilder()
-                        .replaceSqlParserConfig(Planner.PARSER)
-                        .build());
+        PlannerRules.install(flink, true);
         flink.loadModule("ksql", new KsqlModule());
         return (TableEnvironmentInternal) flink;
     }

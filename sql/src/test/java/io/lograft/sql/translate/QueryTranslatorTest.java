@@ -21,6 +21,7 @@ import java.util.Optional;
 import org.apache.flink.configuration.Configuration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What SqlIT's comparison of rows cannot see: keys, timing, refusals, and the choice of the pull path. */
 final class QueryTranslatorTest {
@@ -39,7 +40,7 @@ final class QueryTranslatorTest {
         STREAM | SELECT * FROM s PARTITION BY NULL                                    | []
         STREAM | (SELECT * FROM s)                                                    | [k]
         STREAM | SELECT b.v, a.k FROM s a JOIN s b WITHIN 1 HOUR ON a.v = b.v         | [v]
-        STREAM | SELECT b.v, a.k FROM s a LEFT JOIN s b WITHIN 1 HOUR ON a.v = b.v    | [k]
+        STREAM | SELECT b.v, a.k FROM s a LEFT JOIN s b WITHIN 1 HOUR GRACE PERIOD 1 MINUTE ON a.v = b.v | [k]
         TABLE  | SELECT COUNT(*), S.K AS x FROM s GROUP BY k                          | [x]
         TABLE  | SELECT COUNT(*) FROM s GROUP BY 1                                    | [ROWKEY]
         TABLE  | SELECT k, COUNT(*) FROM s WINDOW TUMBLING (SIZE 1 HOUR) GROUP BY k   | [k, WINDOWSTART, WINDOWEND]
@@ -65,6 +66,9 @@ final class QueryTranslatorTest {
         CLIENT | SELECT v[-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1][-1] | too complex
         STREAM | SELECT k, v AS K FROM s                                              | two columns are named
         STREAM | SELECT * FROM s EMIT CHANGES LIMIT 1                                 | cannot have a LIMIT
+        CLIENT | SELECT COUNT(*) FROM s WINDOW TUMBLING (SIZE 1 HOUR) EMIT FINAL      | needs a grace period
+        CLIENT | SELECT COUNT(*) FROM s WINDOW SESSION (1 HOUR) EMIT CHANGES          | needs a grace period
+        STREAM | SELECT s.k FROM s LEFT JOIN r WITHIN 1 HOUR ON s.k = r.k             | needs a grace period
         CLIENT | SELECT * FROM s EMIT FINAL                                           | needs a WINDOW
         CLIENT | SELECT * FROM s JOIN t ON k = name EMIT CHANGES                      | primary key with =: id
         CLIENT | SELECT * FROM s JOIN t WITHIN 1 HOUR ON v = id                       | joins two streams
@@ -87,10 +91,8 @@ final class QueryTranslatorTest {
     @CsvSource(delimiter = '|', textBlock = """
         WINDOW TUMBLING (SIZE 1 HOUR) EMIT CHANGES                         | PT24H | true
         WINDOW TUMBLING (SIZE 1 HOUR, GRACE PERIOD 5 SECONDS) EMIT FINAL   | PT5S  | false
-        WINDOW TUMBLING (SIZE 1 HOUR) EMIT FINAL                           | PT0S  | false
-        WINDOW SESSION (1 HOUR) EMIT CHANGES                               | PT0S  | false
+        WINDOW SESSION (1 HOUR)                                            | PT0S  | false
         JOIN s r WITHIN 1 HOUR ON s.k = r.k EMIT CHANGES                   | PT24H | false
-        LEFT JOIN s r WITHIN 1 HOUR ON s.k = r.k EMIT CHANGES              | PT0S  | false
         """)
     void theDefaultGraceNeverDelaysAResult(String clauses, Duration grace, boolean updates) {
         Translation translation = translate("SELECT COUNT(*) FROM s " + clauses, Target.CLIENT);
@@ -176,6 +178,21 @@ final class QueryTranslatorTest {
             """)
     void aTombstonePassesOnlyUnderItsOwnKey(String query, boolean passes) {
         assertEquals(passes, translate(query, Target.STREAM).result().trailing().contains(Trailing.TOMBSTONE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT k, COUNT(*) FROM s GROUP BY k", "SELECT * FROM t"})
+    void aNewTableKeepsEventTimeAndAReplacedOneItsState(String query) {
+        assertEquals(
+                List.of(Trailing.TIME), translate(query, Target.TABLE).result().trailing());
+
+        Context old = new Context(QueryTranslatorTest::find, false, LocalFlink::open);
+        old.replacing("", Map.of());
+        assertEquals(
+                List.of(),
+                QueryTranslator.translate(parse(query), Target.TABLE, old)
+                        .result()
+                        .trailing());
     }
 
     private static Translation translate(String query, Target target) {

@@ -85,21 +85,18 @@ public final class Casts {
         if (type instanceof DecimalType decimal) {
             return exact.setScale(decimal.getScale(), RoundingMode.HALF_UP);
         }
-        // As in Java, a number is cut to fit. Text must fit as it is.
+        // A number loses its fraction. Text must fit as it is.
         return number(
-                value instanceof Number
-                        ? exact
-                        : BigDecimal.valueOf(
-                                type.is(LogicalTypeRoot.BIGINT) ? exact.longValueExact() : exact.intValueExact()),
-                type.getDefaultConversion());
+                value instanceof Number ? exact.setScale(0, RoundingMode.DOWN) : exact, type.getDefaultConversion());
     }
 
+    /** Throws {@code ArithmeticException} if an integer class cannot hold the value. */
     static Number number(BigDecimal value, Class<?> type) {
         return switch (type.getSimpleName()) {
-            case "Byte" -> value.byteValue();
-            case "Short" -> value.shortValue();
-            case "Integer" -> value.intValue();
-            case "Long" -> value.longValue();
+            case "Byte" -> value.byteValueExact();
+            case "Short" -> value.shortValueExact();
+            case "Integer" -> value.intValueExact();
+            case "Long" -> value.longValueExact();
             case "Float" -> value.floatValue();
             case "Double" -> value.doubleValue();
             default -> value;

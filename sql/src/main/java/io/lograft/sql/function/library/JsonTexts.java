@@ -9,7 +9,10 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.lograft.base.text.Values;
 import io.lograft.sql.schema.Json;
+import io.lograft.sql.schema.Types;
+import io.lograft.sql.syntax.SqlError;
 import java.math.BigDecimal;
 import java.time.temporal.TemporalAccessor;
 import java.util.LinkedHashMap;
@@ -129,7 +132,12 @@ public final class JsonTexts {
         boolean fits = type.is(LogicalTypeFamily.CONSTRUCTED)
                 ? json.isContainerNode()
                 : type.is(LogicalTypeFamily.NUMERIC) ? json.isNumber() : json.isBoolean();
-        return fits ? Casts.cast(type, plain(json)) : null;
+        try {
+            return fits ? Casts.cast(type, plain(json)) : null;
+        } catch (ArithmeticException misfit) {
+            throw new SqlError("a column that mostly holds " + Types.shown(type) + " has the value "
+                    + Values.shown(text) + "; CAST it to a type that holds all its numbers");
+        }
     }
 
     private static @Nullable Object plain(JsonNode json) {

@@ -1,0 +1,60 @@
+package io.lograft.sql.engine;
+
+import java.util.Objects;
+import org.apache.calcite.plan.RelOptPlanner;
+import org.apache.calcite.rex.RexExecutor;
+import org.apache.flink.table.api.TableConfig;
+import org.apache.flink.table.api.TableEnvironment;
+import org.apache.flink.table.api.internal.TableEnvironmentImpl;
+import org.apache.flink.table.planner.calcite.CalciteConfigBuilder;
+import org.apache.flink.table.planner.delegation.PlannerBase;
+import org.apache.flink.table.planner.plan.optimize.program.FlinkBatchProgram;
+import org.apache.flink.table.planner.plan.optimize.program.FlinkChainedProgram;
+import org.apache.flink.table.planner.plan.optimize.program.FlinkOptimizeContext;
+import org.apache.flink.table.planner.plan.optimize.program.FlinkStreamProgram;
+
+/** What Lograft changes in Flink's parser and optimizer. */
+public final class PlannerRules {
+    private PlannerRules() {}
+
+    /** @param checksOverflows false for the replacement of a query whose state has no room for the checks */
+    public static void install(TableEnvironment environment, boolean checksOverflows) {
+        TableConfig flink = environment.getConfig();
+        CalciteConfigBuilder calcite = new CalciteConfigBuilder().replaceSqlParserConfig(Planner.PARSER);
+        if (checksOverflows) {
+            calcite.replaceStreamProgram(checked(
+                            FlinkStreamProgram.buildProgram(flink),
+                            FlinkStreamProgram.DEFAULT_REWRITE(),
+                            FlinkStreamProgram.LOGICAL()))
+                    .replaceBatchProgram(checked(
+                            FlinkBatchProgram.buildProgram(flink),
+                            FlinkBatchProgram.DEFAULT_REWRITE(),
+                            FlinkBatchProgram.LOGICAL()));
+            checkConstants(((PlannerBase) ((TableEnvironmentImpl) environment).getPlanner())
+                    .plannerContext()
+                    .getCluster()
+                    .getPlanner());
+        }
+        flink.setPlannerConfig(calcite.build());
+    }
+
+    private static void checkConstants(RelOptPlanner planner) {
+        RexExecutor folding = Objects.requireNonNull(planner.getExecutor());
+        planner.setExecutor((builder, constants, values) -> {
+            constants.forEach(OverflowChecks::requireFittingLiteral);
+            folding.reduce(builder, constants, values);
+        });
+    }
+
+    /**
+     * Expressions are checked once subqueries have become joins, and before constants are folded. Sums are checked later, when Flink has
+     * recognized the windows around them.
+     */
+    private static <C extends FlinkOptimizeContext> FlinkChainedProgram<C> checked(
+            FlinkChainedProgram<C> program, String foldingPhase, String logicalPhase) {
+        program.addBefore(
+                foldingPhase, "overflows", (root, context) -> new OverflowChecks(root.getCluster()).check(root));
+        program.addBefore(logicalPhase, "sums", (root, context) -> SumChecks.check(root));
+        return program;
+    }
+}

@@ -1,0 +1,83 @@
+package io.lograft.sql.engine;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.AggregateCall;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds an estimate in a wider type to each SUM of integers or decimals, and compares the two. Flink's own sum stays in use, because it
+ * aggregates much faster than a function of ours could.
+ */
+final class SumChecks {
+    private SumChecks() {}
+
+    static RelNode check(RelNode node) {
+        List<RelNode> inputs = node.getInputs().stream().map(SumChecks::check).toList();
+        RelNode copy = inputs.equals(node.getInputs()) ? node : node.copy(node.getTraitSet(), inputs);
+        return copy instanceof Aggregate aggregate ? withEstimates(aggregate) : copy;
+    }
+
+    private static RelNode withEstimates(Aggregate aggregate) {
+        List<AggregateCall> calls = aggregate.getAggCallList();
+        List<Integer> sums = IntStream.range(0, calls.size())
+                .filter(i -> OverflowChecks.isExactSum(
+                        calls.get(i).getAggregation(), calls.get(i).getType()))
+                .boxed()
+                .toList();
+        if (sums.isEmpty()) {
+            return aggregate;
+        }
+        OverflowChecks checks = new OverflowChecks(aggregate.getCluster());
+        List<RexNode> arguments = fields(aggregate.getInput());
+        List<AggregateCall> extended = new ArrayList<>(calls);
+        for (int index : sums) {
+            AggregateCall sum = calls.get(index);
+            RexNode argument = checks.wider(arguments.get(sum.getArgList().get(0)), sum.isDistinct());
+            extended.add(AggregateCall.create(
+                    sum.getAggregation(),
+                    sum.isDistinct(),
+                    sum.isApproximate(),
+                    sum.ignoreNulls(),
+                    sum.rexList,
+                    List.of(arguments.size()),
+                    sum.filterArg,
+                    sum.distinctKeys,
+                    sum.collation,
+                    checks.withNullability(argument.getType(), sum.getType()),
+                    null));
+            arguments.add(argument);
+        }
+        Aggregate both = aggregate.copy(
+                aggregate.getTraitSet(),
+                project(aggregate.getInput(), arguments, null),
+                aggregate.getGroupSet(),
+                aggregate.getGroupSets(),
+                extended);
+
+        // A window's properties follow the aggregates.
+        List<RexNode> results = fields(both);
+        for (int index : sums) {
+            int field = aggregate.getGroupCount() + index;
+            RexNode estimate = results.remove(aggregate.getGroupCount() + calls.size());
+            results.set(field, checks.checkedSum(results.get(field), estimate));
+        }
+        return project(both, results, aggregate.getRowType().getFieldNames());
+    }
+
+    private static List<RexNode> fields(RelNode node) {
+        RexBuilder builder = node.getCluster().getRexBuilder();
+        return new ArrayList<>(builder.identityProjects(node.getRowType()));
+    }
+
+    private static RelNode project(RelNode input, List<RexNode> fields, @Nullable List<String> names) {
+        return LogicalProject.create(input, List.of(), fields, names, Set.of());
+    }
+}

@@ -10,11 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The SQL server that {@code lograft sql} starts without being asked to. */
+@Tag("long")
 final class PrivateServerIT {
     @Test
     void itServesOnlyItsOwnerUntilItIsOpened(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)

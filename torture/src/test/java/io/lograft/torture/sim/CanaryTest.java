@@ -72,6 +72,7 @@ class CanaryTest {
 
     @ParameterizedTest
     @MethodSource("foundByTests")
+    @Tag("long")
     void itsNamedTestFindsIt(Canary canary) throws IOException, ClassNotFoundException {
         String test = canary.test().orElseThrow();
         TestExecutionSummary without = run(test, Map.of());

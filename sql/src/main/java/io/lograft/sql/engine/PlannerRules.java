@@ -17,7 +17,7 @@ import org.apache.flink.table.planner.plan.optimize.program.FlinkStreamProgram;
 public final class PlannerRules {
     private PlannerRules() {}
 
-    /** @param checksOverflows false for the replacement of a query whose state has no room for the checks */
+    /** Overflows go unchecked only in the replacement of a query whose state has no room for the checks. */
     public static void install(TableEnvironment environment, boolean checksOverflows) {
         TableConfig flink = environment.getConfig();
         CalciteConfigBuilder calcite = new CalciteConfigBuilder().replaceSqlParserConfig(Planner.PARSER);

@@ -62,7 +62,8 @@ final class Backups {
                     folders.addAll(names);
                     return Steps.done();
                 })
-                .thenCompose(listed -> new StoreCheck(cluster).requireReplaceableBackup())
+                // The metadata can also be restored while this broker runs.
+                .thenCompose(listed -> new StoreCheck(cluster).requireNotBehind(bucket))
                 .thenCompose(checked -> raiseGeneration())
                 .thenCompose(raised -> cluster.currentImage())
                 .thenCompose(image -> bucket.write(

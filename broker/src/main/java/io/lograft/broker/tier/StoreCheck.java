@@ -35,8 +35,7 @@ record StoreCheck(TierCluster cluster) {
                         throw refused(
                                 "it is not the store of the cluster's tiered topics; give all brokers the same URL, which for a directory needs a shared mount");
                     }
-                    return storedGeneration(bucket)
-                            .thenCompose(this::requireNotBehind)
+                    return requireNotBehind(bucket)
                             .thenCompose(current -> probe(bucket))
                             .thenCompose(passed -> marker.map(CompletableFuture::completedFuture)
                                     .orElseGet(() -> mark(bucket, image)));
@@ -44,25 +43,19 @@ record StoreCheck(TierCluster cluster) {
                 .thenApply(StoreMarker::getStoreId);
     }
 
-    /** Repeats the check of the backup, because the metadata can also be restored while the broker runs. A damaged backup may be replaced. */
-    CompletableFuture<Void> requireReplaceableBackup() {
-        return cluster.bucket()
-                .readIfUsable(Backups.METADATA, MetadataBackup.parser())
-                .thenCompose(found -> requireNotBehind(
-                        found.map(MetadataBackup::getGeneration).orElse(0L)));
-    }
-
     /** Its backups would replace newer ones, and it would take newer topics for deleted ones. */
-    private CompletableFuture<Void> requireNotBehind(long stored) {
-        return stored <= TierConfigs.generation(cluster.image())
-                ? Steps.done()
-                : cluster.currentImage().thenAccept(image -> {
-                    if (stored > TierConfigs.generation(image)) {
-                        throw refused(
-                                "its backup is newer than the cluster's metadata, as after a start from older disks; restore it into a new cluster, or to discard it and the topics that only it has, delete the object '"
-                                        + Backups.METADATA + "'");
-                    }
-                });
+    CompletableFuture<Void> requireNotBehind(Bucket bucket) {
+        return storedGeneration(bucket).thenCompose(stored -> {
+            return stored <= TierConfigs.generation(cluster.image())
+                    ? Steps.done()
+                    : cluster.currentImage().thenAccept(image -> {
+                        if (stored > TierConfigs.generation(image)) {
+                            throw refused(
+                                    "its backup is newer than the cluster's metadata, as after a start from older disks; restore it into a new cluster, or to discard it and the topics that only it has, delete the object '"
+                                            + Backups.METADATA + "'");
+                        }
+                    });
+        });
     }
 
     private static CompletableFuture<Long> storedGeneration(Bucket bucket) {

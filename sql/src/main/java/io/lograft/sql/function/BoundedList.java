@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** COLLECT_LIST, COLLECT_SET, TOPK and TOPKDISTINCT. TOPK orders structs by their first field. The accumulator is (limit, values). */
 public sealed class BoundedList extends AggregateFunction<List<Object>, Row> {
-    /** Of the functions whose length is an argument. The plans also pass it to COLLECT_LIST and COLLECT_SET, which ignore it. */
+    /** As in ksqlDB, further values are left out. */
     public static final int LENGTH_MAX = 1_000;
 
     private static final long serialVersionUID = 1L;
@@ -29,7 +29,6 @@ public sealed class BoundedList extends AggregateFunction<List<Object>, Row> {
     private final boolean largestFirst;
     private final boolean distinct;
     private final boolean keepsNull;
-    private transient @Nullable Collected collected;
 
     /** COLLECT_LIST, which can also follow a table's updates. */
     public static final class Retracting extends BoundedList {
@@ -62,21 +61,12 @@ public sealed class BoundedList extends AggregateFunction<List<Object>, Row> {
     public void accumulate(Row accumulator, @Nullable Object value, Integer limit) {
         List<Object> values = accumulator.getFieldAs(VALUES);
         accumulator.setField(LIMIT, limit);
-        if ((largestFirst ? sortKey(value) : value) == null && !keepsNull) {
-            return;
-        }
-        if (!largestFirst) {
-            if (collected == null || !collected.describes(values)) {
-                collected = new Collected(values, distinct);
-            }
-            collected.add(value);
-            return;
-        }
-        if (distinct && indexOf(values, value) >= 0) {
+        if (((largestFirst ? sortKey(value) : value) == null && !keepsNull)
+                || (distinct && indexOf(values, value) >= 0)) {
             return;
         }
         int position = values.size();
-        while (position > 0 && compare(sortKey(values.get(position - 1)), sortKey(value)) < 0) {
+        while (largestFirst && position > 0 && compare(sortKey(values.get(position - 1)), sortKey(value)) < 0) {
             position--;
         }
         values.add(position, value);

@@ -5,10 +5,9 @@ import java.util.Map;
 import org.apache.flink.table.functions.AggregateFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Counts each string. */
+/** Counts each string, for the first {@link BoundedList#LENGTH_MAX} distinct ones. */
 public final class Histogram extends AggregateFunction<Map<String, Long>, Map<String, Long>> {
     private static final long serialVersionUID = 1L;
-    private static final int MEASURED_EVERY = 64;
 
     @Override
     public Map<String, Long> createAccumulator() {
@@ -28,14 +27,8 @@ public final class Histogram extends AggregateFunction<Map<String, Long>, Map<St
     }
 
     private static void add(Map<String, Long> counts, @Nullable String value, long count) {
-        if (value == null) {
-            return;
-        }
-        boolean added = !counts.containsKey(value);
-        counts.merge(value, count, Long::sum);
-        // Measuring all keys for each new one would take quadratic time.
-        if (added && (counts.size() % MEASURED_EVERY == 0 || counts.size() > Collected.COUNT_MAX)) {
-            Collected.requireWithinBounds("HISTOGRAM", counts.size(), LambdaBudget.size(counts.keySet()));
+        if (value != null && (counts.size() < BoundedList.LENGTH_MAX || counts.containsKey(value))) {
+            counts.merge(value, count, Long::sum);
         }
     }
 

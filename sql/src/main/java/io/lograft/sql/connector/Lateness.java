@@ -1,5 +1,6 @@
 package io.lograft.sql.connector;
 
+import io.lograft.sql.format.RecordTime;
 import io.lograft.sql.operator.Operators;
 import java.io.IOException;
 import java.io.Serializable;
@@ -26,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 public final class Lateness implements Serializable {
     private static final long serialVersionUID = 1L;
 
-    private static final Duration SKEW_MAX = Duration.ofHours(1);
     /** Before every time, with room to subtract a grace period. */
     private static final long NO_PROGRESS = Long.MIN_VALUE / 2;
 
@@ -74,7 +74,7 @@ public final class Lateness implements Serializable {
      * late. One that is far ahead does not move it at all, since the others may be a backlog.
      */
     static long progressOf(long timeMs, long nowMs) {
-        return timeMs > nowMs + SKEW_MAX.toMillis() ? NO_PROGRESS : Math.min(timeMs, nowMs);
+        return RecordTime.isFarAhead(timeMs, nowMs) ? NO_PROGRESS : Math.min(timeMs, nowMs);
     }
 
     /** The time up to which windows are closed, once a record with this time has been read. */

@@ -152,6 +152,11 @@ record RelationSink(
             if (stamp != null && !isDeleted(row)) {
                 return stamp.millis(row);
             }
+            // A table's deletion has the old row's time, at which the row still existed. ksqlDB's semantics keep that
+            // time.
+            if (isDeleted(row) && relation.table() && !relation.value().layout().ksqlDb()) {
+                return null;
+            }
             return time >= 0 && !row.isNullAt(time) && row.getLong(time) >= 0 ? row.getLong(time) : null;
         }
 

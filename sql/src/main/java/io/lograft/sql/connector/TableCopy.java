@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import org.apache.flink.table.data.GenericRowData;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.types.logical.LogicalType;
@@ -59,13 +60,18 @@ public final class TableCopy implements AutoCloseable {
 
     /** @param versioned whether to keep each key's history for {@link #version}, instead of serving {@link #rows} */
     public TableCopy(
-            Relation relation, List<Pseudocolumn> pseudocolumns, boolean versioned, Clients clients, Admin admin)
+            Relation relation,
+            IntPredicate used,
+            List<Pseudocolumn> pseudocolumns,
+            boolean versioned,
+            Clients clients,
+            Admin admin)
             throws IOException {
         List<Pseudocolumn> stored = new ArrayList<>(pseudocolumns);
         stored.add(Pseudocolumn.ROWTIME);
         this.relation = relation;
         this.versioned = versioned;
-        decoder = new RecordDecoder(relation, stored, clients.registry());
+        decoder = new RecordDecoder(relation, used, stored, clients.registry());
         timeField = relation.columns().size() + pseudocolumns.size();
         TopicDescription topic = Clients.describe(admin, relation.topic());
         topicId = topic.topicId();

@@ -79,7 +79,13 @@ public final class TableLookup extends LookupFunction {
     public void open(FunctionContext context) throws IOException {
         progress = Progress.of((RuntimeContext) Internals.get(context, "context"));
         admin = clients.admin();
-        copy = new TableCopy(projection.relation(), projection.pseudocolumns(), true, clients, admin);
+        copy = new TableCopy(
+                projection.relation(),
+                projection.columns()::contains,
+                projection.pseudocolumns(),
+                true,
+                clients,
+                admin);
         catchUp();
     }
 

@@ -31,7 +31,13 @@ final class TableScan extends GenericInputFormat<RowData> implements NonParallel
     @Override
     public void open(GenericInputSplit split) throws IOException {
         try (Admin admin = clients.admin()) {
-            copy = new TableCopy(projection.relation(), projection.pseudocolumns(), false, clients, admin);
+            copy = new TableCopy(
+                    projection.relation(),
+                    projection.columns()::contains,
+                    projection.pseudocolumns(),
+                    false,
+                    clients,
+                    admin);
             copy.awaitCurrent(admin);
             Progress.of(getRuntimeContext()).add(copy.progress());
             cursor = copy.rows(List.of());

@@ -43,11 +43,6 @@ final class TableStore implements AutoCloseable {
     private final WriteOptions unlogged;
     private final RocksDB db;
     private boolean closed;
-    /** The version that the last change overwrote, if that was a deletion. */
-    private @Nullable RowData retracted;
-
-    private long retractedMs;
-
     /** A stored row, and the key from which to continue after it. */
     static final class Entry {
         final RowData row;
@@ -106,23 +101,18 @@ final class TableStore implements AutoCloseable {
     /** Replaces the key's current row, and adds it to the key's history. Deletions are stored as rows. */
     synchronized void putVersion(RowData row, long timeMs) throws IOException {
         byte[] key = key(row);
-        // A query may write an update as a deletion with the old row's time, and then the new row. The old row stays in
-        // the history.
-        if (retracted != null
-                && row.getRowKind() != RowKind.DELETE
-                && timeMs > retractedMs
-                && Arrays.equals(key, key(retracted))) {
-            write(version(key, retractedMs), retracted);
+        // A derived table's deletion has the time of writing, which must not hide the rows that follow it.
+        try (RocksIterator versions = iterator()) {
+            for (versions.seekForPrev(version(key, Long.MAX_VALUE - 1));
+                    isAt(versions, key)
+                            && Arrays.compareUnsigned(versions.key(), version(key, timeMs)) > 0
+                            && row(versions).getRowKind() == RowKind.DELETE;
+                    versions.prev()) {
+                write(versions.key(), null);
+            }
         }
-        retracted = row.getRowKind() == RowKind.DELETE ? storedAt(version(key, timeMs)) : null;
-        retractedMs = timeMs;
         write(version(key, Long.MAX_VALUE), row);
         write(version(key, timeMs), row);
-    }
-
-    private @Nullable RowData storedAt(byte[] version) throws IOException {
-        Entry entry = first(version, version);
-        return entry == null ? null : entry.row;
     }
 
     /** Deletes the versions of the row's key that were replaced before the time. */

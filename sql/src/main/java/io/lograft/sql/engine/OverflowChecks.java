@@ -61,8 +61,9 @@ final class OverflowChecks extends RexShuttle {
             var unused = Exact.requireFitting(type(cast).asSerializableString(), value);
             // Flink's IN casts its list to the type of the first value, and would find 5 in (5.1).
             if (value.doubleValue() % 1 != 0) {
-                throw new SqlError("Flink would cut " + value
-                        + " to a whole number; in a list of IN, CAST the value before IN to DECIMAL or DOUBLE");
+                throw new SqlError(
+                        "Flink would cut " + value
+                                + " to a whole number; write that number, or if it is in a list of IN, CAST the value before IN to DECIMAL or DOUBLE");
             }
         }
     }

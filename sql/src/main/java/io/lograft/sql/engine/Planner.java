@@ -141,7 +141,7 @@ public final class Planner {
                         .build());
         PlannerRules.install(flink, configuration.get(RelationFactory.EXACT));
         register(flink, new TopicCatalog(metastore, relations, range));
-        flink.loadModule("ksql", new KsqlModule());
+        flink.loadModule("ksql", new KsqlModule(configuration.get(RelationFactory.EXACT)));
         flink.loadModule("jars", cluster.functions());
         setup.forEach(statement -> repeat(flink, statement));
         return flink;

@@ -89,7 +89,7 @@ final class UserFunctions implements Module {
                 .toUpperCase(Locale.ROOT);
         if (functions.containsKey(name)
                 || Functions.names(List.of()).contains(name)
-                || new KsqlModule().getFunctionDefinition(name).isPresent()
+                || new KsqlModule(true).getFunctionDefinition(name).isPresent()
                 || CoreModule.INSTANCE.getFunctionDefinition(name).isPresent()) {
             throw new IOException("the class " + type.getName() + " in functions.dir would be the function " + name
                     + ", which exists; rename it, or remove its jar");

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes a row's time from its relation's timestamp column. */
 public final class RecordTime {
+    private static final long SKEW_MAX_MS = 3_600_000;
+
     private final String column;
     private final RowData.FieldGetter getter;
     private final @Nullable DateTimeFormatter pattern;
@@ -20,6 +22,11 @@ public final class RecordTime {
         column = time.column();
         getter = RowData.createFieldGetter(relation.columns().get(index).logicalType(), index);
         pattern = time.pattern() == null ? null : TimeParser.formatter(time.pattern());
+    }
+
+    /** Whether a time is too far ahead of the clock to be right. */
+    public static boolean isFarAhead(long timeMs, long nowMs) {
+        return timeMs > nowMs + SKEW_MAX_MS;
     }
 
     /** Null if the relation has no such column. */

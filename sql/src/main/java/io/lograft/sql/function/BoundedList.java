@@ -17,7 +17,7 @@ import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.types.Row;
 import org.jspecify.annotations.Nullable;
 
-/** COLLECT_LIST, COLLECT_SET, TOPK and TOPKDISTINCT. TOPK orders structs by their first field. The accumulator is (limit, values). */
+/** TOPK and TOPKDISTINCT, and the COLLECT_LIST and COLLECT_SET of plans that 0.2.0 stored. TOPK orders structs by their first field. The accumulator is (limit, values). */
 public sealed class BoundedList extends AggregateFunction<List<Object>, Row> {
     /** As in ksqlDB, further values are left out. */
     public static final int LENGTH_MAX = 1_000;

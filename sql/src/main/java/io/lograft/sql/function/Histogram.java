@@ -5,7 +5,7 @@ import java.util.Map;
 import org.apache.flink.table.functions.AggregateFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Counts each string, for the first {@link BoundedList#LENGTH_MAX} distinct ones. */
+/** Counts each string, for the first {@link BoundedList#LENGTH_MAX} distinct ones. Only for plans that 0.2.0 stored. */
 public final class Histogram extends AggregateFunction<Map<String, Long>, Map<String, Long>> {
     private static final long serialVersionUID = 1L;
 

@@ -14,9 +14,26 @@ public final class KsqlModule implements Module {
     /** Of the functions that only the translation may call: some take Flink SQL, or the name of a type, as an argument. */
     public static final String INTERNAL = "LOGRAFT_";
 
-    private static final Map<String, Supplier<FunctionDefinition>> FUNCTIONS = functions();
+    private static final Map<String, Supplier<FunctionDefinition>> STORED = storedFunctions();
+    private static final Map<String, Supplier<FunctionDefinition>> EXACT = exactFunctions();
 
-    private static Map<String, Supplier<FunctionDefinition>> functions() {
+    private final Map<String, Supplier<FunctionDefinition>> functions;
+
+    /** Unless it is exact, the functions have the state and results that they had in 0.2.0, for the plans that it stored. */
+    public KsqlModule(boolean exact) {
+        functions = exact ? EXACT : STORED;
+    }
+
+    private static Map<String, Supplier<FunctionDefinition>> exactFunctions() {
+        Map<String, Supplier<FunctionDefinition>> functions = new HashMap<>(STORED);
+        functions.put("HISTOGRAM", () -> new Collect.Retracting(Collect.Kind.HISTOGRAM));
+        functions.put(INTERNAL + "COLLECT_LIST", () -> new Collect.Retracting(Collect.Kind.COLLECT_LIST));
+        functions.put(INTERNAL + "COLLECT_SET", () -> new Collect(Collect.Kind.COLLECT_SET));
+        functions.put(INTERNAL + "CAST", () -> new LibraryFunction("CAST"));
+        return Map.copyOf(functions);
+    }
+
+    private static Map<String, Supplier<FunctionDefinition>> storedFunctions() {
         Map<String, Supplier<FunctionDefinition>> functions = new HashMap<>();
         functions.put("KSQL_MILLIS", TimeFunctions.Millis::new);
         functions.put("KSQL_FORMAT_TIME", TimeFunctions.Format::new);
@@ -43,6 +60,7 @@ public final class KsqlModule implements Module {
         functions.put(INTERNAL + "KEEP", Keep::new);
         functions.put(INTERNAL + "NEWEST", Newest::new);
         LibraryFunction.names().forEach(name -> functions.put(INTERNAL + name, () -> new LibraryFunction(name)));
+        functions.put(INTERNAL + "CAST", () -> new LibraryFunction("WRAPPING_CAST"));
         return Map.copyOf(functions);
     }
 
@@ -53,11 +71,11 @@ public final class KsqlModule implements Module {
 
     @Override
     public Set<String> listFunctions(boolean includeHiddenFunctions) {
-        return includeHiddenFunctions ? FUNCTIONS.keySet() : listFunctions();
+        return includeHiddenFunctions ? functions.keySet() : listFunctions();
     }
 
     @Override
     public Optional<FunctionDefinition> getFunctionDefinition(String name) {
-        return Optional.ofNullable(FUNCTIONS.get(name.toUpperCase(Locale.ROOT))).map(Supplier::get);
+        return Optional.ofNullable(functions.get(name.toUpperCase(Locale.ROOT))).map(Supplier::get);
     }
 }

@@ -116,7 +116,7 @@ public final class LibraryFunction extends ScalarFunction implements Specialized
     /** As a literal, a time of day would lose its milliseconds. */
     @Override
     public boolean supportsConstantFolding() {
-        return !Set.of("CAST", "PARSE_TIME", "PLUS_MILLIS").contains(name);
+        return !Set.of("CAST", "WRAPPING_CAST", "PARSE_TIME", "PLUS_MILLIS").contains(name);
     }
 
     @Override

@@ -1,9 +1,10 @@
 package io.lograft.sql.function;
 
+import io.lograft.sql.format.RecordTime;
 import org.apache.flink.table.functions.AggregateFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The greatest time that a group has ever had. Unlike MAX, it does not go back when a row leaves, and needs no list of all times. */
+/** The greatest time that a group has ever had, except those far in the future. Unlike MAX, it does not go back when a row leaves, and needs no list of all times. */
 public final class Newest extends AggregateFunction<Long, long[]> {
     private static final long serialVersionUID = 1L;
 
@@ -13,7 +14,7 @@ public final class Newest extends AggregateFunction<Long, long[]> {
     }
 
     public void accumulate(long[] newest, @Nullable Long timeMs) {
-        if (timeMs != null) {
+        if (timeMs != null && !RecordTime.isFarAhead(timeMs, System.currentTimeMillis())) {
             newest[0] = Math.max(newest[0], timeMs);
         }
     }

@@ -181,6 +181,7 @@ final class Create {
         String compiled = plan.into(relation);
         boolean exists = topicExists(relation.topic());
         if (metastore.relations.find(name).isPresent()) {
+            warnings.addAll(translation.notices());
             return new Replace(call).execute(relation, plan, compiled, warnings);
         }
         if (exists) {

@@ -78,7 +78,8 @@ public final class TableCopies {
             if (copies.size() == COPIES_MAX) {
                 forget(copies.keySet().iterator().next());
             }
-            shared = new Shared(new TableCopy(table, List.of(), false, topics.clients(), topics.admin()));
+            shared = new Shared(
+                    new TableCopy(table, column -> true, List.of(), false, topics.clients(), topics.admin()));
             copies.put(table, shared);
         }
         shared.references++;

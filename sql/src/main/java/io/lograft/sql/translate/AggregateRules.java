@@ -94,9 +94,9 @@ final class AggregateRules {
         rules.put("COUNT_DISTINCT", new Rule(1, 1, f -> f.sql("COUNT(DISTINCT", f.arg(0), ")")));
         rules.put("SUM", new Rule(1, 1, AggregateRules::sum));
         // Flink's average of integers is an integer.
-        rules.put("AVG", new Rule(1, 1, f -> f.sql("AVG(" + f.quantifier(), real(f, 0), ")")));
+        rules.put("AVG", new Rule(1, 1, f -> storedOrZero(f, f.sql("AVG(" + f.quantifier(), real(f, 0), ")"))));
         Rule.put(rules, "STDDEV_POP VAR_POP VAR_SAMP", new Rule(1, 1, f -> f.sql(f.name + "(", real(f, 0), ")")));
-        Rule.put(rules, "STDDEV_SAMP STDDEV_SAMPLE", new Rule(1, 1, f -> f.sql("STDDEV_SAMP(", real(f, 0), ")")));
+        Rule.put(rules, "STDDEV_SAMP STDDEV_SAMPLE", new Rule(1, 1, AggregateRules::deviation));
         rules.put("CORRELATION", new Rule(2, 2, f -> f.library(f.name, List.of(real(f, 0), real(f, 1)))));
         Rule.put(rules, "LATEST_BY_OFFSET EARLIEST_BY_OFFSET", new Rule(1, 3, AggregateRules::byOffset));
         Rule.put(
@@ -149,6 +149,17 @@ final class AggregateRules {
                 f.ksqlDb && ofTable && f.call.over() == null
                         ? f.sql("`$SUM0`(" + f.quantifier(), f.arg(0), ")")
                         : f.unchanged());
+    }
+
+    /** The plans of 0.2.0 follow ksqlDB, whose STDDEV_SAMP is the variance. */
+    private static Sql deviation(Invocation f) {
+        boolean variance = f.ksqlDb && !f.expressions.context.exact && f.name.equals("STDDEV_SAMP");
+        return storedOrZero(f, f.sql(variance ? "VAR_SAMP(" : "STDDEV_SAMP(", real(f, 0), ")"));
+    }
+
+    /** The plans of 0.2.0 follow ksqlDB, whose mean of no values is 0. */
+    private static Sql storedOrZero(Invocation f, Sql aggregate) {
+        return f.expressions.context.exact ? aggregate : orZero(f, aggregate);
     }
 
     /** In ksqlDB, the sum of no values is 0. */

@@ -45,16 +45,16 @@ record Coercion(Context context) {
         }
         // Flink drops a time's milliseconds, and rounds a timestamp before 1970 up.
         boolean toTime = to.get().is(LogicalTypeRoot.TIME_WITHOUT_TIME_ZONE);
-        if (!context.ksqlDb
-                && (toTime || to.get().is(LogicalTypeRoot.DATE))
-                && Optional.of(typing.require(value, cast.expression()))
-                        .filter(known -> known.is(LogicalTypeRoot.TIMESTAMP_WITHOUT_TIME_ZONE)
-                                || (toTime && Types.isString(known)))
-                        .isPresent()) {
+        if (!context.ksqlDb && (toTime || to.get().is(LogicalTypeRoot.DATE))) {
+            Optional<LogicalType> known = typing.of(value);
             Sql exact = typing.typed(cast, "CAST", Types.loose(to.get()), List.of(value));
-            return typing.is(value, LogicalTypeFamily.CHARACTER_STRING)
-                    ? typing.known(Sql.of(cast, "COALESCE(", exact, ",", result, ")"), to.get())
-                    : exact;
+            if (known.filter(from -> from.is(LogicalTypeRoot.TIMESTAMP_WITHOUT_TIME_ZONE))
+                    .isPresent()) {
+                return exact;
+            }
+            if (known.isEmpty() ? context.exact : toTime && Types.isString(known.get())) {
+                return typing.known(Sql.of(cast, "COALESCE(", exact, ",", result, ")"), to.get());
+            }
         }
         Optional<LogicalType> from = context.ksqlDb || target.equals("STRING") || target.contains("ROW<")
                 ? typing.of(value)

@@ -44,6 +44,11 @@ public final class Context {
         exact = Configuration.fromMap(configuration).get(RelationFactory.EXACT);
     }
 
+    /** The start of a cast to an integer that must not fail the query. Without the checks, a plain cast never does. */
+    String lenientCast() {
+        return exact ? "TRY_CAST(" : "CAST(";
+    }
+
     public Context withExpiringResult(boolean expires) {
         resultExpires = expires;
         return this;

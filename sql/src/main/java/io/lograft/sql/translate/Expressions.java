@@ -152,9 +152,13 @@ final class Expressions extends DialectBaseVisitor<Sql> {
                 value);
     }
 
+    private boolean isInCheckedLambda() {
+        return context.exact && !parameters.isEmpty();
+    }
+
     /** Flink compiles the body of a lambda without its optimizer, which checks all other expressions for an overflow. */
     Sql checked(ParserRuleContext node, Sql plain, String operator, Sql left, Sql right) {
-        if (parameters.isEmpty()
+        if (!isInCheckedLambda()
                 || operator.equals("%")
                 || !typing.is(left, LogicalTypeFamily.EXACT_NUMERIC)
                 || !typing.is(right, LogicalTypeFamily.EXACT_NUMERIC)) {
@@ -404,7 +408,7 @@ final class Expressions extends DialectBaseVisitor<Sql> {
 
     @Override
     public Sql visitCast(CastContext cast) {
-        return new Coercion(context).cast(cast, visit(cast.expression()), !parameters.isEmpty());
+        return new Coercion(context).cast(cast, visit(cast.expression()), isInCheckedLambda());
     }
 
     @Override

@@ -158,10 +158,10 @@ final class From {
             String type = key.column().orElseThrow().type();
             conditions.add(Sql.of(
                     join,
-                    "AND " + key
-                            + (expressions.context.exact && Types.parse(type).is(LogicalTypeFamily.INTEGER_NUMERIC)
-                                    ? " = TRY_CAST("
-                                    : " = CAST("),
+                    "AND " + key + " = "
+                            + (Types.parse(type).is(LogicalTypeFamily.INTEGER_NUMERIC)
+                                    ? expressions.context.lenientCast()
+                                    : "CAST("),
                     Types.isString(Types.parse(type))
                             ? expressions.visit(value)
                             : expressions.narrowed((ParserRuleContext) value),

@@ -28,7 +28,14 @@ final class NumberRules {
         rules.put("GREATEST", new Rule(1, Rule.MANY, f -> f.sql("ARRAY_MAX(ARRAY[", f.commonArgs(true), "])")));
         rules.put("LEAST", new Rule(1, Rule.MANY, f -> f.sql("ARRAY_MIN(ARRAY[", f.commonArgs(true), "])")));
         rules.put("LOG", Rule.libraryIf(f -> f.ksqlDb && f.count() == 2));
-        rules.put("SIGN", new Rule(1, 1, f -> f.ksqlDb ? f.sql("TRY_CAST(", f.unchanged(), "AS INT)") : f.unchanged()));
+        rules.put(
+                "SIGN",
+                new Rule(
+                        1,
+                        1,
+                        f -> f.ksqlDb
+                                ? f.sql(f.expressions.context.lenientCast(), f.unchanged(), "AS INT)")
+                                : f.unchanged()));
         rules.put("TRUNC", new Rule(1, 2, NumberRules::scaled));
         // Flink's throw on zero, NaN and infinity, and one such record would stop a query for ever.
         rules.put("MOD", new Rule(2, 2, f -> f.sql("MOD(", f.arg(0), ", NULLIF(", f.arg(1), ", 0))")));
@@ -62,7 +69,7 @@ final class NumberRules {
         }
         return type.filter(real -> real.is(LogicalTypeFamily.APPROXIMATE_NUMERIC))
                         .isPresent()
-                ? f.sql("TRY_CAST(", scaled, "AS BIGINT)")
+                ? f.sql(f.expressions.context.lenientCast(), scaled, "AS BIGINT)")
                 : scaled;
     }
 }

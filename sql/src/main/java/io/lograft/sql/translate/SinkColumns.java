@@ -290,7 +290,9 @@ final class SinkColumns {
                     Trailing.TIME,
                     Sql.of(
                             select,
-                            scope.sources.get(0).isTable() ? KsqlModule.INTERNAL + "NEWEST(" : "MAX(",
+                            expressions.context.exact || scope.sources.get(0).isTable()
+                                    ? KsqlModule.INTERNAL + "NEWEST("
+                                    : "MAX(",
                             time(source ->
                                     source.isStream() || scope.sources.get(0).isTable()),
                             ")"));

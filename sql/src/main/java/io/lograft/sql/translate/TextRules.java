@@ -106,6 +106,10 @@ final class TextRules {
     private static Sql regexpExtract(Invocation f) {
         // KSQL takes the pattern first, and Flink second.
         if (f.text(1).isPresent() && f.text(0).isEmpty()) {
+            // The plans of 0.2.0 take the literal for the pattern.
+            if (!f.expressions.context.exact && !f.ksqlDb) {
+                return f.unchanged();
+            }
             f.expressions.context.notices.add(
                     f.name
                             + " takes the pattern first, and the text second; swap the arguments if the literal is the pattern");

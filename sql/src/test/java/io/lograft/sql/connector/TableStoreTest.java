@@ -41,11 +41,12 @@ final class TableStoreTest {
     void anUpdateThatIsWrittenAsADeletionAndANewRowKeepsTheOldRowInTheHistory() throws IOException {
         try (TableStore store = store()) {
             store.putVersion(GenericRowData.of(1, 10), 100);
-            store.putVersion(GenericRowData.ofKind(RowKind.DELETE, 1, null), 100);
-            assertNull(valueAt(store, 150));
+            store.putVersion(GenericRowData.ofKind(RowKind.DELETE, 1, null), 9_000);
+            assertNull(valueAt(store, 9_500));
             store.putVersion(GenericRowData.of(1, 20), 200);
             assertEquals(10, valueAt(store, 150));
             assertEquals(20, valueAt(store, 200));
+            assertEquals(20, valueAt(store, 9_500));
         }
     }
 

@@ -137,6 +137,8 @@ final class ExpressionsTest {
             COLLECT_SET(a)                                     | [[2,5]]
             COLLECT_LIST(NULLIF(i, 10))                        | [null,null]
             SUM(n)                                             | null | 0
+            HISTOGRAM(zip)                                     | {"01067":2}
+            COLLECT_SET(raw3)                                  | ["YWJj"]
             MAX(raw3)                                          | "YWJj"
             SUM(mixed)                                         | 2134
             SUM(i + 1073741813)                                | 2147483646
@@ -241,6 +243,18 @@ final class ExpressionsTest {
         String cause = FlinkErrors.cause(
                 assertThrows(RuntimeException.class, () -> run(open(), "SELECT i IN (10.1, 3) FROM s")));
         assertTrue(cause.contains("would cut 10.1"), cause);
+    }
+
+    @Test
+    @Tag("long")
+    void aCollectionHasEveryValueOrItsQueryFails() throws Exception {
+        String sizes =
+                "SELECT ARRAY_LENGTH(COLLECT_SET(e)), ARRAY_LENGTH(COLLECT_LIST(e)), CARDINALITY(HISTOGRAM(CAST(e AS STRING)))"
+                        + " FROM (SELECT EXPLODE(GENERATE_SERIES(1, i * %d)) AS e FROM s)";
+        assertEquals(List.of(List.of("50000", "100000", "50000")), query(sizes.formatted(5_000), false));
+        String cause =
+                FlinkErrors.cause(assertThrows(RuntimeException.class, () -> query(sizes.formatted(5_001), false)));
+        assertTrue(cause.contains("COLLECT_LIST has 100001 values"), cause);
     }
 
     private static void assertDoesNotFit(Executable query) {

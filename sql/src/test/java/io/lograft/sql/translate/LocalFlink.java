@@ -14,7 +14,7 @@ final class LocalFlink {
         TableEnvironment flink = TableEnvironment.create(EnvironmentSettings.inBatchMode());
         flink.getConfig().set("parallelism.default", "1").set("table.local-time-zone", "UTC");
         PlannerRules.install(flink, true);
-        flink.loadModule("ksql", new KsqlModule());
+        flink.loadModule("ksql", new KsqlModule(true));
         return (TableEnvironmentInternal) flink;
     }
 }

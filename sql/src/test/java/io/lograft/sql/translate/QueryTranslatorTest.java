@@ -195,6 +195,22 @@ final class QueryTranslatorTest {
                         .trailing());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            false | SELECT REGEXP_EXTRACT(k, 'p') FROM s                | REGEXP_EXTRACT( `k` , 'p' )
+            false | SELECT REDUCE(ARRAY[v], 0, (t, x) => t + x) FROM s  | p0 + p1
+            true  | SELECT STDDEV_SAMP(v) FROM s                        | COALESCE( VAR_SAMP(
+            true  | SELECT SIGN(v) FROM s                               | SELECT  CAST( SIGN(
+            """)
+    void theReplacementOfAnOlderQueryKeepsItsExpressions(boolean ksqlDb, String query, String expression) {
+        Context old = new Context(QueryTranslatorTest::find, ksqlDb, LocalFlink::open);
+        old.replacing("", Map.of());
+        String sql = QueryTranslator.translate(parse(query), Target.CLIENT, old)
+                .sql()
+                .toString();
+        assertTrue(sql.replace(" ", "").contains(expression.replace(" ", "")), sql);
+    }
+
     private static Translation translate(String query, Target target) {
         return translate(query, target, false);
     }

@@ -1,6 +1,7 @@
 package io.lograft.sql.function.library;
 
 import io.lograft.sql.format.TimeParser;
+import io.lograft.sql.schema.NumberTypes;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.LocalDateTime;
@@ -36,27 +37,37 @@ public final class Casts {
     /** A struct's fields are matched by name. Throws {@code IllegalArgumentException} and others if the value has no equivalent. */
     @TakesNull
     public static @Nullable Object cast(LogicalType type, @Nullable Object value) {
+        return convert(type, value, false);
+    }
+
+    /** For plans that 0.2.0 stored, whose retractions must match what they have accumulated: an integer that is too large wraps around. */
+    @TakesNull
+    public static @Nullable Object wrappingCast(LogicalType type, @Nullable Object value) {
+        return convert(type, value, true);
+    }
+
+    private static @Nullable Object convert(LogicalType type, @Nullable Object value, boolean wraps) {
         if (value == null) {
             return null;
         }
         if (type instanceof ArrayType array && value instanceof List<?> list) {
             return list.stream()
-                    .<@Nullable Object>map(element -> cast(array.getElementType(), element))
+                    .<@Nullable Object>map(element -> convert(array.getElementType(), element, wraps))
                     .toList();
         }
         if (type instanceof MapType map && value instanceof Map<?, ?> entries) {
             Map<@Nullable Object, @Nullable Object> converted = new LinkedHashMap<>();
-            entries.forEach(
-                    (key, entry) -> converted.put(cast(map.getKeyType(), key), cast(map.getValueType(), entry)));
+            entries.forEach((key, entry) ->
+                    converted.put(convert(map.getKeyType(), key, wraps), convert(map.getValueType(), entry, wraps)));
             return converted;
         }
         if (type instanceof RowType row) {
             Map<String, @Nullable Object> fields = fields(value);
             return Row.of(row.getFields().stream()
-                    .map(field -> cast(field.getType(), fields.get(field.getName())))
+                    .map(field -> convert(field.getType(), fields.get(field.getName()), wraps))
                     .toArray());
         }
-        return type.is(LogicalTypeFamily.NUMERIC) ? numeric(type, value) : other(type, value);
+        return type.is(LogicalTypeFamily.NUMERIC) ? numeric(type, value, wraps) : other(type, value);
     }
 
     private static Map<String, @Nullable Object> fields(Object value) {
@@ -71,7 +82,7 @@ public final class Casts {
         return fields;
     }
 
-    private static Number numeric(LogicalType type, Object value) {
+    private static Number numeric(LogicalType type, Object value, boolean wraps) {
         if (type.is(LogicalTypeFamily.APPROXIMATE_NUMERIC)) {
             double real = value instanceof Number number ? number.doubleValue() : Double.parseDouble(text(value));
             return type.is(LogicalTypeRoot.FLOAT) ? (Number) (float) real : (Number) real;
@@ -84,6 +95,10 @@ public final class Casts {
         }
         if (type instanceof DecimalType decimal) {
             return exact.setScale(decimal.getScale(), RoundingMode.HALF_UP);
+        }
+        if (wraps && value instanceof Number) {
+            int cut = Long.SIZE - NumberTypes.bits(type);
+            exact = BigDecimal.valueOf((exact.longValue() << cut) >> cut);
         }
         // A number loses its fraction. Text must fit as it is.
         return number(

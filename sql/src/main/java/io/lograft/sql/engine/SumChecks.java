@@ -10,7 +10,6 @@ import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Adds an estimate in a wider type to each SUM of integers or decimals, and compares the two. Flink's own sum stays in use, because it
@@ -37,6 +36,8 @@ final class SumChecks {
         }
         OverflowChecks checks = new OverflowChecks(aggregate.getCluster());
         List<RexNode> arguments = fields(aggregate.getInput());
+        // A window finds its time field by name.
+        List<String> names = new ArrayList<>(aggregate.getInput().getRowType().getFieldNames());
         List<AggregateCall> extended = new ArrayList<>(calls);
         for (int index : sums) {
             AggregateCall sum = calls.get(index);
@@ -54,10 +55,11 @@ final class SumChecks {
                     checks.withNullability(argument.getType(), sum.getType()),
                     null));
             arguments.add(argument);
+            names.add("LOGRAFT_ESTIMATE_" + index);
         }
         Aggregate both = aggregate.copy(
                 aggregate.getTraitSet(),
-                project(aggregate.getInput(), arguments, null),
+                project(aggregate.getInput(), arguments, names),
                 aggregate.getGroupSet(),
                 aggregate.getGroupSets(),
                 extended);
@@ -77,7 +79,7 @@ final class SumChecks {
         return new ArrayList<>(builder.identityProjects(node.getRowType()));
     }
 
-    private static RelNode project(RelNode input, List<RexNode> fields, @Nullable List<String> names) {
+    private static RelNode project(RelNode input, List<RexNode> fields, List<String> names) {
         return LogicalProject.create(input, List.of(), fields, names, Set.of());
     }
 }

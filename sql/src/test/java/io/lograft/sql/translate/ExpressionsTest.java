@@ -257,6 +257,14 @@ final class ExpressionsTest {
         assertTrue(cause.contains("COLLECT_LIST has 100001 values"), cause);
     }
 
+    @Test
+    void aWindowHasItsCheckedSum() throws Exception {
+        String day = "(early, INTERVAL '1' DAY)";
+        assertEquals(
+                List.of(List.of("20", "\"1970-01-01\"")),
+                query("SELECT SUM(i), CAST(TUMBLE_END" + day + " AS DATE) FROM s GROUP BY TUMBLE" + day, false));
+    }
+
     private static void assertDoesNotFit(Executable query) {
         String cause = FlinkErrors.cause(assertThrows(RuntimeException.class, query));
         assertTrue(cause.contains("does not fit into"), cause);

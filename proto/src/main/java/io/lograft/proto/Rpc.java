@@ -4,6 +4,8 @@ import io.lograft.base.CallType;
 import io.lograft.base.StreamType;
 import io.lograft.proto.internal.v1.ControlRequest;
 import io.lograft.proto.internal.v1.ControlResponse;
+import io.lograft.proto.internal.v1.CopiedOffsetsRequest;
+import io.lograft.proto.internal.v1.CopiedOffsetsResponse;
 import io.lograft.proto.internal.v1.IdentityRequest;
 import io.lograft.proto.internal.v1.IdentityResponse;
 import io.lograft.proto.internal.v1.LinkProgressRequest;
@@ -372,6 +374,8 @@ public final class Rpc {
             new CallType<>("lograft.internal.v1.LinkPeerService/LinkProgress");
     public static final CallType<MirrorOffsetsRequest, MirrorOffsetsResponse> MIRROR_OFFSETS =
             new CallType<>("lograft.internal.v1.LinkPeerService/MirrorOffsets");
+    public static final CallType<CopiedOffsetsRequest, CopiedOffsetsResponse> COPIED_OFFSETS =
+            new CallType<>("lograft.internal.v1.LinkPeerService/CopiedOffsets");
 
     private Rpc() {}
 }

@@ -45,7 +45,7 @@ public record OtherRegistry(KnownVersions versions, Map<String, SchemaSettings> 
     }
 
     /** Some registries cut a list off, and others ignore the offset. */
-    private static Set<String> all(RestRegistry source, String path) {
+    public static Set<String> all(RestRegistry source, String path) {
         Set<String> all = new LinkedHashSet<>();
         JsonNode page = source.get(path);
         while (all.addAll(page.valueStream().map(JsonNode::asText).toList()) && page.size() >= PAGE) {
@@ -77,8 +77,13 @@ public record OtherRegistry(KnownVersions versions, Map<String, SchemaSettings> 
     }
 
     private void readSettings(RestRegistry source, String subject) {
-        ifPresent(() -> source.get(subject.isEmpty() ? "/config" : "/config/" + RestRegistry.encode(subject)))
-                .ifPresent(json -> {
+        settingsOf(source, subject).ifPresent(own -> settings.put(subject, own));
+    }
+
+    /** Empty if the subject has none of its own. The empty name stands for the registry. */
+    public static Optional<SchemaSettings> settingsOf(RestRegistry source, String subject) {
+        return ifPresent(() -> source.get(subject.isEmpty() ? "/config" : "/config/" + RestRegistry.encode(subject)))
+                .map(json -> {
                     SchemaSettings.Builder own = SchemaSettings.newBuilder();
                     if (json.hasNonNull("compatibilityLevel")) {
                         own.setCompatibility(Compatibility.parse(
@@ -87,11 +92,12 @@ public record OtherRegistry(KnownVersions versions, Map<String, SchemaSettings> 
                     if (json.hasNonNull("normalize")) {
                         own.setNormalize(json.get("normalize").asBoolean());
                     }
-                    settings.put(subject, own.build());
+                    return own.build();
                 });
     }
 
-    private static <T> Optional<T> ifPresent(Supplier<T> request) {
+    /** Empty if the subject is unknown. */
+    public static <T> Optional<T> ifPresent(Supplier<T> request) {
         try {
             return Optional.of(request.get());
         } catch (LograftException failure) {

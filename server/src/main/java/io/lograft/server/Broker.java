@@ -141,6 +141,7 @@ final class Broker {
         deferred.defer(nodePort, Rpc.TRAFFIC);
         deferred.defer(nodePort, Rpc.LINK_PROGRESS);
         deferred.defer(nodePort, Rpc.MIRROR_OFFSETS);
+        deferred.defer(nodePort, Rpc.COPIED_OFFSETS);
     }
 
     /** What is served on the node port once the logs are recovered. */

@@ -1,5 +1,6 @@
 package io.lograft.broker.link;
 
+import io.lograft.base.TopicPartition;
 import io.lograft.base.text.Values;
 import io.lograft.broker.background.Steps;
 import io.lograft.metadata.image.TopicImage;
@@ -9,12 +10,13 @@ import io.lograft.proto.internal.v1.LinkChange;
 import io.lograft.proto.internal.v1.SourceAcls;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
@@ -25,10 +27,11 @@ final class Coordinator {
     private static final Logger LOG = LogManager.getLogger(Coordinator.class);
     private static final long INTERVAL_MS = 2_000;
     private static final long SCHEMA_INTERVAL_MS = 30_000;
-    private static final int PROBLEMS_MAX = 100;
+    static final int PROBLEMS_MAX = 100;
 
     private final LocalCluster cluster;
     private final LinkFetcher link;
+    private final SchemaCopy.Rounds schemas;
     private List<String> problems = List.of();
     private List<String> schemaProblems = List.of();
     private boolean closed;
@@ -36,6 +39,7 @@ final class Coordinator {
     Coordinator(LocalCluster cluster, LinkFetcher link) {
         this.cluster = cluster;
         this.link = link;
+        this.schemas = cluster.node().schemas().rounds();
         cluster.loop().execute(this::round);
         cluster.loop().execute(this::schemaRound);
     }
@@ -85,14 +89,24 @@ final class Coordinator {
 
     static CompletableFuture<Void> followTopics(LocalCluster cluster, LinkFetcher link, Consumer<String> report) {
         Source source = link.source();
-        Predicate<String> wanted = Definition.topics(link.stored().getLink().getTopics());
+        TopicChoice choice = TopicChoice.of(cluster.image(), link.stored().getLink());
         return source.describe(null).thenCompose(found -> {
             Set<String> owned = mirrored(cluster, link);
             List<Source.Topic> topics = found.topics().values().stream()
-                    .filter(topic -> wanted.test(topic.name()) || owned.contains(topic.name()))
+                    .filter(topic -> choice.copies(topic.name()) || owned.contains(topic.name()))
                     .toList();
+            owned.stream()
+                    .filter(name -> !found.topics().containsKey(name))
+                    .sorted()
+                    .forEach(name -> report.accept("topic '" + name + "' " + missing(link.name(), name)));
             return new TopicFollower(cluster, source, link.name()).follow(topics, report);
         });
+    }
+
+    /** What to say of a mirror topic whose source is gone. Its deletion never follows, because this may be the only copy. */
+    static String missing(String link, String topic) {
+        return "is deleted at the source, or hidden from the link, and its records stay here; delete it, or keep it with `lograft link promote "
+                + link + " --force --topics " + topic.replace(".", "[.]") + "`";
     }
 
     private static Set<String> mirrored(LocalCluster cluster, LinkFetcher link) {
@@ -102,14 +116,19 @@ final class Coordinator {
     private CompletableFuture<Void> followOffsets(Source source, Consumer<String> report) {
         GroupOffsets offsets = new GroupOffsets(cluster, source);
         Set<String> topics = mirrored(cluster, link);
-        return topics.isEmpty()
-                ? Steps.done()
-                : Progress.gather(cluster, link.name())
-                        .thenCompose(progress -> offsets.read(
-                                topics,
-                                problem -> report.accept("group offsets: " + problem),
-                                (group, committed) -> offsets.write(group, committed, progress, false)
-                                        .thenCompose(written -> offsets.requireSettings(group))));
+        if (topics.isEmpty()) {
+            return Steps.done();
+        }
+        Map<Source.Group, Map<TopicPartition, Source.Committed>> present = new HashMap<>();
+        return Progress.gather(cluster, link.name())
+                .thenCompose(progress -> offsets.read(
+                                topics, problem -> report.accept("group offsets: " + problem), (group, committed) -> {
+                                    present.put(group, committed);
+                                    return offsets.write(group, committed, progress, false)
+                                            .thenCompose(written -> offsets.requireSettings(group));
+                                })
+                        .thenCompose(nothing -> new DeletedOffsets(cluster, link, progress, topics, false, hidden -> {})
+                                .follow(present)));
     }
 
     static CompletableFuture<Void> followAcls(LocalCluster cluster, LinkFetcher link) {
@@ -143,7 +162,7 @@ final class Coordinator {
         boolean due = isActive() && !mirrored(cluster, link).isEmpty();
         var unused = Steps.reporting(
                         problem -> found.add("schemas: " + problem),
-                        () -> due ? followSchemas(cluster, link) : Steps.done())
+                        () -> due ? followSchemas(cluster, link, schemas) : Steps.done())
                 .thenRun(() -> {
                     logNew(found, schemaProblems);
                     schemaProblems = found;
@@ -153,11 +172,10 @@ final class Coordinator {
                 });
     }
 
-    static CompletableFuture<?> followSchemas(LocalCluster cluster, LinkFetcher link) {
+    static CompletableFuture<?> followSchemas(LocalCluster cluster, LinkFetcher link, SchemaCopy.Rounds copy) {
         return link.stored().getLink().getSchemas()
-                ? cluster.onLoop(cluster.node()
-                        .schemas()
-                        .copy(LinkChanges.properties(link.stored()), new LinkedSubjects(cluster.image(), link.name())))
+                ? cluster.onLoop(copy.next(
+                        LinkChanges.properties(link.stored()), new LinkedSubjects(cluster.image(), link.name())))
                 : Steps.done();
     }
 }

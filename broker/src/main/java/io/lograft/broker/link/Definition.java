@@ -52,11 +52,11 @@ final class Definition {
         return cluster.node().sources().open(bootstrap, client);
     }
 
-    /** Internal topics never match. */
+    /** The empty pattern matches every name. */
     static Predicate<String> topics(String pattern) {
         try {
             Pattern compiled = Pattern.compile(pattern.isEmpty() ? ".*" : bounded(pattern));
-            return name -> !name.startsWith("__") && compiled.matches(name);
+            return compiled::matches;
         } catch (PatternSyntaxException malformed) {
             throw invalid("the topics' pattern " + Values.shown(pattern) + " is invalid (" + malformed.getDescription()
                     + "); use RE2 syntax, such as orders.*|payments");

@@ -4,9 +4,7 @@ import io.lograft.base.TopicPartition;
 import io.lograft.base.text.Values;
 import io.lograft.broker.background.Steps;
 import io.lograft.broker.request.Messages;
-import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.metadata.image.GroupSettings;
-import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.QueueSettings;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.LinkChanges;
@@ -102,21 +100,13 @@ record GroupOffsets(LocalCluster cluster, Source source) {
 
     /** Lowers every local group's offsets in the topic to these ends. */
     CompletableFuture<Void> lower(TopicImage topic, List<Long> ends) {
-        TopicImage groups = cluster.image().topic(GroupCoordinator.TOPIC);
         MirrorOffsetsRequest.Builder request = MirrorOffsetsRequest.newBuilder();
         IntStream.range(0, ends.size()).forEach(index -> request.addOffsets(offset(topic, index, ends.get(index))));
-        return groups == null
-                ? Steps.done()
-                : Steps.each(
-                        groups.partitions().stream()
-                                .map(PartitionImage::leader)
-                                .distinct()
-                                .toList(),
-                        GROUPS_AT_ONCE,
-                        broker -> new OffsetSender(cluster).send(broker, request));
+        return Steps.each(
+                cluster.groupCoordinators(), GROUPS_AT_ONCE, broker -> new OffsetSender(cluster).send(broker, request));
     }
 
-    private static GroupOffset.Builder offset(TopicImage topic, int index, long offset) {
+    static GroupOffset.Builder offset(TopicImage topic, int index, long offset) {
         return GroupOffset.newBuilder()
                 .setTopicId(Messages.bytes(topic.id()))
                 .setPartition(index)

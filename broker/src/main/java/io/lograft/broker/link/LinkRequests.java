@@ -1,5 +1,7 @@
 package io.lograft.broker.link;
 
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
 import io.lograft.broker.background.Steps;
 import io.lograft.metadata.image.LinksImage;
 import io.lograft.metadata.image.TopicImage;
@@ -23,38 +25,54 @@ import io.lograft.proto.v1.MirrorTopic;
 import io.lograft.proto.v1.PromoteLinkRequest;
 import io.lograft.proto.v1.PromoteLinkResponse;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Carries out clients' requests about links, on the links' loop and with current metadata. */
-record LinkRequests(RunningLinks links, LocalCluster cluster) {
+/**
+ * Carries out one client's request about links, on the links' loop.
+ *
+ * @param current whether the metadata is confirmed to be current. A node that has just restarted may have none.
+ */
+record LinkRequests(RunningLinks links, LocalCluster cluster, boolean current) {
     private static final long TOPICS_WAIT_MS = 10_000;
 
     CompletableFuture<CreateLinkResponse> create(CreateLinkRequest request) {
+        requireCurrent();
         LinkChange.Builder change = LinkChange.newBuilder().setCreate(request);
         var unused = LinkChanges.hasEffect(cluster.image(), change.build());
         return withSource(
                         request.getLink(), request.getSourceConfigMap(), source -> SourceCheck.connect(cluster, source))
-                .thenCompose(found -> cluster.change(change.setSourceClusterId(found.id())))
-                .thenCompose(done -> request.getValidateOnly()
-                        ? Steps.done()
-                        : createTopics(request.getLink().getName()))
-                .thenApply(done -> CreateLinkResponse.getDefaultInstance());
+                .thenCompose(found -> {
+                    Set<String> warnings = new LinkedHashSet<>(TopicChoice.of(cluster.image(), request.getLink())
+                            .omissions(found.topics().keySet()));
+                    return cluster.change(change.setSourceClusterId(found.id()))
+                            .thenCompose(done -> request.getValidateOnly()
+                                    ? Steps.done()
+                                    : createTopics(request.getLink().getName(), warnings::add))
+                            .thenApply(done -> CreateLinkResponse.newBuilder()
+                                    .addAllWarnings(warnings.stream()
+                                            .limit(Coordinator.PROBLEMS_MAX)
+                                            .toList())
+                                    .build());
+                });
     }
 
-    /** A client that starts right after the link would otherwise create an ordinary topic in a mirror's place. The coordinator reports what fails here. */
-    private CompletableFuture<Void> createTopics(String name) {
+    /** A client that starts right after the link would otherwise create an ordinary topic in a mirror's place. The coordinator retries what fails here. */
+    private CompletableFuture<Void> createTopics(String name, Consumer<String> problems) {
         return CompletableFuture.anyOf(cluster.pause(TOPICS_WAIT_MS), Steps.reporting(problem -> {}, () -> {
                     LinkFetcher link = links.require(name);
-                    return link.isRunning() ? Coordinator.followTopics(cluster, link, problem -> {}) : Steps.done();
+                    return link.isRunning() ? Coordinator.followTopics(cluster, link, problems) : Steps.done();
                 }))
                 .thenRun(() -> {});
     }
 
     CompletableFuture<CheckLinkResponse> check(CheckLinkRequest request) {
+        requireCurrent();
         return withSource(
                 request.getLink(),
                 request.getSourceConfigMap(),
@@ -63,6 +81,7 @@ record LinkRequests(RunningLinks links, LocalCluster cluster) {
 
     /** A new address or login is tried first. */
     CompletableFuture<AlterLinkResponse> alter(AlterLinkRequest request) {
+        requireCurrent();
         StoredLink before = links.require(request.getName()).stored();
         StoredLink next = LinkChanges.altered(before, request);
         if (request.hasBootstrapServers()
@@ -82,17 +101,23 @@ record LinkRequests(RunningLinks links, LocalCluster cluster) {
     }
 
     CompletableFuture<PromoteLinkResponse> promote(PromoteLinkRequest request) {
+        requireCurrent();
         return new Promotion(cluster, links.require(request.getName())).run(request);
     }
 
     CompletableFuture<DeleteLinkResponse> delete(DeleteLinkRequest request) {
+        requireCurrent();
         links.require(request.getName());
         return cluster.change(LinkChange.newBuilder().setName(request.getName()).setDelete(request))
                 .thenApply(done -> DeleteLinkResponse.getDefaultInstance());
     }
 
+    /** Works without a controller, except that a link is not called unknown then. */
     CompletableFuture<DescribeLinksResponse> describe(DescribeLinksRequest request) {
         LinksImage image = cluster.image().links();
+        if (!request.getName().isEmpty() && !image.byName().containsKey(request.getName())) {
+            requireCurrent();
+        }
         Collection<StoredLink> wanted =
                 request.getName().isEmpty() ? image.byName().values() : List.of(image.require(request.getName()));
         return Steps.all(wanted.stream()
@@ -101,6 +126,15 @@ record LinkRequests(RunningLinks links, LocalCluster cluster) {
                         .toList())
                 .thenApply(all ->
                         DescribeLinksResponse.newBuilder().addAllLinks(all).build());
+    }
+
+    private void requireCurrent() {
+        if (!current) {
+            throw new LograftException(
+                    ErrorCode.NO_CONTROLLER,
+                    "broker " + cluster.node().brokerId()
+                            + " cannot confirm with the controller that it knows all links; retry");
+        }
     }
 
     private static LinkStatus status(StoredLink link, Progress progress, boolean withPartitions) {

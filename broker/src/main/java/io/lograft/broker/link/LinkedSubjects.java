@@ -1,8 +1,12 @@
 package io.lograft.broker.link;
 
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.TopicImage;
+import io.lograft.proto.metadata.v1.StoredLink;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.UUID;
 
 /** Which cluster decides about a subject, judged by the topic whose {@code -key} or {@code -value} subject it is. Pure. */
 public record LinkedSubjects(ClusterImage image, String link) {
@@ -21,6 +25,15 @@ public record LinkedSubjects(ClusterImage image, String link) {
     public boolean isFollowed(String subject) {
         return isOfMirror(subject)
                 || (!isLocal(subject) && image.links().require(link).getPromotedCount() == 0);
+    }
+
+    /** Stands for the link and its source in the versions that it copies; 0 if the cluster cannot store that. */
+    public long mark() {
+        StoredLink stored = image.links().byName().get(link);
+        return stored == null || image.level().number() < FeatureLevel.LINK_DELETIONS
+                ? 0
+                : UUID.nameUUIDFromBytes((link + "@" + stored.getSourceClusterId()).getBytes(StandardCharsets.UTF_8))
+                        .getLeastSignificantBits();
     }
 
     private Optional<TopicImage> topicOf(String subject) {

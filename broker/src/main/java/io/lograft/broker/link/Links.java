@@ -18,6 +18,7 @@ import io.lograft.broker.request.RequestKind;
 import io.lograft.broker.request.Resource;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.proto.Rpc;
+import io.lograft.proto.internal.v1.CopiedOffsetsResponse;
 import io.lograft.proto.internal.v1.MirrorOffsetsRequest;
 import io.lograft.proto.internal.v1.MirrorOffsetsResponse;
 import io.lograft.proto.v1.AlterLinkResponse;
@@ -96,6 +97,13 @@ public final class Links {
                                 Steps.of(() -> offsets.store(request))
                                         .thenApply(nothing -> MirrorOffsetsResponse.getDefaultInstance()),
                                 MirrorOffsetsResponse.getDefaultInstance(),
+                                reply)));
+        nodePort.serve(
+                Rpc.COPIED_OFFSETS,
+                (request, peer, loop, reply) -> node.loop()
+                        .execute(() -> respond(
+                                Steps.of(() -> offsets.copied(request)),
+                                CopiedOffsetsResponse.getDefaultInstance(),
                                 reply)));
     }
 
@@ -178,8 +186,8 @@ public final class Links {
                     cluster.loop()
                             .execute(() -> respond(
                                     cluster.current()
-                                            .thenCompose(
-                                                    nothing -> call.apply(new LinkRequests(links, cluster), message))
+                                            .thenCompose(current ->
+                                                    call.apply(new LinkRequests(links, cluster, current), message))
                                             .whenComplete((response, failure) -> requests.decrementAndGet()),
                                     empty,
                                     reply));

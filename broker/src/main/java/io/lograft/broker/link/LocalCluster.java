@@ -14,8 +14,10 @@ import io.lograft.broker.metadata.Barrier;
 import io.lograft.broker.metadata.ControllerAccess;
 import io.lograft.broker.metadata.InternalTopicCreation;
 import io.lograft.broker.metadata.MetadataView;
+import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.metadata.image.BrokerImage;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.TopicImage;
 import io.lograft.metadata.op.LinkChanges;
 import io.lograft.proto.internal.v1.ControlRequest;
@@ -68,10 +70,10 @@ record LocalCluster(
         return elsewhere.whenCompleteAsync((result, failure) -> {}, loop());
     }
 
-    /** Completes once this node's metadata is current, or cannot be made so. */
-    CompletableFuture<Void> current() {
-        CompletableFuture<Void> passed = new CompletableFuture<>();
-        barrier.pass(loop(), () -> passed.complete(null));
+    /** Waits briefly for this node's metadata to be current, and says whether it is. */
+    CompletableFuture<Boolean> current() {
+        CompletableFuture<Boolean> passed = new CompletableFuture<>();
+        barrier.confirm(loop(), passed::complete);
         return passed;
     }
 
@@ -109,6 +111,17 @@ record LocalCluster(
             }
         });
         return result;
+    }
+
+    /** The brokers that coordinate groups; -1 stands for those that have none at the moment. */
+    List<Integer> groupCoordinators() {
+        TopicImage groups = image().topic(GroupCoordinator.TOPIC);
+        return groups == null
+                ? List.of()
+                : groups.partitions().stream()
+                        .map(PartitionImage::leader)
+                        .distinct()
+                        .toList();
     }
 
     /** The brokers in service, by ID. */

@@ -6,6 +6,7 @@ import io.lograft.base.TopicId;
 import io.lograft.base.TopicIdPartition;
 import io.lograft.base.text.Values;
 import io.lograft.broker.background.Steps;
+import io.lograft.broker.request.Messages;
 import io.lograft.dataplane.api.LeaderHint;
 import io.lograft.dataplane.api.group.GroupCoordinator;
 import io.lograft.dataplane.api.group.GroupLimits;
@@ -18,18 +19,79 @@ import io.lograft.dataplane.api.group.RefusedOffset;
 import io.lograft.metadata.image.LinksImage;
 import io.lograft.metadata.image.PartitionImage;
 import io.lograft.metadata.image.RecordIds;
+import io.lograft.proto.internal.v1.CopiedGroup;
+import io.lograft.proto.internal.v1.CopiedOffsetsRequest;
+import io.lograft.proto.internal.v1.CopiedOffsetsResponse;
 import io.lograft.proto.internal.v1.MirrorOffsetsRequest;
+import io.lograft.proto.v1.TopicPartitions;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** Stores copied offsets in the groups that this broker coordinates. */
+/** Stores and lists copied offsets in the groups that this broker coordinates. */
 record OffsetReceiver(LocalCluster cluster, GroupCoordinator coordinator) {
+    private static final int PAGE_BYTES = 1 << 20;
+    private static final int GROUPS_AT_ONCE = 100;
+
+    CompletableFuture<CopiedOffsetsResponse> copied(CopiedOffsetsRequest request) {
+        CopiedOffsetsResponse.Builder page = CopiedOffsetsResponse.newBuilder();
+        Map<String, CopiedGroup> found = new TreeMap<>();
+        AtomicInteger bytes = new AtomicInteger();
+        return this.<List<GroupSummary>>ask(coordinator::list)
+                .thenApply(groups -> groups.stream()
+                        .filter(group -> group.group().compareTo(request.getAfter()) > 0)
+                        .toList())
+                .thenCompose(groups -> Steps.each(groups, GROUPS_AT_ONCE, group -> {
+                    if (bytes.get() >= PAGE_BYTES) {
+                        page.setMore(true);
+                        return Steps.done();
+                    }
+                    return copied(group, request.getLink()).thenAccept(copies -> {
+                        if (copies.getPartitionsCount() > 0) {
+                            found.put(group.group(), copies);
+                            bytes.addAndGet(copies.getSerializedSize());
+                        }
+                    });
+                }))
+                .thenApply(nothing -> page.addAllGroups(found.values()).build());
+    }
+
+    private CompletableFuture<CopiedGroup> copied(GroupSummary group, String link) {
+        return this.<List<TopicIdPartition>>ask(reply -> coordinator.copiedOffsets(group.group(), reply))
+                .thenApply(partitions -> {
+                    CopiedGroup.Builder copies =
+                            CopiedGroup.newBuilder().setGroup(group.group()).setQueue(group.type() == GroupType.SHARE);
+                    Map<TopicId, TopicPartitions.Builder> topics = new TreeMap<>();
+                    partitions.stream()
+                            .filter(id -> cluster.image()
+                                    .links()
+                                    .of(id.topicId())
+                                    .getLink()
+                                    .equals(link))
+                            .forEach(id -> topics.computeIfAbsent(
+                                            id.topicId(),
+                                            topic -> copies.addPartitionsBuilder()
+                                                    .setTopicId(Messages.bytes(topic)))
+                                    .addPartitions(id.partition()));
+                    return copies.build();
+                });
+    }
+
     CompletableFuture<Void> store(MirrorOffsetsRequest request) {
         List<GroupOffset> offsets =
                 request.getOffsetsList().stream().map(this::local).toList();
         if (request.getRestored()) {
             return store(request.getGroup(), request.getQueue(), offsets, OffsetCopy.RESTORE);
+        }
+        if (request.getDeleted()) {
+            return store(
+                    request.getGroup(),
+                    request.getQueue(),
+                    offsets,
+                    request.getLast() ? OffsetCopy.DELETE_LAST : OffsetCopy.DELETE);
         }
         if (!request.getGroup().isEmpty()) {
             return store(
@@ -41,7 +103,7 @@ record OffsetReceiver(LocalCluster cluster, GroupCoordinator coordinator) {
         return this.<List<GroupSummary>>ask(coordinator::list)
                 .thenCompose(groups -> Steps.each(
                         groups,
-                        100,
+                        GROUPS_AT_ONCE,
                         group -> Steps.each(
                                 Steps.parts(offsets, GroupLimits.scaled(GroupLimits.OFFSETS, group.group())),
                                 1,

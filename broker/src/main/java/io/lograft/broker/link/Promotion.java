@@ -17,6 +17,7 @@ import io.lograft.proto.v1.PromoteLinkRequest;
 import io.lograft.proto.v1.PromoteLinkResponse;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,6 +45,7 @@ final class Promotion {
     private final LinkFetcher link;
     private final Set<String> names = new TreeSet<>();
     private final PromoteLinkResponse.Builder response = PromoteLinkResponse.newBuilder();
+    private final Set<String> warnings = new LinkedHashSet<>();
     private final long deadlineMs;
 
     Promotion(LocalCluster cluster, LinkFetcher link) {
@@ -79,7 +81,7 @@ final class Promotion {
         }
         return (request.getForce()
                         ? awaitReports(cluster.nowMs() + REPORTS_MS)
-                        : Steps.of(this::complete).exceptionally(Promotion::refuse))
+                        : Steps.of(() -> complete(wanted)).exceptionally(Promotion::refuse))
                 .thenCompose(this::commit);
     }
 
@@ -102,13 +104,13 @@ final class Promotion {
     }
 
     /** Returns once the copies have all records and group offsets of a quiet source. */
-    private CompletableFuture<Progress> complete() {
+    private CompletableFuture<Progress> complete(Predicate<String> wanted) {
         if (!link.isRunning()) {
             throw LinkChanges.refused("the link is paused, so resume it first");
         }
         return snapshot().thenCompose(first -> {
             CompletableFuture<Void> quiet = cluster.pause(QUIET_MS);
-            return followSettings()
+            return followSettings(wanted)
                     .thenCompose(nothing -> awaitCopies(first.ends()))
                     .thenCompose(progress -> quiet.thenCompose(nothing -> snapshot())
                             .thenCompose(second -> {
@@ -162,25 +164,54 @@ final class Promotion {
         List<Source.Partition> partitions = new ArrayList<>();
         for (String name : names) {
             Source.Topic topic = source.topics().get(name);
-            if (topic == null || topic.led().size() < topic.partitions()) {
-                throw LinkChanges.refused(
-                        "topic '" + name + "' is missing at the source, or a partition has no leader there");
+            if (topic == null) {
+                throw LinkChanges.refused("topic '" + name + "' " + Coordinator.missing(link.name(), name));
+            }
+            if (topic.led().size() < topic.partitions()) {
+                throw LinkChanges.refused("a partition of topic '" + name + "' has no leader at the source");
             }
             partitions.addAll(topic.led().values());
         }
         return partitions;
     }
 
-    private CompletableFuture<?> followSettings() {
+    private CompletableFuture<?> followSettings(Predicate<String> wanted) {
         List<String> problems = new ArrayList<>();
+        SchemaCopy.Rounds schemas =
+                (properties, local) -> cluster.node().schemas().complete(properties, local, Set.copyOf(names));
         return link.source()
-                .describe(names)
-                .thenCompose(found -> new TopicFollower(cluster, link.source(), link.name())
-                        .follow(found.topics().values(), problems::add))
+                .describe(null)
+                .thenCompose(found -> {
+                    reportOmissions(
+                            found.topics().keySet().stream().filter(wanted).toList());
+                    return new TopicFollower(cluster, link.source(), link.name())
+                            .follow(
+                                    found.topics().values().stream()
+                                            .filter(topic -> names.contains(topic.name()))
+                                            .toList(),
+                                    problems::add);
+                })
                 .thenCompose(nothing -> problems.isEmpty()
                         ? Coordinator.followAcls(cluster, link)
                         : CompletableFuture.failedFuture(LinkChanges.refused(problems.get(0))))
-                .thenCompose(nothing -> Coordinator.followSchemas(cluster, link).thenRun(() -> {}));
+                .thenCompose(nothing ->
+                        Coordinator.followSchemas(cluster, link, schemas).thenRun(() -> {}));
+    }
+
+    /** {@code covered} are the source's topics that the request's pattern matches. */
+    private void reportOmissions(List<String> covered) {
+        Set<String> promoted = Set.copyOf(link.stored().getPromotedList());
+        List<String> left = covered.stream()
+                .filter(name -> !names.contains(name) && !promoted.contains(name))
+                .toList();
+        TopicChoice choice = TopicChoice.of(cluster.image(), link.stored().getLink());
+        left.stream()
+                .filter(choice::copies)
+                .forEach(
+                        name -> warnings.add(
+                                "topic '" + name
+                                        + "' is left out: it is not mirrored yet; see `lograft link status`, and promote it once it is"));
+        warnings.addAll(choice.omissions(left));
     }
 
     private CompletableFuture<Progress> awaitCopies(Map<TopicPartition, Long> ends) {
@@ -227,10 +258,12 @@ final class Promotion {
     /** A group's coordinator may be moving, or its topic be new. */
     private CompletableFuture<Void> storeOffsets(Snapshot snapshot, Progress progress) {
         GroupOffsets groups = new GroupOffsets(cluster, link.source());
-        return Steps.each(
+        return new DeletedOffsets(cluster, link, progress, names, true, warnings::add)
+                .follow(snapshot.offsets())
+                .thenCompose(nothing -> Steps.each(
                         snapshot.offsets().entrySet(),
                         100,
-                        group -> groups.write(group.getKey(), group.getValue(), progress, true))
+                        group -> groups.write(group.getKey(), group.getValue(), progress, true)))
                 .exceptionallyCompose(failure -> Steps.cause(failure).code().retriable() && cluster.nowMs() < deadlineMs
                         ? cluster.pause(POLL_MS).thenCompose(nothing -> storeOffsets(snapshot, progress))
                         : CompletableFuture.failedFuture(failure));
@@ -258,7 +291,10 @@ final class Promotion {
         }
         return cluster.change(LinkChange.newBuilder().setName(link.name()).setPromote(promotions))
                 .thenCompose(committed -> Progress.gather(cluster, link.name()))
-                .thenApply(known -> response.build());
+                .thenApply(known -> response.addAllWarnings(warnings.stream()
+                                .limit(Coordinator.PROBLEMS_MAX)
+                                .toList())
+                        .build());
     }
 
     private static TopicImage topic(Progress progress, String name) {

@@ -82,7 +82,7 @@ final class RunningLinks {
     /** Throws UNKNOWN_LINK if there is none. */
     LinkFetcher require(String name) {
         refresh();
-        applied.links().require(name);
+        cluster.image().links().require(name);
         return Optional.ofNullable(links.get(name))
                 .orElseThrow(() -> new LograftException(ErrorCode.SHUTTING_DOWN, "the broker is stopping; ask another"))
                 .fetcher();

@@ -1,6 +1,7 @@
 package io.lograft.broker.link;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Copies the schemas of a link's source. */
@@ -16,6 +17,15 @@ public interface SchemaCopy {
     /** Only reads them, and fails if they conflict with the local ones. Completes on any thread. */
     CompletableFuture<?> check(Map<String, String> sourceProperties, LinkedSubjects local);
 
-    /** Completes on any thread. */
-    CompletableFuture<?> copy(Map<String, String> sourceProperties, LinkedSubjects local);
+    /** Copies what is new, and brings the subjects of these topics up to date, for their promotion. Completes on any thread. */
+    CompletableFuture<?> complete(Map<String, String> sourceProperties, LinkedSubjects local, Set<String> topics);
+
+    /** For one link. */
+    Rounds rounds();
+
+    /** Follows a registry in rounds, one at a time, whose work is bounded unless the source has changed. */
+    interface Rounds {
+        /** Completes on any thread. */
+        CompletableFuture<?> next(Map<String, String> sourceProperties, LinkedSubjects local);
+    }
 }

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +93,9 @@ public interface Source extends AutoCloseable {
     CompletableFuture<Map<String, Settings>> settings(Collection<String> topics, List<String> keys);
 
     CompletableFuture<List<Group>> groups();
+
+    /** The broker that coordinates a group of this name, whether or not there is one. Empty if the link may not describe it. */
+    CompletableFuture<Optional<Address>> coordinator(String group);
 
     CompletableFuture<Settings> groupSettings(Group group);
 

@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -66,12 +65,13 @@ final class SourceCheck {
     }
 
     CompletableFuture<CheckLinkResponse> run(Map<String, String> properties) {
-        Predicate<String> wanted = Definition.topics(link.getTopics());
+        TopicChoice choice = TopicChoice.of(cluster.image(), link);
         return connect(cluster, source)
                 .thenCompose(found -> {
                     List<Source.Topic> topics = found.topics().values().stream()
-                            .filter(topic -> wanted.test(topic.name()))
+                            .filter(topic -> choice.copies(topic.name()))
                             .toList();
+                    warnings.addAll(choice.omissions(found.topics().keySet()));
                     Set<String> names = topics.stream().map(Source.Topic::name).collect(Collectors.toSet());
                     report.setTopics(topics.size())
                             .setPartitions(topics.stream()

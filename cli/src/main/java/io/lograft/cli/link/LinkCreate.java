@@ -58,7 +58,7 @@ public final class LinkCreate implements Callable<Integer> {
                 .putAllSourceConfig(source.config())
                 .setValidateOnly(dryRun.isSet())
                 .build();
-        LinkCommand.call(target, links -> links.create(request));
+        LinkReport.warn(LinkCommand.call(target, links -> links.create(request)).getWarningsList());
         Terminal.standard()
                 .say(dryRun.told(
                         "created link " + name + "; `lograft link status " + name + "` shows its progress",

@@ -61,11 +61,13 @@ public final class LinkPromote implements Callable<Integer> {
                 json.writeStartObject();
                 LinkReport.writeTopics(json, promoted.getTopicsList());
                 json.writeNumberField("groups", promoted.getGroups());
+                LinkReport.writeTexts(json, "warnings", promoted.getWarningsList());
                 json.writeEndObject();
             });
         } else if (force) {
             LinkReport.printTopics(promoted.getTopicsList(), true);
         }
+        LinkReport.warn(promoted.getWarningsList());
         Terminal.standard()
                 .say("promoted " + promoted.getTopicsCount() + " topics"
                         + (force

@@ -66,6 +66,10 @@ final class LinkReport {
         table.print(System.out);
     }
 
+    static void warn(List<String> warnings) {
+        warnings.forEach(warning -> Terminal.standard().say("warning: " + Terminal.printable(warning)));
+    }
+
     static void printTexts(String kind, List<String> texts) {
         texts.forEach(text -> System.out.println(kind + ": " + Terminal.printable(text)));
     }

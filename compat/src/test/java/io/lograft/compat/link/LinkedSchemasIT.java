@@ -103,7 +103,7 @@ final class LinkedSchemasIT {
         promote("second");
         promote("third");
 
-        assertEquals("[1,2]", rest(copy).get("/subjects/second-value/versions").toString());
+        assertEquals("[2]", rest(copy).get("/subjects/second-value/versions").toString());
         assertEquals(former, version(copy, "second-value"));
         assertEquals(
                 recreated, rest(copy).version("second-value", 2).getRegistered().getId());

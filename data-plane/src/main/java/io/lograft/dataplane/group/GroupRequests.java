@@ -24,6 +24,7 @@ import io.lograft.dataplane.group.image.Offsets;
 import io.lograft.dataplane.group.image.PartitionSet;
 import io.lograft.dataplane.group.kafka.ConsumerProtocol;
 import io.lograft.dataplane.group.op.CommitReply;
+import io.lograft.dataplane.group.op.DeleteCopies;
 import io.lograft.dataplane.group.op.DeleteGroup;
 import io.lograft.dataplane.group.op.DeleteOffsets;
 import io.lograft.dataplane.group.op.GroupErrors;
@@ -254,6 +255,10 @@ final class GroupRequests {
                                 state, owner.subscribedTopics().catalog(), token)),
                 reply);
         owner.recount();
+    }
+
+    List<TopicIdPartition> copied(String group) {
+        return DeleteCopies.copies(shard.committed().group(group).offsets());
     }
 
     void mirrorOffsets(

@@ -311,6 +311,11 @@ public final class NodeGroups implements GroupCoordinator, ShardHost<GroupsImage
     }
 
     @Override
+    public void copiedOffsets(String group, GroupReply<List<TopicIdPartition>> reply) {
+        ask(group, reply, shard -> reply.onReply(shard.requests().copied(group)));
+    }
+
+    @Override
     public void resetQueue(String group, List<GroupOffset> offsets, GroupReply<List<RefusedOffset>> reply) {
         ask(group, reply, shard -> shard.requests().resetQueue(group, offsets, reply));
     }

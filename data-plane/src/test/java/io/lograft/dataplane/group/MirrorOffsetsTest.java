@@ -1,6 +1,7 @@
 package io.lograft.dataplane.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.lograft.base.TopicIdPartition;
 import io.lograft.dataplane.api.group.GroupLimits;
@@ -9,6 +10,7 @@ import io.lograft.dataplane.api.group.OffsetCopy;
 import io.lograft.dataplane.group.image.GroupRecords;
 import io.lograft.dataplane.group.image.GroupStateMachine;
 import io.lograft.dataplane.group.image.GroupsImage;
+import io.lograft.dataplane.group.op.DeleteCopies;
 import io.lograft.dataplane.group.op.ExpireGroups;
 import io.lograft.dataplane.group.op.MirrorOffsets;
 import io.lograft.dataplane.group.op.SetOffsets;
@@ -20,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class MirrorOffsetsTest {
-    private final TestTopics topics = TestTopics.none().with("t", 1).mirrored();
+    private final TestTopics topics = TestTopics.none().with("t", 2).mirrored();
     private final TopicIdPartition id = topics.partition("t", 0);
     private final GroupStateMachine machine = new GroupStateMachine();
     private GroupsImage image = GroupsImage.EMPTY;
@@ -107,6 +109,32 @@ class MirrorOffsetsTest {
                         .records());
     }
 
+    @Test
+    void aGroupThatTheSourceDeletesGoes() {
+        copy(OffsetCopy.FOLLOW, 50);
+        apply(OffsetCopy.DELETE, id, 0);
+        assertFalse(image.group("g").exists());
+    }
+
+    @Test
+    void onlyAPromotionDeletesTheOffsetOfAPromotion() {
+        copy(OffsetCopy.LAST, 50);
+        assertEquals(50, copy(OffsetCopy.DELETE, 0));
+        apply(OffsetCopy.DELETE_LAST, id, 0);
+        assertFalse(image.group("g").exists());
+    }
+
+    @Test
+    void aGroupThatHasMovedKeepsAllItsOffsets() {
+        TopicIdPartition idle = topics.partition("t", 1);
+        apply(OffsetCopy.FOLLOW, idle, 30);
+        commit(50);
+        assertEquals(50, copy(OffsetCopy.DELETE_LAST, 0));
+        apply(OffsetCopy.DELETE_LAST, idle, 0);
+        assertEquals(30, image.group("g").offsets().get(idle).offset());
+        assertEquals(List.of(), DeleteCopies.copies(image.group("g").offsets()));
+    }
+
     private void commit(long offset) {
         new SetOffsets("g", List.of(new GroupOffset(id, offset, -1, "", 0)), topics, GroupLimits.DEFAULTS, false)
                 .decide(image, nowMs)
@@ -115,10 +143,15 @@ class MirrorOffsetsTest {
     }
 
     private long copy(OffsetCopy copy, long offset) {
-        new MirrorOffsets("g", List.of(new GroupOffset(id, offset, -1, "", 0)), copy, topics, GroupLimits.DEFAULTS)
+        apply(copy, id, offset);
+        return image.group("g").offsets().get(id).offset();
+    }
+
+    private void apply(OffsetCopy copy, TopicIdPartition partition, long offset) {
+        new MirrorOffsets(
+                        "g", List.of(new GroupOffset(partition, offset, -1, "", 0)), copy, topics, GroupLimits.DEFAULTS)
                 .decide(image, nowMs)
                 .records()
                 .forEach(record -> image = machine.apply(image, record, 1));
-        return image.group("g").offsets().get(id).offset();
     }
 }

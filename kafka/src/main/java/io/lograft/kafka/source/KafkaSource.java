@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -182,6 +183,11 @@ public final class KafkaSource implements Source {
     @Override
     public CompletableFuture<List<Group>> groups() {
         return describe(List.of()).thenCompose(cluster -> groups.list(cluster.brokers()));
+    }
+
+    @Override
+    public CompletableFuture<Optional<Address>> coordinator(String group) {
+        return groups.coordinator(group);
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -21,6 +22,8 @@ import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
@@ -46,6 +49,17 @@ record SourceGroups(Brokers brokers) {
                         .flatMap(List::stream)
                         .filter(group -> !group.name().isEmpty())
                         .toList());
+    }
+
+    CompletableFuture<Optional<Address>> coordinator(String group) {
+        return brokers.askLast(new FindCoordinatorRequestData().setKey(group), 2, 3, FindCoordinatorResponseData.class)
+                .thenApply(response -> {
+                    if (response.errorCode() == Errors.GROUP_AUTHORIZATION_FAILED.code()) {
+                        return Optional.empty();
+                    }
+                    Brokers.check(response.errorCode(), "the coordinator of group " + Values.shown(group));
+                    return Optional.of(new Address(response.host(), response.port()));
+                });
     }
 
     /** Empty for a group that is gone. */

@@ -65,6 +65,9 @@ public record FeatureLevel(int number, String release) {
     /** From here on every broker runs cluster links, and keeps mirrored topics read-only. */
     public static final int LINKS = 9;
 
+    /** From here on every broker follows a source's deletions, and promotes mirror topics whose names begin with {@code __}. */
+    public static final int LINK_DELETIONS = 10;
+
     /** From here on every broker knows that a log may begin in tiered storage. */
     public static final int TIERED_STORAGE = 9;
 

@@ -47,6 +47,11 @@ public final class InternalTopics {
         return isInternal(name) ? GROUPS.toBuilder().setName(name).build() : null;
     }
 
+    /** Whether Kafka has an internal topic of this name. */
+    public static boolean isReserved(String name) {
+        return RESERVED.contains(name);
+    }
+
     public static boolean isInternal(String name) {
         return name.equals(CONSUMER_OFFSETS) || name.equals(TRANSACTION_STATE);
     }

@@ -5,6 +5,7 @@ import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.text.Values;
 import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.image.FeatureLevel;
 import io.lograft.metadata.image.SchemaImage;
 import io.lograft.metadata.op.LinkedSchemaIds;
 import io.lograft.proto.internal.v1.SchemaRegistration;
@@ -57,7 +58,14 @@ public final class RegisterSchema {
         Subjects.checkName(subject);
         Optional<StoredVersion> existing = existing(image, registration);
         if (existing.isPresent()) {
-            return Decision.noChange(reply(image, existing.get(), false));
+            StoredVersion linked = linked(cluster, existing.get().toBuilder(), request);
+            return linked.equals(existing.get())
+                    ? Decision.noChange(reply(image, linked, false))
+                    : SchemaChanges.write(
+                            cluster,
+                            SchemaRecord.newBuilder().addVersions(linked).build(),
+                            request.getValidateOnly(),
+                            reply(image, linked, true));
         }
         Subjects.requireWritable(image, subject);
         boolean imported = isImport(image, request);
@@ -65,12 +73,12 @@ public final class RegisterSchema {
             return Decision.noChange(Optional.empty());
         }
         StoredSchema schema = imported ? imported(image, registration) : assigned(image, registration);
-        StoredVersion version = StoredVersion.newBuilder()
+        StoredVersion.Builder fresh = StoredVersion.newBuilder()
                 .setSubject(subject)
                 .setVersion(number(image, request, imported))
                 .setId(schema.getId())
-                .setDeleted(imported && request.getDeleted())
-                .build();
+                .setDeleted(imported && request.getDeleted());
+        StoredVersion version = linked(cluster, fresh, request);
         SchemaRecord.Builder record = SchemaRecord.newBuilder().addVersions(version);
         if (!schema.hasSchema()) {
             record.addSchemas(schema.toBuilder().setSchema(request.getSchema()));
@@ -80,6 +88,19 @@ public final class RegisterSchema {
         }
         return SchemaChanges.write(
                 cluster, record.build(), request.getValidateOnly(), reply(image.apply(record.build()), version, true));
+    }
+
+    /** With the link that imports it, unless another has. */
+    private static StoredVersion linked(
+            ClusterImage cluster, StoredVersion.Builder version, RegisterSchemaRequest request) {
+        if (request.getImported()
+                && request.getId() > 0
+                && request.getLink() != 0
+                && (version.getLink() == 0 || version.getLink() == request.getLink())
+                && cluster.level().number() >= FeatureLevel.LINK_DELETIONS) {
+            version.setLink(request.getLink()).setSourceVersion(request.getSourceVersion());
+        }
+        return version.build();
     }
 
     private static Optional<StoredVersion> existing(SchemaImage image, SchemaRegistration registration) {

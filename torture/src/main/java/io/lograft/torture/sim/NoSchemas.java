@@ -4,6 +4,7 @@ import io.lograft.broker.background.Steps;
 import io.lograft.broker.link.LinkedSubjects;
 import io.lograft.broker.link.SchemaCopy;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
@@ -16,7 +17,13 @@ final class NoSchemas implements SchemaCopy {
     }
 
     @Override
-    public CompletableFuture<?> copy(Map<String, String> sourceProperties, LinkedSubjects local) {
+    public CompletableFuture<?> complete(
+            Map<String, String> sourceProperties, LinkedSubjects local, Set<String> topics) {
         return Steps.done();
+    }
+
+    @Override
+    public Rounds rounds() {
+        return (sourceProperties, local) -> Steps.done();
     }
 }

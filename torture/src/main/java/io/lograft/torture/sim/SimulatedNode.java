@@ -221,6 +221,7 @@ final class SimulatedNode {
         deferred.defer(nodePort, Rpc.RUN_TRANSACTION_STEPS);
         deferred.defer(nodePort, Rpc.LINK_PROGRESS);
         deferred.defer(nodePort, Rpc.MIRROR_OFFSETS);
+        deferred.defer(nodePort, Rpc.COPIED_OFFSETS);
         if (cluster.runsGateways()) {
             List.of(Rpc.PRODUCE, Rpc.FETCH, Rpc.LEASE, Rpc.WATCH_METADATA, Rpc.JOIN_GROUP)
                     .forEach(type -> deferred.defer(nodePort, type));

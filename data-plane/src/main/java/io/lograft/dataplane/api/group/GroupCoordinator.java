@@ -95,6 +95,11 @@ public interface GroupCoordinator {
                 ErrorCode.UNSUPPORTED_VERSION, "this coordinator does not support cluster links", LeaderHint.UNKNOWN);
     }
 
+    /** The partitions whose offsets a cluster link has stored. */
+    default void copiedOffsets(String group, GroupReply<List<TopicIdPartition>> reply) {
+        reply.onReply(List.of());
+    }
+
     /** This node's timeouts for Kafka members. */
     default KafkaTimeouts kafkaTimeouts() {
         return KafkaTimeouts.DEFAULTS;

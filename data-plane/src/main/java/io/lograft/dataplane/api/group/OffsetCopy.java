@@ -12,5 +12,9 @@ public enum OffsetCopy {
     /** As {@link #FOLLOW}, but a late {@link #FOLLOW} cannot lower them. */
     LAST,
     /** Log ends, to which higher offsets are lowered. All count as copied from then on. */
-    LOWER
+    LOWER,
+    /** The partitions whose offsets the source has deleted. Only those that {@link #FOLLOW} has stored go. */
+    DELETE,
+    /** As {@link #DELETE}, and also those that a failed promotion has stored. */
+    DELETE_LAST
 }

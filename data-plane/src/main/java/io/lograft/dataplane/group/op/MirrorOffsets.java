@@ -32,6 +32,9 @@ public record MirrorOffsets(
     public Decision<StateRecord, CommitReply> decide(GroupsImage image, long nowMs) {
         GroupImage before = image.group(group);
         Set<TopicId> read = topicsRead(before);
+        if (copy == OffsetCopy.DELETE || copy == OffsetCopy.DELETE_LAST) {
+            return new DeleteCopies(group, before, read).decide(offsets, copy == OffsetCopy.DELETE_LAST);
+        }
         List<GroupOffset> changed = offsets.stream()
                 .filter(offset -> (copy == OffsetCopy.LOWER
                                 || copy == OffsetCopy.RESTORE
@@ -87,7 +90,7 @@ public record MirrorOffsets(
         boolean differs = known.offset() != offset.offset() || !known.metadata().equals(offset.metadata());
         boolean ahead = offset.offset() > stored.reached(offset.id());
         return switch (copy) {
-            case RESTORE -> false;
+            case RESTORE, DELETE, DELETE_LAST -> false;
             case LOWER -> !followed || known.offset() > offset.offset();
             case FOLLOW -> followed ? differs : ahead;
             case LAST -> origin != OffsetOrigin.OFFSET_ORIGIN_UNSPECIFIED || ahead;

@@ -1,0 +1,130 @@
+package io.lograft.server.link;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
+import io.lograft.base.text.Values;
+import io.lograft.broker.link.LinkedSubjects;
+import io.lograft.metadata.schema.Subjects;
+import io.lograft.proto.metadata.v1.StoredVersion;
+import io.lograft.proto.v1.SchemaVersion;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+
+/**
+ * Chooses the subjects that a link compares with its source. A registry does not announce its changes, so each round reads one page of the subjects'
+ * highest versions, which shows new ones, and compares a few subjects in turn, which finds the rest. Blocks; one call at a time.
+ */
+final class SubjectRounds {
+    static final int PAGE = 500;
+    static final int SUBJECTS_IN_TURN = 50;
+
+    private final LocalRegistry registry;
+    private final Executor readers;
+    private final Queue<String> waiting = new ArrayDeque<>();
+
+    /** Kept until they are in line. */
+    private final Set<String> due = new TreeSet<>();
+
+    private List<String> inOtherContexts = List.of();
+    private int offset;
+    private int turn;
+
+    SubjectRounds(LocalRegistry registry, Executor readers) {
+        this.registry = registry;
+        this.readers = readers;
+    }
+
+    void next(SourceRegistry source, LinkedSubjects local) {
+        if (waiting.isEmpty()) {
+            waiting.addAll(subjects(source, local));
+            waiting.stream()
+                    .filter(name -> local.image().schemas().versions(name).isEmpty())
+                    .forEach(due::add);
+            turn++;
+        }
+        for (int taken = 0; taken < SUBJECTS_IN_TURN && !waiting.isEmpty(); taken++) {
+            due.add(waiting.remove());
+        }
+        List<SchemaVersion> page = source.highest(offset, PAGE);
+        offset = page.size() == PAGE ? offset + PAGE : 0;
+        page.stream()
+                .filter(version -> !isInOtherContext(version.getSubject()) && !isCopied(version, local))
+                .forEach(version -> due.add(version.getSubject()));
+        Map<String, LograftException> refusals = new SubjectCopy(source, registry, local, readers).follow(due, turn);
+        due.clear();
+        refusals.keySet().stream().filter(name -> !name.isEmpty()).forEach(due::add);
+        report(refusals);
+    }
+
+    /** Compares the subjects of these topics, and each one whose highest version is not known to be here. */
+    void complete(SourceRegistry source, LinkedSubjects local, Set<String> topics) {
+        Set<String> names = subjects(source, local);
+        Set<String> unchanged = unchanged(source, local);
+        names.stream().limit(SUBJECTS_IN_TURN).forEach(unchanged::remove);
+        names.removeIf(name -> unchanged.contains(name) && !topics.contains(Subjects.topic(name)));
+        report(new SubjectCopy(source, registry, local, readers).follow(names, 0));
+    }
+
+    /** Changes nothing. */
+    void check(SourceRegistry source, LinkedSubjects local) {
+        report(new SubjectCopy(source, registry, local, readers).check(subjects(source, local)));
+    }
+
+    /** The source's, and those with a live copy, which it may have removed. */
+    private Set<String> subjects(SourceRegistry source, LinkedSubjects local) {
+        Set<String> names = new TreeSet<>(source.subjects());
+        inOtherContexts = names.stream().filter(SubjectRounds::isInOtherContext).toList();
+        inOtherContexts.forEach(names::remove);
+        long mark = local.mark();
+        local.image().schemas().subjects().forEach((name, versions) -> {
+            if (mark != 0
+                    && !names.contains(name)
+                    && local.isFollowed(name)
+                    && versions.values().stream().anyMatch(copy -> copy.getLink() == mark && !copy.getDeleted())) {
+                names.add(name);
+            }
+        });
+        return names;
+    }
+
+    private static Set<String> unchanged(SourceRegistry source, LinkedSubjects local) {
+        Set<String> listed = new HashSet<>();
+        Set<String> unchanged = new HashSet<>();
+        // A registry that ignores the offset repeats its page.
+        for (int from = 0; listed.size() == from; from += PAGE) {
+            for (SchemaVersion version : source.highest(from, PAGE)) {
+                if (listed.add(version.getSubject()) && isCopied(version, local)) {
+                    unchanged.add(version.getSubject());
+                }
+            }
+        }
+        return unchanged;
+    }
+
+    private static boolean isCopied(SchemaVersion version, LinkedSubjects local) {
+        StoredVersion copy = SourceSubject.copies(local, version.getSubject()).get(version.getVersion());
+        return copy != null && copy.getId() == version.getRegistered().getId();
+    }
+
+    private static boolean isInOtherContext(String subject) {
+        return subject.startsWith(":.");
+    }
+
+    private void report(Map<String, LograftException> refusals) {
+        refusals.values().stream().findFirst().ifPresent(first -> {
+            throw first;
+        });
+        if (!inOtherContexts.isEmpty()) {
+            throw new LograftException(
+                    ErrorCode.LINK_REFUSED,
+                    "subjects in other contexts, such as " + Values.shown(inOtherContexts.get(0))
+                            + ", cannot be copied; register their schemas under plain names");
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package io.lograft.server.link;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lograft.base.ErrorCode;
+import io.lograft.base.LograftException;
+import io.lograft.broker.link.LinkedSubjects;
+import io.lograft.metadata.schema.Subjects;
+import io.lograft.proto.v1.AlterSchemaSettingsRequest;
+import io.lograft.proto.v1.SchemaCompatibility;
+import io.lograft.proto.v1.SchemaSettings;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class SubjectRoundsTest {
+    private final MemoryRegistry source = new MemoryRegistry(10);
+    private MemoryRegistry copy = new MemoryRegistry(10).linked("old");
+    private SubjectRounds rounds = new SubjectRounds(copy, Runnable::run);
+
+    private void round() {
+        rounds.next(source, new LinkedSubjects(copy.image(), "old"));
+    }
+
+    /** On another broker than the link's coordinator. */
+    private void promote(String topic) {
+        new SubjectRounds(copy, Runnable::run).complete(source, new LinkedSubjects(copy.image(), "old"), Set.of(topic));
+    }
+
+    private void fill(int fromSubject, int toSubject, int versions) {
+        for (int subject = fromSubject; subject < toSubject; subject++) {
+            for (int version = 0; version < versions; version++) {
+                source.add("t" + subject + "-value", subject + "." + version);
+            }
+        }
+    }
+
+    private int requestsOf(Runnable work) {
+        int before = source.requests() + copy.requests();
+        work.run();
+        return source.requests() + copy.requests() - before;
+    }
+
+    @Test
+    void anIdleRoundDoesNotGrowWithTheRegistry() {
+        fill(0, 100, 3);
+        round();
+        round();
+        int small = requestsOf(this::round);
+        fill(0, 1, 500);
+        fill(100, 1_200, 3);
+        IntStream.range(0, 2).forEach(nothing -> round());
+        assertEquals(source.all(), copy.all());
+
+        int written = copy.requests();
+        for (int i = 0; i < 30; i++) {
+            assertTrue(requestsOf(this::round) <= small + SubjectRounds.SUBJECTS_IN_TURN);
+        }
+        assertEquals(written, copy.requests());
+    }
+
+    @Test
+    void aNewVersionDoesNotWaitForItsSubjectsTurn() {
+        fill(0, 400, 1);
+        round();
+        source.add("t99-value", "new");
+        source.add("unheard-of", "new");
+        round();
+        assertEquals(source.all(), copy.all());
+    }
+
+    @Test
+    void aPromotionReadsWhatIsNewAndWhatItsTopicsNeed() {
+        fill(0, 1_200, 2);
+        fill(998, 999, 500);
+        round();
+        source.add("t998-value", "new");
+        source.add("record.Name", "new");
+        source.remove("t999-value", 1, false);
+
+        assertTrue(requestsOf(() -> promote("t999")) < 6 * SubjectRounds.SUBJECTS_IN_TURN);
+        assertEquals(source.all(), copy.all());
+    }
+
+    @Test
+    void aRegistryWithoutTheListOfVersionsIsCompleteAfterAPromotion() {
+        source.withoutList();
+        fill(0, 200, 1);
+        round();
+        source.add("t99-value", "new");
+        promote("t1");
+        assertEquals(source.all(), copy.all());
+    }
+
+    @Test
+    void aPermanentDeletionHidesTheCopyAndKeepsItsId() {
+        source.add("shared", "a");
+        source.add("shared", "b");
+        source.add("gone", "c");
+        round();
+        copy.add("shared", "own");
+        copy.add("own", "a");
+        source.remove("shared", 2, true);
+        source.remove("gone", 0, true);
+        round();
+        assertEquals(
+                List.of("gone 1 c deleted", "own 1 a", "shared 1 a", "shared 2 b deleted", "shared 3 own"), copy.all());
+    }
+
+    @Test
+    void aSubjectThatIsHiddenFromTheLinkIsNotDeleted() {
+        source.add("secret", "a");
+        round();
+        source.hide("secret");
+        assertEquals(
+                ErrorCode.NOT_ALLOWED,
+                assertThrows(LograftException.class, this::round).code());
+        assertEquals(List.of("secret 1 a"), copy.all());
+    }
+
+    @Test
+    void aRecreatedSubjectIsRecognizedByAnyOfItsVersions() {
+        List.of("a", "b", "c").forEach(text -> source.add("s", text));
+        round();
+        source.remove("s", 0, true);
+        List.of("a", "other", "c").forEach(text -> source.add("s", text));
+        IntStream.range(0, 3).forEach(nothing -> round());
+        assertEquals(List.of("s 1 a", "s 2 b deleted", "s 3 c", "s 4 other"), copy.all());
+        int written = copy.requests();
+        IntStream.range(0, 3).forEach(nothing -> round());
+        assertEquals(written, copy.requests());
+    }
+
+    @Test
+    void aRemovedLevelFollows() {
+        source.add("s", "a");
+        SchemaSettings none = SchemaSettings.newBuilder()
+                .setCompatibility(SchemaCompatibility.SCHEMA_COMPATIBILITY_NONE)
+                .build();
+        AlterSchemaSettingsRequest.Builder request =
+                AlterSchemaSettingsRequest.newBuilder().setSubject("s");
+        source.alter(request.setSet(none).build());
+        round();
+        assertEquals(none, Subjects.own(copy.image().schemas(), "s"));
+        source.alter(request.clearSet().setClearConfig(true).build());
+        round();
+        assertEquals(
+                SchemaSettings.getDefaultInstance(), Subjects.own(copy.image().schemas(), "s"));
+    }
+
+    @Test
+    void copiesFromBeforeTheUpgradeFollowAfterIt() {
+        copy = new MemoryRegistry(9).linked("old");
+        rounds = new SubjectRounds(copy, Runnable::run);
+        fill(0, 1, 20);
+        round();
+        int written = copy.requests();
+        round();
+        assertEquals(written, copy.requests());
+
+        copy.upgrade(10);
+        round();
+        source.remove("t0-value", 20, true);
+        round();
+        assertEquals("t0-value 20 0.19 deleted", copy.all().get(19));
+    }
+}

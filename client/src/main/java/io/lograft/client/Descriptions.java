@@ -29,7 +29,8 @@ final class Descriptions {
                         .map(Descriptions::partition)
                         .toList(),
                 message.getConfigsMap(),
-                message.getInheritedConfigsMap());
+                message.getInheritedConfigsMap(),
+                message.getLink());
     }
 
     static PartitionDescription partition(Partition message) {

@@ -11,19 +11,31 @@ import java.util.Map;
  * @param partitions by index
  * @param configs settings that differ from their defaults
  * @param inheritedConfigs the cluster's topic defaults that {@code configs} does not override
+ * @param link the cluster link that keeps it read-only; empty if none does, and in a watch
  */
 public record TopicDescription(
         String name,
         TopicId id,
         List<PartitionDescription> partitions,
         Map<String, String> configs,
-        Map<String, String> inheritedConfigs) {
+        Map<String, String> inheritedConfigs,
+        String link) {
     private static final int DEFAULT_MIN_ISR = 2;
 
     public TopicDescription {
         partitions = List.copyOf(partitions);
         configs = Map.copyOf(configs);
         inheritedConfigs = Map.copyOf(inheritedConfigs);
+    }
+
+    /** A topic that no link mirrors. */
+    public TopicDescription(
+            String name,
+            TopicId id,
+            List<PartitionDescription> partitions,
+            Map<String, String> configs,
+            Map<String, String> inheritedConfigs) {
+        this(name, id, partitions, configs, inheritedConfigs, "");
     }
 
     /** A topic that inherits nothing. */

@@ -48,7 +48,7 @@ public final class DescribeTopicsService implements Handler<DescribeTopicsReques
         if (request.getNamesCount() == 0) {
             image.topics().stream()
                     .filter(topic -> context.allows(new Resource.Topic(topic.name())))
-                    .forEach(topic -> add(response, topic, request.getSummary(), context));
+                    .forEach(topic -> add(response, image, topic, request.getSummary(), context));
             return response.build();
         }
         for (String name : new TreeSet<>(request.getNamesList())) {
@@ -56,7 +56,7 @@ public final class DescribeTopicsService implements Handler<DescribeTopicsReques
             if (topic == null) {
                 response.addUnknown(name);
             } else {
-                add(response, topic, request.getSummary(), context);
+                add(response, image, topic, request.getSummary(), context);
             }
         }
         if (response.getUnknownCount() > 0) {
@@ -71,8 +71,14 @@ public final class DescribeTopicsService implements Handler<DescribeTopicsReques
     }
 
     private static void add(
-            DescribeTopicsResponse.Builder response, TopicImage topic, boolean summary, Request context) {
-        Topic message = summary ? ClusterMessages.summary(topic).build() : ClusterMessages.topic(topic);
+            DescribeTopicsResponse.Builder response,
+            ClusterImage image,
+            TopicImage topic,
+            boolean summary,
+            Request context) {
+        Topic message = (summary ? ClusterMessages.summary(topic) : ClusterMessages.topic(topic).toBuilder())
+                .setLink(image.links().ownerOf(topic.id()))
+                .build();
         response.addTopics(
                 context.allows(RequestKind.DESCRIBE_CONFIG, new Resource.Topic(topic.name()))
                         ? message

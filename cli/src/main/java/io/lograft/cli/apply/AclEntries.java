@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
 /** Converts between ACLs and their entries in a cluster file. Pure. */
@@ -38,7 +37,7 @@ final class AclEntries {
             "tokenOwner",
             AclResourceType.ACL_RESOURCE_TYPE_USER));
     private static final List<String> KEYS = Stream.concat(
-                    Stream.of("user", "operations", "prefix", "deny", "host"), RESOURCES.keySet().stream())
+                    Stream.of("user", "operations", "prefix", "deny", "host", "literal"), RESOURCES.keySet().stream())
             .toList();
 
     private AclEntries() {}
@@ -67,11 +66,11 @@ final class AclEntries {
                 .setResourceType(RESOURCES.get(resource))
                 .setHost(host == null ? AclText.ANY_HOST : host.name())
                 .setPatternType(
-                        isTrue(fields.get("prefix"))
+                        YamlValue.isTrue(fields.get("prefix"))
                                 ? AclPatternType.ACL_PATTERN_TYPE_PREFIXED
                                 : AclPatternType.ACL_PATTERN_TYPE_LITERAL)
                 .setPermission(
-                        isTrue(fields.get("deny"))
+                        YamlValue.isTrue(fields.get("deny"))
                                 ? AclPermission.ACL_PERMISSION_DENY
                                 : AclPermission.ACL_PERMISSION_ALLOW);
         List<Acl> acls = new ArrayList<>();
@@ -83,10 +82,6 @@ final class AclEntries {
             }
         }
         return acls;
-    }
-
-    private static boolean isTrue(@Nullable YamlValue value) {
-        return value != null && value.bool();
     }
 
     private static List<String> names(String resource, YamlValue value) {
@@ -139,6 +134,9 @@ final class AclEntries {
         }
         if (!acl.getHost().equals(AclText.ANY_HOST)) {
             entry.put("host", acl.getHost());
+        }
+        if (AclPlan.misleading(acl).isPresent()) {
+            entry.put("literal", true);
         }
         return entry;
     }

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -70,7 +71,7 @@ record AclPlan(Plan plan, ClusterFile wanted, ClusterContents cluster, Caller ca
                 .toList();
         missing.stream()
                 .collect(Collectors.groupingBy(
-                        acl -> wanted.acls().getOrDefault(acl, ""), LinkedHashMap::new, Collectors.toList()))
+                        acl -> Objects.requireNonNull(wanted.acls().get(acl)), LinkedHashMap::new, Collectors.toList()))
                 .forEach(this::check);
         for (List<Acl> part : parts(
                 missing.stream().sorted(Comparator.comparing(AclPlan::allows)).toList())) {
@@ -80,17 +81,13 @@ record AclPlan(Plan plan, ClusterFile wanted, ClusterContents cluster, Caller ca
         }
     }
 
-    private void check(String where, List<Acl> acls) {
+    private void check(ClusterFile.AclEntry entry, List<Acl> acls) {
         Optional<String> mistake = acls.stream()
-                .flatMap(acl -> Stream.of(
-                        misleading(acl.getPrincipal().substring(AclText.USER_PREFIX.length()), false),
-                        misleading(
-                                acl.getResourceName(),
-                                acl.getPatternType() == AclPatternType.ACL_PATTERN_TYPE_PREFIXED)))
-                .flatMap(Optional::stream)
+                .filter(acl -> !entry.literal())
+                .flatMap(acl -> misleading(acl).stream())
                 .findFirst();
         if (mistake.isPresent()) {
-            plan.refuse(where, mistake.get());
+            plan.refuse(entry.where(), mistake.get() + ", or add literal: true if it is meant");
             return;
         }
         for (List<Acl> part : parts(acls)) {
@@ -98,8 +95,14 @@ record AclPlan(Plan plan, ClusterFile wanted, ClusterContents cluster, Caller ca
                     .addAllAcls(part)
                     .setValidateOnly(true)
                     .build();
-            plan.check(where, admin -> admin.security().createAcls(request));
+            plan.check(entry.where(), admin -> admin.security().createAcls(request));
         }
+    }
+
+    static Optional<String> misleading(Acl acl) {
+        return misleading(acl.getPrincipal().substring(AclText.USER_PREFIX.length()), false)
+                .or(() -> misleading(
+                        acl.getResourceName(), acl.getPatternType() == AclPatternType.ACL_PATTERN_TYPE_PREFIXED));
     }
 
     /** A name that looks like a pattern or a list would match nothing. A certificate's subject may have both. */

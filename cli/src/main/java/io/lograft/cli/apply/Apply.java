@@ -1,8 +1,6 @@
 package io.lograft.cli.apply;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.lograft.base.ErrorCode;
-import io.lograft.base.LograftException;
 import io.lograft.cli.acl.AclText;
 import io.lograft.cli.common.Connection;
 import io.lograft.cli.common.ConnectionOptions;
@@ -11,14 +9,12 @@ import io.lograft.cli.common.InputFile;
 import io.lograft.cli.common.OutputOption;
 import io.lograft.cli.output.Json;
 import io.lograft.client.Admin;
-import io.lograft.client.SecurityAdmin;
 import io.lograft.service.command.CommandFailure;
 import io.lograft.service.command.ExitCode;
 import io.lograft.service.command.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -31,13 +27,13 @@ import picocli.CommandLine.Option;
 @Command(
         name = "apply",
         description = {
-            "Make topics, users, ACLs, quotas and schemas match YAML files, and print the changes.",
+            "Make settings, topics, users, ACLs, quotas and schemas match YAML files, and print the changes.",
             "Everything is validated before the first change. `lograft export` shows the format."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  lograft apply -f cluster.yaml --dry-run", "  lograft apply -f topics.yaml -f access.yaml --prune"})
 public final class Apply implements Callable<Integer> {
-    private static final int FILE_MEBIBYTES_MAX = 32;
+    static final int FILE_MEBIBYTES_MAX = 64;
     private static final int PROBLEMS_SHOWN_MAX = 50;
 
     @Mixin
@@ -56,6 +52,13 @@ public final class Apply implements Callable<Integer> {
                     "Also delete what the files do not list, in the sections that they have. This deletes topics with their records.")
     private boolean prune;
 
+    @Option(
+            names = Pruning.MIRRORS,
+            split = ",",
+            paramLabel = "TOPIC",
+            description = "With --prune, also delete these mirror topics of cluster links. Default: none.")
+    private List<String> mirrors = new ArrayList<>();
+
     @Mixin
     private DryRunOption dryRun;
 
@@ -64,17 +67,17 @@ public final class Apply implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, CommandFailure {
+        if (!prune && !mirrors.isEmpty()) {
+            throw new CommandFailure(ExitCode.USAGE, Pruning.MIRRORS + " deletes nothing by itself; add " + Plan.PRUNE);
+        }
         ClusterFile wanted = read();
         Terminal terminal = Terminal.standard();
         try (Connection connection = Connection.open(target.resolved(), terminal)) {
             Admin admin = connection.admin();
-            Caller caller = Caller.of(admin.security());
-            requireRights(caller, wanted, admin.security());
-            ClusterContents cluster = ClusterContents.read(admin, wanted.sections(), wanted.schemas());
-            Plan plan = Plan.of(wanted, cluster, caller, otherPasswords(admin.security(), wanted, cluster), prune);
-            refuseIfAny(check(plan, admin));
-            carryOut(plan, admin, terminal);
-            if (!cluster.enforcesAcls() && !wanted.acls().isEmpty()) {
+            Planner.Planned planned = Planner.plan(wanted, admin, new Pruning(prune, Set.copyOf(mirrors)));
+            refuseIfAny(planned.plan().problems());
+            carryOut(planned.plan(), admin, terminal);
+            if (!planned.enforcesAcls() && !wanted.acls().isEmpty()) {
                 AclText.warnNotEnforced();
             }
         }
@@ -88,54 +91,6 @@ public final class Apply implements Callable<Integer> {
         }
         refuseIfAny(reader.problems());
         return reader.wanted();
-    }
-
-    private static void requireRights(Caller caller, ClusterFile wanted, SecurityAdmin security) {
-        if (!caller.mayAlter()
-                && (wanted.sections().contains(Section.users)
-                        || wanted.sections().contains(Section.acls))) {
-            throw new LograftException(
-                    ErrorCode.NOT_ALLOWED,
-                    caller.principal()
-                            + " may not manage users and ACLs; grant it alter on the cluster, or apply only topics and quotas");
-        }
-        caller.requireSettingsOf(wanted.topics().keySet(), security);
-    }
-
-    private static Set<String> otherPasswords(SecurityAdmin security, ClusterFile wanted, ClusterContents cluster) {
-        Set<String> differing = new HashSet<>();
-        wanted.users().forEach((name, entry) -> {
-            String password = entry.password();
-            if (password != null
-                    && cluster.users().contains(name)
-                    && !security.checkPassword(name, password).join()) {
-                differing.add(name);
-            }
-        });
-        return differing;
-    }
-
-    /** The plan's own problems, and the cluster's refusals. */
-    private static List<String> check(Plan plan, Admin admin) throws CommandFailure {
-        List<String> problems = new ArrayList<>(plan.problems());
-        for (Plan.Check check : plan.checks()) {
-            try {
-                var unused = check.call().apply(admin).join();
-            } catch (CompletionException failure) {
-                if (!(failure.getCause() instanceof LograftException refused)
-                        || refused.code().retriable()) {
-                    throw failure;
-                }
-                String problem = check.where(String.valueOf(refused.getMessage())) + ": " + refused.getMessage() + " ("
-                        + refused.code() + ")";
-                if (ExitCode.of(refused.code()) == ExitCode.NOT_ALLOWED) {
-                    throw new CommandFailure(
-                            ExitCode.NOT_ALLOWED, Terminal.printable(problem) + "; nothing was changed");
-                }
-                problems.add(problem);
-            }
-        }
-        return problems;
     }
 
     private static void refuseIfAny(List<String> problems) throws CommandFailure {
@@ -174,6 +129,7 @@ public final class Apply implements Callable<Integer> {
         }
         String changes = counted(done.size(), "change");
         terminal.say(done.isEmpty() ? "nothing to change" : dryRun.told("applied " + changes, "apply " + changes));
+        plan.notes().forEach(note -> terminal.say(Terminal.printable(note)));
         if (!plan.unlisted().isEmpty()) {
             terminal.say("the cluster has more than the files list; --prune --dry-run shows "
                     + counted(plan.unlisted().size(), "further change"));

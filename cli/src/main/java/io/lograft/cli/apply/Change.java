@@ -7,7 +7,8 @@ import java.io.IOException;
 /**
  * One line of the difference between the files and the cluster.
  *
- * @param kind topic, user, acl, quota or schema
+ * @param kind cluster, topic, user, acl, quota, registry or schema
+ * @param name empty for the cluster and the registry
  * @param detail may be empty
  */
 record Change(Action action, String kind, String name, String detail) {
@@ -24,7 +25,8 @@ record Change(Action action, String kind, String name, String detail) {
     }
 
     String line() {
-        return Terminal.printable(action.sign + " " + kind + " " + name + (detail.isEmpty() ? "" : ": " + detail));
+        return Terminal.printable(action.sign + " " + kind + (name.isEmpty() ? "" : " " + name)
+                + (detail.isEmpty() ? "" : ": " + detail));
     }
 
     void write(JsonGenerator json) throws IOException {

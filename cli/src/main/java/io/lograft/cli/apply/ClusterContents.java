@@ -1,6 +1,8 @@
 package io.lograft.cli.apply;
 
 import io.lograft.client.Admin;
+import io.lograft.client.ConfigSetting;
+import io.lograft.client.ConfigTarget;
 import io.lograft.client.SecurityAdmin;
 import io.lograft.client.TopicDescription;
 import io.lograft.proto.v1.Acl;
@@ -13,15 +15,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What a cluster has, as far as the caller may see it.
  *
+ * @param settings those that are set for the whole cluster
  * @param users those with a password
  * @param enforcesAcls true too if the ACLs were not read
  */
 record ClusterContents(
+        Map<String, String> settings,
         Map<String, TopicDescription> topics,
         Set<String> users,
         Set<Acl> acls,
@@ -34,14 +40,36 @@ record ClusterContents(
     private static final List<List<String>> CONNECT_SUFFIXES =
             List.of(List.of("-config", "-offset", "-status"), List.of("-configs", "-offsets", "-status"));
 
-    /** Reads only these sections, so that the caller needs no rights for the others. */
-    static ClusterContents read(Admin admin, Set<Section> sections, List<SchemaEntry> listed) {
+    /** Reads only the sections that the files have, so that the caller needs no rights for the others. */
+    static ClusterContents read(Admin admin, ClusterFile wanted) {
+        return read(admin, wanted.sections(), all -> wanted.schemas().stream().map(SchemaEntry::subject));
+    }
+
+    /** A subject that has only settings is in no list, so those of the topics are tried. */
+    static ClusterContents read(Admin admin, Set<Section> sections) {
+        return read(
+                admin,
+                sections,
+                all -> all.stream().flatMap(topic -> Stream.of(topic.name() + "-key", topic.name() + "-value")));
+    }
+
+    private static ClusterContents read(
+            Admin admin, Set<Section> sections, Function<List<TopicDescription>, Stream<String>> subjects) {
+        List<TopicDescription> all = sections.contains(Section.topics) || sections.contains(Section.schemas)
+                ? admin.describeTopics().join()
+                : List.of();
+        Map<String, String> settings = new TreeMap<>();
         Map<String, TopicDescription> topics = new TreeMap<>();
         Set<String> users = new TreeSet<>();
         Map<QuotaEntity, Map<String, Double>> quotas = new LinkedHashMap<>();
         SecurityAdmin security = admin.security();
+        if (sections.contains(Section.settings)) {
+            admin.describeConfig(ConfigTarget.cluster()).join().stream()
+                    .filter(ConfigSetting::isSet)
+                    .forEach(setting -> settings.put(setting.name(), setting.value()));
+        }
         if (sections.contains(Section.topics)) {
-            admin.describeTopics().join().forEach(topic -> topics.put(topic.name(), topic));
+            all.forEach(topic -> topics.put(topic.name(), topic));
         }
         if (sections.contains(Section.users)) {
             security.listUsers().join().forEach(user -> users.add(user.getName()));
@@ -53,14 +81,13 @@ record ClusterContents(
                 ? security.listAcls(Acl.getDefaultInstance()).join()
                 : ListAclsResponse.newBuilder().setEnforced(true).build();
         return new ClusterContents(
+                settings,
                 topics,
                 users,
                 new LinkedHashSet<>(acls.getAclsList()),
                 acls.getEnforced(),
                 quotas,
-                sections.contains(Section.schemas)
-                        ? RegistryContents.read(admin.schemas(), listed.stream().map(SchemaEntry::subject))
-                        : RegistryContents.EMPTY);
+                RegistryContents.read(admin.schemas(), sections, subjects.apply(all), all));
     }
 
     /** Whether the cluster, the SQL server, a migration or Connect keeps its state in the topic. Connect's three are known by their names' ends. */

@@ -7,6 +7,7 @@ import io.lograft.cli.quota.EntityOptions;
 import io.lograft.cli.quota.Limit;
 import io.lograft.cli.user.PasswordOption;
 import io.lograft.client.NewTopic;
+import io.lograft.proto.v1.Acl;
 import io.lograft.proto.v1.QuotaEntity;
 import io.lograft.security.UserNames;
 import java.io.ByteArrayInputStream;
@@ -32,15 +33,23 @@ final class ClusterFileReader {
                     Stream.of(Section.values()).map(Section::name), Stream.of(KEEP_TOPICS))
             .toList();
     private static final List<String> TOPIC_KEYS = List.of("name", "partitions", "replicationFactor", "config");
-    private static final List<String> USER_KEYS = List.of("name", "passwordFile", "passwordEnv");
+    private static final List<String> USER_KEYS = List.of("name", "passwordFile", "passwordEnv", "randomPassword");
     private static final List<String> QUOTA_KEYS = Stream.concat(
-                    Stream.of("user", "clientId", "defaultUser", "defaultClientId"),
+                    Stream.of("user", "clientId", "defaultUser", "defaultClientId", "literal"),
                     Stream.of(Limit.values()).map(Limit::field))
             .toList();
+
+    /** Entries may overlap, so this is more than a cluster takes. */
+    private static final int ACLS_READ_MAX = 10 * AclEntries.ACLS_MAX;
+
+    /** The largest registry. Entries can name one file again and again. */
+    private static final int SCHEMA_BYTES_MAX = 128 << 20;
 
     private final Map<String, String> environment;
     private final ClusterFile wanted = ClusterFile.empty();
     private final List<String> problems = new ArrayList<>();
+    private int aclsRead;
+    private long schemaBytes;
 
     ClusterFileReader(Map<String, String> environment) {
         this.environment = environment;
@@ -87,14 +96,39 @@ final class ClusterFileReader {
         }
         Section section = Section.valueOf(key);
         wanted.sections().add(section);
-        Consumer<YamlValue> reader = switch (section) {
-            case topics -> this::readTopic;
-            case users -> entry -> readUser(entry, directory);
-            case acls -> this::readAcl;
-            case quotas -> this::readQuota;
-            case schemas -> entry -> wanted.schemas().add(SchemaEntry.read(entry, directory));
-        };
+        switch (section) {
+            case settings -> entries.fields().forEach((name, value) -> attempt(() -> readSetting(name, value)));
+            case topics -> each(entries, this::readTopic);
+            case users -> each(entries, entry -> readUser(entry, directory));
+            case acls -> each(entries, this::readAcl);
+            case quotas -> each(entries, this::readQuota);
+            case registry -> wanted.schemas().add(SchemaEntry.ofRegistry(entries));
+            case schemas -> each(entries, entry -> readSchema(entry, directory));
+        }
+    }
+
+    private void each(YamlValue entries, Consumer<YamlValue> reader) {
         entries.list().forEach(entry -> attempt(() -> reader.accept(entry)));
+    }
+
+    private void readSetting(String name, YamlValue value) {
+        ClusterFile.Setting first =
+                wanted.settings().putIfAbsent(name, new ClusterFile.Setting(value.where(), value.joined()));
+        if (first != null) {
+            throw repeated(value, "the setting " + Values.shown(name), first.where());
+        }
+    }
+
+    private void readSchema(YamlValue entry, Path directory) {
+        if (schemaBytes > SCHEMA_BYTES_MAX) {
+            return;
+        }
+        SchemaEntry read = SchemaEntry.read(entry, directory);
+        wanted.schemas().add(read);
+        schemaBytes += read.schema() == null ? 0 : read.schema().getSerializedSize();
+        if (schemaBytes > SCHEMA_BYTES_MAX) {
+            throw entry.invalid("the schemas have more than " + SCHEMA_BYTES_MAX + " bytes; list fewer");
+        }
     }
 
     private static Predicate<String> glob(YamlValue pattern) {
@@ -164,8 +198,9 @@ final class ClusterFileReader {
             throw entry.invalid("the user has both passwordFile and passwordEnv; remove one");
         }
         String password = file != null ? passwordIn(file, directory) : variable != null ? passwordOf(variable) : null;
+        boolean random = YamlValue.isTrue(fields.get("randomPassword"));
         ClusterFile.UserEntry first =
-                wanted.users().putIfAbsent(name, new ClusterFile.UserEntry(entry.where(), password));
+                wanted.users().putIfAbsent(name, new ClusterFile.UserEntry(entry.where(), password, random));
         if (first != null) {
             throw repeated(entry, "user " + Values.shown(name), first.where());
         }
@@ -201,13 +236,21 @@ final class ClusterFileReader {
     }
 
     private void readAcl(YamlValue entry) {
-        if (wanted.acls().size() > AclEntries.ACLS_MAX) {
+        if (hasTooManyAcls()) {
             return;
         }
-        AclEntries.read(entry).forEach(acl -> wanted.acls().putIfAbsent(acl, entry.where()));
-        if (wanted.acls().size() > AclEntries.ACLS_MAX) {
+        List<Acl> acls = AclEntries.read(entry);
+        ClusterFile.AclEntry listed = new ClusterFile.AclEntry(
+                entry.where(), YamlValue.isTrue(entry.fields().get("literal")));
+        acls.forEach(acl -> wanted.acls().putIfAbsent(acl, listed));
+        aclsRead += acls.size();
+        if (hasTooManyAcls()) {
             throw entry.invalid("the files have more than " + AclEntries.ACLS_MAX + " ACLs; use prefixes");
         }
+    }
+
+    private boolean hasTooManyAcls() {
+        return wanted.acls().size() > AclEntries.ACLS_MAX || aclsRead > ACLS_READ_MAX;
     }
 
     private void readQuota(YamlValue entry) {
@@ -228,8 +271,10 @@ final class ClusterFileReader {
             throw entry.invalid("the quota has " + String.join(", ", fields.keySet())
                     + "; it needs user, clientId, defaultUser or defaultClientId, and a limit such as produceRate");
         }
-        ClusterFile.QuotaEntry first =
-                wanted.quotas().putIfAbsent(entity.build(), new ClusterFile.QuotaEntry(entry.where(), limits));
+        ClusterFile.QuotaEntry first = wanted.quotas()
+                .putIfAbsent(
+                        entity.build(),
+                        new ClusterFile.QuotaEntry(entry.where(), limits, YamlValue.isTrue(fields.get("literal"))));
         if (first != null) {
             throw repeated(entry, "the quota of " + EntityOptions.text(entity.build()), first.where());
         }

@@ -23,6 +23,7 @@ final class ClusterFileWriter {
             file.put(
                     section.name(),
                     switch (section) {
+                        case settings -> config(cluster.settings());
                         case topics ->
                             cluster.topics().values().stream()
                                     .filter(topic -> !cluster.isOwnTopic(topic.name()))
@@ -30,9 +31,12 @@ final class ClusterFileWriter {
                                     .toList();
                         case users ->
                             cluster.users().stream()
-                                    .map(name -> Map.of("name", name))
+                                    .map(name ->
+                                            new TreeMap<String, Object>(Map.of("name", name, "randomPassword", true)))
                                     .toList();
-                        case schemas -> SchemaEntry.write(cluster.registry());
+                        case registry ->
+                            SchemaEntries.settings(cluster.registry().own(""));
+                        case schemas -> SchemaEntries.write(cluster.registry());
                         case acls -> AclEntries.write(cluster.acls());
                         case quotas ->
                             cluster.quotas().entrySet().stream()
@@ -60,16 +64,21 @@ final class ClusterFileWriter {
         if (factors.size() == 1) {
             entry.put("replicationFactor", factors.iterator().next());
         }
-        Map<String, Object> config = new TreeMap<>();
-        topic.configs().forEach((key, value) -> {
-            if (!TopicPlan.isThrottle(key)) {
-                config.put(key, unquoted(value));
-            }
-        });
+        Map<String, Object> config = config(topic.configs());
         if (!config.isEmpty()) {
             entry.put("config", config);
         }
         return entry;
+    }
+
+    static Map<String, Object> config(Map<String, String> settings) {
+        Map<String, Object> config = new TreeMap<>();
+        settings.forEach((key, value) -> {
+            if (!ConfigPlan.isThrottle(key)) {
+                config.put(key, unquoted(value));
+            }
+        });
+        return config;
     }
 
     /** A value of the type that YAML writes as this very text, without quotes. */
@@ -106,6 +115,9 @@ final class ClusterFileWriter {
             Double rate = limits.get(limit.key());
             if (rate != null) {
                 entry.put(limit.field(), unquoted(Limit.number(rate)));
+                if (QuotaPlan.hasStar(entity) || QuotaPlan.isPartOfAByte(limit, rate)) {
+                    entry.put("literal", true);
+                }
             }
         }
         return entry;

@@ -7,7 +7,6 @@ import io.lograft.client.ConfigSetting;
 import io.lograft.client.ConfigTarget;
 import io.lograft.client.GroupSummary;
 import io.lograft.client.SecurityAdmin;
-import io.lograft.proto.v1.SchemaVersion;
 import io.lograft.service.command.ExitCode;
 import io.lograft.service.command.Terminal;
 import java.io.IOException;
@@ -27,7 +26,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "export",
         description =
-                "Print the topics, users, ACLs, quotas and schemas as a file for `lograft apply`. It has no passwords.",
+                "Print the cluster's settings, topics, users, ACLs, quotas and schemas as a file for `lograft apply`. It has no passwords.",
         footerHeading = "%nExamples:%n",
         footer = {"  lograft export > cluster.yaml", "  lograft export --only topics,quotas"})
 public final class Export implements Callable<Integer> {
@@ -46,15 +45,17 @@ public final class Export implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Set<Section> sections = only.isEmpty() ? EnumSet.allOf(Section.class) : EnumSet.copyOf(only);
+        if (sections.contains(Section.schemas)) {
+            sections.add(Section.registry);
+        }
         Terminal terminal = Terminal.standard();
         ClusterContents cluster;
         boolean partial;
         try (Connection connection = Connection.open(target.resolved(), terminal)) {
-            cluster = ClusterContents.read(connection.admin(), sections, List.of());
-            // With an empty list, pruning would delete every schema that producers register later.
-            if (only.isEmpty() && cluster.registry().versions().stream().allMatch(SchemaVersion::getDeleted)) {
-                sections.remove(Section.schemas);
-            }
+            cluster = ClusterContents.read(connection.admin(), sections);
+            Set<Section> empty = emptySections(cluster);
+            empty.removeAll(only);
+            sections.removeAll(empty);
             SecurityAdmin security = connection.admin().security();
             Caller caller = Caller.of(security);
             caller.requireSettingsOf(
@@ -72,10 +73,15 @@ public final class Export implements Callable<Integer> {
             System.out.print(
                     "# Only the topics that the exporting user may describe are listed, so no others are pruned.\nkeepTopics: ['*']\n");
         }
-        System.out.print(ClusterFileWriter.text(cluster, sections));
+        String text = ClusterFileWriter.text(cluster, sections);
+        System.out.print(text);
         // Pruning with a truncated file would delete what is missing from it.
         if (System.out.checkError()) {
             throw new IOException("the output could not be written completely; discard it, and check the disk's space");
+        }
+        if (text.length() > Apply.FILE_MEBIBYTES_MAX << 20) {
+            terminal.say("`lograft apply` reads files of up to " + Apply.FILE_MEBIBYTES_MAX
+                    + " MiB; split this one between two entries, and give -f for each part");
         }
         List<String> omitted =
                 cluster.topics().keySet().stream().filter(cluster::isOwnTopic).toList();
@@ -83,6 +89,21 @@ public final class Export implements Callable<Integer> {
             terminal.say("omitted the topics of the cluster and its services: " + String.join(", ", omitted));
         }
         return ExitCode.DONE;
+    }
+
+    /** Those to omit. With an empty list, pruning would delete every schema that producers register later. */
+    private static Set<Section> emptySections(ClusterContents cluster) {
+        Set<Section> empty = EnumSet.noneOf(Section.class);
+        if (ClusterFileWriter.config(cluster.settings()).isEmpty()) {
+            empty.add(Section.settings);
+        }
+        if (!cluster.registry().settings().containsKey("")) {
+            empty.add(Section.registry);
+        }
+        if (!cluster.registry().hasSubjects()) {
+            empty.add(Section.schemas);
+        }
+        return empty;
     }
 
     /** Best effort: an export needs neither the group coordinators nor rights on groups. */

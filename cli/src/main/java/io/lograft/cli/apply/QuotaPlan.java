@@ -35,9 +35,7 @@ record QuotaPlan(Plan plan, ClusterFile wanted, ClusterContents cluster, boolean
 
     private void set(QuotaEntity entity, ClusterFile.QuotaEntry entry) {
         Map<String, Double> limits = cluster.quotas().getOrDefault(entity, Map.of());
-        if (limits.isEmpty()
-                && Stream.of(entity.getUser(), entity.getClientId())
-                        .anyMatch(name -> name.contains("*") && !name.contains("="))) {
+        if (limits.isEmpty() && !entry.literal() && hasStar(entity)) {
             plan.refuse(
                     entry.where(),
                     "'*' is not a wildcard in a quota; write defaultUser: true or defaultClientId: true");
@@ -49,7 +47,7 @@ record QuotaPlan(Plan plan, ClusterFile wanted, ClusterContents cluster, boolean
             Double rate = entry.limits().get(limit.key());
             Double current = limits.get(limit.key());
             if (rate != null && !rate.equals(current)) {
-                if ((limit == Limit.PRODUCE || limit == Limit.FETCH) && rate % 1 != 0) {
+                if (!entry.literal() && isPartOfAByte(limit, rate)) {
                     plan.refuse(
                             entry.where(),
                             limit.field() + " " + Limit.number(rate)
@@ -69,6 +67,15 @@ record QuotaPlan(Plan plan, ClusterFile wanted, ClusterContents cluster, boolean
             plan.check(entry.where(), validation(request));
             plan.step(changes, admin -> admin.security().alterQuota(request.build()));
         }
+    }
+
+    static boolean hasStar(QuotaEntity entity) {
+        return Stream.of(entity.getUser(), entity.getClientId())
+                .anyMatch(name -> name.contains("*") && !name.contains("="));
+    }
+
+    static boolean isPartOfAByte(Limit limit, double rate) {
+        return (limit == Limit.PRODUCE || limit == Limit.FETCH) && rate % 1 != 0;
     }
 
     private static Plan.Call validation(AlterQuotaRequest.Builder request) {

@@ -3,69 +3,85 @@ package io.lograft.cli.apply;
 import io.lograft.base.ErrorCode;
 import io.lograft.cli.common.Connection;
 import io.lograft.client.SchemaAdmin;
+import io.lograft.client.TopicDescription;
 import io.lograft.proto.v1.DescribeSchemaSettingsRequest;
-import io.lograft.proto.v1.DescribeSchemaSettingsResponse;
 import io.lograft.proto.v1.ListSchemaVersionsRequest;
-import io.lograft.proto.v1.SchemaCompatibility;
 import io.lograft.proto.v1.SchemaSettings;
 import io.lograft.proto.v1.SchemaVersion;
-import io.lograft.serde.KnownVersions;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * What the schema registry has, as far as the caller may see it.
  *
  * @param versions with the soft-deleted ones
- * @param levels of the subjects that have their own
- * @param inherited the registry's level
+ * @param settings of the subjects that have their own; the registry's are under the empty name
+ * @param mirrored the subjects of mirror topics
  */
-record RegistryContents(
-        List<SchemaVersion> versions, Map<String, SchemaCompatibility> levels, SchemaCompatibility inherited) {
-    static final RegistryContents EMPTY =
-            new RegistryContents(List.of(), Map.of(), SchemaCompatibility.SCHEMA_COMPATIBILITY_BACKWARD);
+record RegistryContents(List<SchemaVersion> versions, Map<String, SchemaSettings> settings, Set<String> mirrored) {
+    static final RegistryContents EMPTY = new RegistryContents(List.of(), Map.of(), Set.of());
 
-    /** {@code listed} are further subjects whose levels are wanted. */
-    static RegistryContents read(SchemaAdmin schemas, Stream<String> listed) {
-        List<SchemaVersion> versions;
+    private static final int CALLS_AT_ONCE = 16;
+
+    /** {@code listed} are further subjects whose settings are wanted. */
+    static RegistryContents read(
+            SchemaAdmin schemas, Set<Section> sections, Stream<String> listed, List<TopicDescription> topics) {
         try {
-            versions = schemas.list(ListSchemaVersionsRequest.newBuilder()
+            if (!sections.contains(Section.schemas)) {
+                return sections.contains(Section.registry)
+                        ? new RegistryContents(List.of(), settings(schemas, List.of("")), Set.of())
+                        : EMPTY;
+            }
+            List<SchemaVersion> versions = schemas.list(ListSchemaVersionsRequest.newBuilder()
                             .setIncludeDeleted(true)
                             .setWithSchemas(true)
                             .build())
                     .join();
+            List<String> subjects = Stream.of(Stream.of(""), versions.stream().map(SchemaVersion::getSubject), listed)
+                    .flatMap(names -> names)
+                    .distinct()
+                    .toList();
+            return new RegistryContents(
+                    versions,
+                    settings(schemas, subjects),
+                    topics.stream()
+                            .filter(topic -> !topic.link().isEmpty())
+                            .flatMap(topic -> Stream.of(topic.name() + "-key", topic.name() + "-value"))
+                            .collect(Collectors.toSet()));
         } catch (CompletionException failure) {
             if (Connection.isRefusal(failure, ErrorCode.UNSUPPORTED_VERSION)) {
                 return EMPTY;
             }
             throw failure;
         }
-        Map<String, SchemaCompatibility> levels = new HashMap<>();
-        Stream.concat(versions.stream().map(SchemaVersion::getSubject), listed)
-                .distinct()
-                .forEach(subject -> {
-                    SchemaSettings own = settings(schemas, subject).getOwn();
-                    if (own.getCompatibilityValue() != 0) {
-                        levels.put(subject, own.getCompatibility());
-                    }
-                });
-        return new RegistryContents(
-                versions, levels, settings(schemas, "").getEffective().getCompatibility());
     }
 
-    private static DescribeSchemaSettingsResponse settings(SchemaAdmin schemas, String subject) {
-        return schemas.describeSettings(DescribeSchemaSettingsRequest.newBuilder()
-                        .setSubject(subject)
-                        .build())
-                .join();
+    private static Map<String, SchemaSettings> settings(SchemaAdmin schemas, List<String> subjects) {
+        Map<String, SchemaSettings> settings = new ConcurrentSkipListMap<>();
+        for (int from = 0; from < subjects.size(); from += CALLS_AT_ONCE) {
+            CompletableFuture.allOf(subjects.subList(from, Math.min(subjects.size(), from + CALLS_AT_ONCE)).stream()
+                            .map(subject -> schemas.describeSettings(DescribeSchemaSettingsRequest.newBuilder()
+                                            .setSubject(subject)
+                                            .build())
+                                    .thenAccept(found -> settings.put(subject, found.getOwn())))
+                            .toArray(CompletableFuture<?>[]::new))
+                    .join();
+        }
+        settings.values().removeIf(SchemaSettings.getDefaultInstance()::equals);
+        return settings;
     }
 
-    KnownVersions known() {
-        KnownVersions known = new KnownVersions();
-        versions.forEach(known::add);
-        return known;
+    SchemaSettings own(String subject) {
+        return settings.getOrDefault(subject, SchemaSettings.getDefaultInstance());
+    }
+
+    boolean hasSubjects() {
+        return !versions.isEmpty() || settings.keySet().stream().anyMatch(subject -> !subject.isEmpty());
     }
 }

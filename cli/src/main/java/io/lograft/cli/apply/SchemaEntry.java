@@ -3,45 +3,112 @@ package io.lograft.cli.apply;
 import io.lograft.base.LograftException;
 import io.lograft.cli.common.InputFile;
 import io.lograft.cli.schema.SchemaFile;
+import io.lograft.proto.v1.RegisteredSchema;
 import io.lograft.proto.v1.Schema;
-import io.lograft.proto.v1.SchemaCompatibility;
+import io.lograft.proto.v1.SchemaSettings;
 import io.lograft.proto.v1.SchemaVersion;
 import io.lograft.schema.Compatibility;
 import io.lograft.schema.SchemaJson;
-import io.lograft.serde.KnownVersions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A schema that a subject must have, and the subject's compatibility level. A subject may be listed once for each version, the oldest first.
+ * A schema that a subject must have, and the subject's settings. A subject may be listed once for each version, the oldest first.
  *
- * @param compatibility not set if the entry leaves it out
+ * @param subject empty for the registry's settings
+ * @param schema null if the entry has only settings
  * @param referencedAs the version by which later entries name it, whatever number it gets; 0 for none
+ * @param deleted whether it is a soft-deleted version
+ * @param exported the version that it was, with its ID; null unless the entry is as {@code export} wrote it
  */
-record SchemaEntry(String where, String subject, Schema schema, SchemaCompatibility compatibility, int referencedAs) {
-    private static final List<String> KEYS =
-            List.of("subject", "file", "schema", "type", "references", "referencedAs", "compatibility");
+record SchemaEntry(
+        String where,
+        String subject,
+        @Nullable Schema schema,
+        SchemaSettings settings,
+        int referencedAs,
+        boolean deleted,
+        @Nullable SchemaVersion exported) {
+    private static final List<String> SETTINGS = List.of("compatibility", "normalize", "mode");
+    private static final List<String> KEYS = Stream.concat(
+                    Stream.of("subject", "file", "schema", "type", "references", "referencedAs", "deleted", "exported"),
+                    SETTINGS.stream())
+            .toList();
     private static final List<String> REFERENCE_KEYS = List.of("name", "subject", "version");
+    private static final List<String> EXPORTED_KEYS = List.of("version", "id", "guid", "checksum");
+
+    static SchemaEntry ofRegistry(YamlValue entry) {
+        return new SchemaEntry(entry.where(), "", null, settings(entry, entry.fields(SETTINGS)), 0, false, null);
+    }
 
     /** A file is relative to the directory. */
     static SchemaEntry read(YamlValue entry, Path directory) {
         Map<String, YamlValue> fields = entry.fields(KEYS);
+        String subject = entry.required(fields, "subject").name();
+        SchemaSettings settings = settings(entry, fields);
+        if (!settings.equals(SchemaSettings.getDefaultInstance())
+                && KEYS.stream()
+                        .filter(fields::containsKey)
+                        .allMatch(key -> key.equals("subject") || SETTINGS.contains(key))) {
+            return new SchemaEntry(entry.where(), subject, null, settings, 0, false, null);
+        }
+        Schema schema = schema(entry, fields, directory);
+        boolean deleted = YamlValue.isTrue(fields.get("deleted"));
+        int referencedAs = number(fields.get("referencedAs"), 0);
+        YamlValue origin = fields.get("exported");
+        if (origin == null) {
+            if (deleted) {
+                throw entry.invalid("only an exported version can be listed as deleted; remove the entry instead");
+            }
+            return new SchemaEntry(entry.where(), subject, schema, settings, referencedAs, false, null);
+        }
+        Map<String, YamlValue> parts = origin.fields(EXPORTED_KEYS);
+        SchemaVersion version = SchemaVersion.newBuilder()
+                .setSubject(subject)
+                .setVersion(origin.required(parts, "version").positive())
+                .setDeleted(deleted)
+                .setRegistered(RegisteredSchema.newBuilder()
+                        .setId(origin.required(parts, "id").positive())
+                        .setGuid(origin.required(parts, "guid").name())
+                        .setSchema(schema))
+                .build();
+        boolean unedited = origin.required(parts, "checksum").text().equals(SchemaEntries.checksum(version));
+        return new SchemaEntry(
+                entry.where(),
+                subject,
+                schema,
+                settings,
+                referencedAs > 0 ? referencedAs : version.getVersion(),
+                deleted,
+                unedited ? version : null);
+    }
+
+    private static SchemaSettings settings(YamlValue entry, Map<String, YamlValue> fields) {
+        SchemaSettings.Builder settings = SchemaSettings.newBuilder();
+        try {
+            Optional.ofNullable(fields.get("compatibility"))
+                    .ifPresent(level -> settings.setCompatibility(Compatibility.parse(level.name())));
+            Optional.ofNullable(fields.get("mode")).ifPresent(mode -> settings.setMode(SchemaJson.mode(mode.name())));
+        } catch (IllegalArgumentException unknown) {
+            throw entry.invalid(String.valueOf(unknown.getMessage()));
+        }
+        Optional.ofNullable(fields.get("normalize")).ifPresent(normalize -> settings.setNormalize(normalize.bool()));
+        return settings.build();
+    }
+
+    private static Schema schema(YamlValue entry, Map<String, YamlValue> fields, Path directory) {
         YamlValue file = fields.get("file");
         if ((file == null) == (fields.get("schema") == null)) {
             throw entry.invalid("give either file: PATH, or the text after schema: |");
         }
         try {
-            String text = file == null ? required(entry, fields, "schema").text() : text(file, directory);
+            String text = file == null ? entry.required(fields, "schema").text() : text(file, directory);
             YamlValue type = fields.get("type");
             Schema.Builder schema = Schema.newBuilder()
                     .setText(text)
@@ -55,26 +122,18 @@ record SchemaEntry(String where, String subject, Schema schema, SchemaCompatibil
                     .forEach(reference -> {
                         Map<String, YamlValue> parts = reference.fields(REFERENCE_KEYS);
                         schema.addReferencesBuilder()
-                                .setName(required(reference, parts, "name").name())
-                                .setSubject(
-                                        required(reference, parts, "subject").name())
-                                .setVersion(Optional.ofNullable(parts.get("version"))
-                                        .map(YamlValue::positive)
-                                        .orElse(-1));
+                                .setName(reference.required(parts, "name").text())
+                                .setSubject(reference.required(parts, "subject").name())
+                                .setVersion(number(parts.get("version"), -1));
                     });
-            return new SchemaEntry(
-                    entry.where(),
-                    required(entry, fields, "subject").name(),
-                    schema.build(),
-                    Optional.ofNullable(fields.get("compatibility"))
-                            .map(level -> Compatibility.parse(level.name()))
-                            .orElse(SchemaCompatibility.SCHEMA_COMPATIBILITY_UNSPECIFIED),
-                    Optional.ofNullable(fields.get("referencedAs"))
-                            .map(YamlValue::positive)
-                            .orElse(0));
+            return schema.build();
         } catch (IOException | LograftException | IllegalArgumentException invalid) {
             throw entry.invalid(String.valueOf(invalid.getMessage()));
         }
+    }
+
+    private static int number(@Nullable YamlValue value, int absent) {
+        return value == null ? absent : value.positive();
     }
 
     private static String text(YamlValue file, Path directory) throws IOException {
@@ -86,69 +145,16 @@ record SchemaEntry(String where, String subject, Schema schema, SchemaCompatibil
         return InputFile.read(path).text();
     }
 
-    private static YamlValue required(YamlValue entry, Map<String, YamlValue> fields, String key) {
-        YamlValue value = fields.get(key);
-        if (value == null) {
-            throw entry.invalid("the entry has no " + key + "; add it");
-        }
-        return value;
-    }
-
-    /** The versions that are not deleted, each after its references and its predecessors. */
-    static List<Map<String, Object>> write(RegistryContents registry) {
-        KnownVersions known = registry.known();
-        Set<SchemaVersion> seen = new HashSet<>();
-        List<Map<String, Object>> entries = new ArrayList<>();
-        known.all().forEach(version -> write(version, registry, known, seen, entries));
-        return entries;
-    }
-
-    private static void write(
-            SchemaVersion version,
-            RegistryContents registry,
-            KnownVersions known,
-            Set<SchemaVersion> seen,
-            List<Map<String, Object>> entries) {
-        if (version.getDeleted() || !seen.add(version)) {
-            return;
-        }
-        Schema schema = version.getRegistered().getSchema();
-        List<SchemaVersion> first = new ArrayList<>(known.newestFirst(version.getSubject())
-                .filter(older -> older.getVersion() < version.getVersion())
-                .toList());
-        Collections.reverse(first);
-        schema.getReferencesList()
-                .forEach(reference -> known.newestFirst(reference.getSubject())
-                        .filter(each -> each.getVersion() == reference.getVersion())
-                        .forEach(first::add));
-        first.forEach(earlier -> write(earlier, registry, known, seen, entries));
-        Map<String, Object> entry = new LinkedHashMap<>(Map.of("subject", version.getSubject()));
-        SchemaCompatibility level = registry.levels().get(version.getSubject());
-        if (level != null) {
-            entry.put("compatibility", Compatibility.name(level));
-        }
-        if (known.newestFirst(version.getSubject())
-                        .filter(each -> !each.getDeleted() && each.getVersion() <= version.getVersion())
-                        .count()
-                != version.getVersion()) {
-            // Deleted versions leave gaps, which another cluster will not have.
-            entry.put("referencedAs", version.getVersion());
-        }
-        entry.put("type", SchemaJson.name(schema.getType()));
-        if (schema.getReferencesCount() > 0) {
-            entry.put(
-                    "references",
-                    schema.getReferencesList().stream()
-                            .map(reference -> new TreeMap<>(Map.<String, Object>of(
-                                    "name",
-                                    reference.getName(),
-                                    "subject",
-                                    reference.getSubject(),
-                                    "version",
-                                    reference.getVersion())))
-                            .toList());
-        }
-        entry.put("schema", schema.getText());
-        entries.add(entry);
+    /** Whether it was exported as this very version, deleted or not. */
+    boolean is(SchemaVersion version) {
+        return exported != null
+                && Versions.Key.of(exported).equals(Versions.Key.of(version))
+                && exported.getRegistered().getId() == version.getRegistered().getId()
+                && exported.getRegistered()
+                        .getGuid()
+                        .equals(version.getRegistered().getGuid())
+                && exported.getRegistered()
+                        .getSchema()
+                        .equals(version.getRegistered().getSchema());
     }
 }

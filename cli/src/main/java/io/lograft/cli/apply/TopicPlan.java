@@ -1,22 +1,19 @@
 package io.lograft.cli.apply;
 
-import io.lograft.base.text.Quantity;
-import io.lograft.base.text.Values;
 import io.lograft.client.ConfigTarget;
 import io.lograft.client.NewTopic;
 import io.lograft.client.TopicDescription;
+import io.lograft.metadata.op.MirroredSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The part of a {@link Plan} about topics. */
-record TopicPlan(Plan plan, ClusterFile wanted, ClusterContents cluster, boolean prune) {
+record TopicPlan(Plan plan, ClusterFile wanted, ClusterContents cluster, Pruning pruning) {
     private static final String KIND = "topic";
 
     void createAndUpdate() {
@@ -51,49 +48,28 @@ record TopicPlan(Plan plan, ClusterFile wanted, ClusterContents cluster, boolean
                 admin -> admin.createTopic(topic));
     }
 
-    /** One call, because a new cleanup policy with the old retention could delete records. */
     private void configure(TopicDescription topic, ClusterFile.TopicEntry entry) {
-        ConfigTarget target = ConfigTarget.topic(topic.name());
-        Map<String, String> set = new TreeMap<>();
-        List<String> remove = new ArrayList<>();
-        List<Change> changes = new ArrayList<>();
-        entry.config().forEach((key, setting) -> {
-            String current = topic.configs().get(key);
-            if (current == null || !isSame(key, setting.value(), current)) {
-                set.put(key, setting.value());
-                changes.add(update(
-                        topic,
-                        key + " " + Objects.requireNonNullElse(current, "(default)") + " -> " + setting.value()));
-                plan.check(
-                        setting.where(),
-                        admin -> admin.validateConfig(target, Map.of(key, setting.value()), List.of()));
-            }
-        });
-        new TreeMap<>(topic.configs()).forEach((key, current) -> {
-            if (entry.config().containsKey(key) || isThrottle(key)) {
-                return;
-            }
-            (prune ? changes : plan.unlisted()).add(update(topic, key + " " + current + " -> (default)"));
-            if (prune) {
-                remove.add(key);
-            }
-        });
-        if (!remove.isEmpty()) {
-            plan.check(entry.where(), admin -> admin.validateConfig(target, Map.of(), remove));
+        Map<String, String> stored = new TreeMap<>(topic.configs());
+        if (!topic.link().isEmpty()) {
+            stored.keySet()
+                    .removeIf(key ->
+                            MirroredSettings.isFollowed(key) && !entry.config().containsKey(key));
+            entry.config().forEach((key, setting) -> {
+                if (MirroredSettings.isFollowed(key)
+                        && !ConfigPlan.isSame(key, setting.value(), stored.getOrDefault(key, ""))) {
+                    refuseMirror(setting.where(), topic, key + " " + stored.getOrDefault(key, "(default)"));
+                }
+            });
         }
-        plan.step(changes, admin -> admin.alterConfig(target, set, remove));
+        new ConfigPlan(plan, ConfigTarget.topic(topic.name()), KIND, topic.name(), pruning.enabled())
+                .add(entry.where(), entry.config(), stored);
     }
 
-    /** The cluster stores 7d as 604800000, and GZIP as gzip. */
-    private static boolean isSame(String key, String wanted, String stored) {
-        OptionalLong number = Quantity.ofSetting(key).tryParse(wanted);
-        return Values.strip(wanted).replace(", ", ",").equalsIgnoreCase(stored.replace(", ", ","))
-                || (number.isPresent() && Long.toString(number.getAsLong()).equals(stored));
-    }
-
-    /** A reassignment sets and removes these. */
-    static boolean isThrottle(String key) {
-        return key.endsWith(".replication.throttled.replicas");
+    private void refuseMirror(String where, TopicDescription topic, String what) {
+        plan.refuse(
+                where,
+                "topic " + topic.name() + " has " + what + " from the source of link " + topic.link()
+                        + "; change it there, or correct the file");
     }
 
     private void resize(TopicDescription topic, ClusterFile.TopicEntry entry) {
@@ -115,6 +91,10 @@ record TopicPlan(Plan plan, ClusterFile wanted, ClusterContents cluster, boolean
                     entry.where(),
                     "topic " + topic.name() + " has " + partitions + " partitions, which cannot be reduced to "
                             + entry.partitions() + "; correct the file");
+            return;
+        }
+        if (!topic.link().isEmpty()) {
+            refuseMirror(entry.where(), topic, partitions + " partitions");
             return;
         }
         plan.check(entry.where(), admin -> admin.validatePartitions(topic.name(), entry.partitions()));
@@ -139,19 +119,35 @@ record TopicPlan(Plan plan, ClusterFile wanted, ClusterContents cluster, boolean
     }
 
     void delete() {
-        for (String name : cluster.topics().keySet()) {
+        List<String> spared = new ArrayList<>();
+        cluster.topics().forEach((name, topic) -> {
             boolean kept = wanted.topics().containsKey(name)
                     || cluster.isOwnTopic(name)
                     || wanted.keepTopics().stream().anyMatch(pattern -> pattern.test(name));
-            if (!kept && prune) {
-                plan.check(Plan.PRUNE, admin -> admin.validateTopicDeletion(name));
+            boolean named = pruning.mirrors().contains(name);
+            if (kept && named) {
+                plan.refuse(
+                        Pruning.MIRRORS, "the files keep topic " + name + "; remove it from them, or from the option");
+            } else if (!kept && !named && !topic.link().isEmpty()) {
+                spared.add(name);
+            } else if (!kept) {
+                delete(name);
             }
-            if (!kept) {
-                plan.deletion(
-                        prune,
-                        List.of(new Change(Change.Action.delete, KIND, name, "with all its records")),
-                        admin -> admin.deleteTopic(name));
-            }
+        });
+        if (pruning.enabled() && !spared.isEmpty()) {
+            plan.notes()
+                    .add("kept the mirror topics, which may be the only copy: " + String.join(", ", spared)
+                            + "; to delete one, name it with " + Pruning.MIRRORS);
         }
+    }
+
+    private void delete(String name) {
+        if (pruning.enabled()) {
+            plan.check(Plan.PRUNE, admin -> admin.validateTopicDeletion(name));
+        }
+        plan.deletion(
+                pruning.enabled(),
+                List.of(new Change(Change.Action.delete, KIND, name, "with all its records")),
+                admin -> admin.deleteTopic(name));
     }
 }

@@ -1,6 +1,7 @@
 package io.lograft.cli.apply;
 
 import io.lograft.cli.acl.AclText;
+import io.lograft.security.Secrets;
 import java.util.List;
 import java.util.Set;
 
@@ -42,7 +43,15 @@ record UserPlan(
         String password = entry.password();
         boolean exists = cluster.users().contains(name);
         if (password == null) {
-            if (!exists) {
+            if (!exists && entry.randomPassword()) {
+                plan.step(
+                        List.of(new Change(
+                                Change.Action.create,
+                                KIND,
+                                name,
+                                "with a random password, until `lograft user password` sets one")),
+                        admin -> admin.security().createUser(name, Secrets.text()));
+            } else if (!exists) {
                 plan.refuse(
                         entry.where(),
                         "user " + name + " does not exist and has no password here; add passwordFile or passwordEnv");

@@ -4,7 +4,6 @@ import io.lograft.base.Alike;
 import io.lograft.base.text.Quantity;
 import io.lograft.base.text.TextFile;
 import io.lograft.base.text.Values;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -13,8 +12,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -24,7 +24,11 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.parser.Parser;
+import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.ReaderException;
+import org.yaml.snakeyaml.reader.StreamReader;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 /** A value in a YAML file, with its line. Scalars stay text, so that {@code no} or {@code 010} can be a name. Throws {@link InvalidEntry}. */
 final class YamlValue {
@@ -48,11 +52,13 @@ final class YamlValue {
     static List<YamlValue> documents(TextFile file) {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
-        // Aliases share their node, and are followed only as deep as the format goes.
+        // What counts is their size, which the parser bounds.
         options.setMaxAliasesForCollections(Integer.MAX_VALUE);
         List<YamlValue> documents = new ArrayList<>();
         try {
-            for (Node node : new Yaml(options).composeAll(new StringReader(file.text()))) {
+            Parser parser = new BoundedParser(file.name(), new ParserImpl(new StreamReader(file.text()), options));
+            for (Composer composer = new Composer(parser, new Resolver(), options); composer.checkNode(); ) {
+                Node node = composer.getNode();
                 if (!node.getTag().equals(Tag.NULL)) {
                     documents.add(new YamlValue(file.name(), "the file", node));
                 }
@@ -85,7 +91,7 @@ final class YamlValue {
                 + "; check the indentation and quotes";
     }
 
-    private static String where(String file, Mark mark) {
+    static String where(String file, Mark mark) {
         return file + ", line " + (mark.getLine() + 1);
     }
 
@@ -131,6 +137,11 @@ final class YamlValue {
             case "false", "no" -> false;
             default -> throw refused("is neither true nor false");
         };
+    }
+
+    /** False for an absent key. */
+    static boolean isTrue(@Nullable YamlValue value) {
+        return value != null && value.bool();
     }
 
     int positive() {
@@ -179,6 +190,15 @@ final class YamlValue {
                     }
                 },
                 0);
+    }
+
+    /** One of this mapping's fields. */
+    YamlValue required(Map<String, YamlValue> fields, String key) {
+        YamlValue value = fields.get(key);
+        if (value == null) {
+            throw invalid("the entry has no " + key + "; add it");
+        }
+        return value;
     }
 
     /** A mapping with any keys. */

@@ -14,6 +14,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,7 +88,7 @@ final class ClusterFileTest {
         assertRefused("topics:\n- name: a\n  config:\n    retention.ms:", ", line 4: retention.ms has no value");
         assertRefused("topics:\n- name: a\n\tpartitions: 1", ", line 3: this is not valid YAML");
         assertRefused("topics:\n- name: !Ref a", ", line 2: the tag '!Ref' is not supported");
-        assertRefused("topics:\n- &a {<<: *a}", ", line 2: '<<' merges more than");
+        assertRefused("topics:\n- &a {<<: *a}", ", line 2: the alias names a value that contains it");
         assertRefused("topics:\n- name: a\u0007", ", line 2: YAML does not allow the character U+0007");
         assertRefused("keepTopics: ['.*-changelog']", ", line 1: keepTopics '.*-changelog' is not a topic name");
         assertRefused("keepTopics: [*-changelog]", ", line 1: a value that begins with * needs quotes");
@@ -103,6 +105,29 @@ final class ClusterFileTest {
         assertRefused("quotas:\n- {user: a}", ", line 2: the quota has user;");
         assertRefused(
                 "quotas:\n- {user: a, requestRate: 1.500}", ", line 2: requestRate '1.500' is not a positive rate");
+    }
+
+    @Test
+    void aliasesCannotMultiplyAFileWithoutBound() {
+        StringBuilder merges = new StringBuilder("x-0: &a0 {retention.ms: 7d}\n");
+        for (int level = 1; level <= 8; level++) {
+            merges.append("x-%d: &a%d {<<: [%s]}\n".formatted(level, level, ("*a" + (level - 1) + ",").repeat(16)));
+        }
+        assertRefused(
+                merges + "topics: [{name: t, config: *a8}]",
+                ", line 6: with its aliases written out, the file has more than 2000000 values");
+        assertRefused(
+                "x-text: &t " + "a ".repeat(100_000) + "\nkeepTopics: [" + "*t,".repeat(1_000) + "]",
+                ", line 2: with its aliases written out, the file has more than 134217728 characters");
+    }
+
+    @Test
+    void repeatedAclsCountTowardsTheirLimit() {
+        String names = IntStream.range(0, 100).mapToObj(i -> "n" + i).collect(Collectors.joining(",", "[", "]"));
+        assertRefused(
+                "x-a: &a {user: %s, topic: %s, operations: read}\nacls: [%s]"
+                        .formatted(names, names, "*a,".repeat(5_000)),
+                ", line 1: the files have more than 100000 ACLs");
     }
 
     @Test
@@ -128,6 +153,7 @@ final class ClusterFileTest {
         Map<QuotaEntity, Map<String, Double>> quotas = new HashMap<>();
         first.quotas().forEach((entity, entry) -> quotas.put(entity, entry.limits()));
         ClusterContents cluster = new ClusterContents(
+                Map.of(),
                 PlanTest.topics(
                         PlanTest.topic("null", 2, Map.of("retention.ms", "-1", "min.cleanable.dirty.ratio", "0.50"))),
                 Set.of("yes"),
@@ -136,7 +162,7 @@ final class ClusterFileTest {
                 quotas,
                 RegistryContents.EMPTY);
         ClusterFile second = valid(ClusterFileWriter.text(cluster, EnumSet.allOf(Section.class)));
-        Plan plan = Plan.of(second, cluster, PlanTest.ADMIN, Set.of(), true);
+        Plan plan = Plan.of(second, cluster, PlanTest.ADMIN, Set.of(), Pruning.ON, true);
         assertEquals(18, second.acls().size());
         assertEquals(List.of(), plan.problems());
         assertEquals(List.of(), plan.changes());

@@ -41,17 +41,18 @@ final class PlanTest {
     }
 
     private static ClusterContents cluster(TopicDescription... topics) {
-        return new ClusterContents(topics(topics), Set.of(), Set.of(), true, Map.of(), RegistryContents.EMPTY);
+        return new ClusterContents(
+                Map.of(), topics(topics), Set.of(), Set.of(), true, Map.of(), RegistryContents.EMPTY);
     }
 
-    private static ClusterFile file(String text) {
+    static ClusterFile file(String text) {
         ClusterFileReader reader = new ClusterFileReader(Map.of("SECRET", "s"));
         reader.read(new TextFile("c.yaml", text), Path.of(""));
         assertEquals(List.of(), reader.problems());
         return reader.wanted();
     }
 
-    private static List<String> lines(List<Change> changes) {
+    static List<String> lines(List<Change> changes) {
         return changes.stream().map(Change::line).toList();
     }
 
@@ -63,7 +64,9 @@ final class PlanTest {
                 Map.of("retention.ms", "604800000", "cleanup.policy", "compact,delete", "compression.type", "gzip")));
         ClusterFile file = file(
                 "topics: [{name: a, config: {retention.ms: 7d, cleanup.policy: 'compact, delete', compression.type: GZIP}}]");
-        assertEquals(List.of(), Plan.of(file, cluster, ADMIN, Set.of(), true).changes());
+        assertEquals(
+                List.of(),
+                Plan.of(file, cluster, ADMIN, Set.of(), Pruning.ON, true).changes());
     }
 
     @Test
@@ -73,14 +76,18 @@ final class PlanTest {
                 topic("b", 1, Map.of()));
         ClusterFile file = file("topics: [{name: a}]");
         List<String> removals = List.of("~ topic a: retention.ms -1 -> (default)", "- topic b: with all its records");
-        assertEquals(List.of(), Plan.of(file, cluster, ADMIN, Set.of(), false).changes());
         assertEquals(
-                removals, lines(Plan.of(file, cluster, ADMIN, Set.of(), false).unlisted()));
+                List.of(),
+                Plan.of(file, cluster, ADMIN, Set.of(), Pruning.OFF, true).changes());
         assertEquals(
-                removals, lines(Plan.of(file, cluster, ADMIN, Set.of(), true).changes()));
+                removals,
+                lines(Plan.of(file, cluster, ADMIN, Set.of(), Pruning.OFF, true).unlisted()));
+        assertEquals(
+                removals,
+                lines(Plan.of(file, cluster, ADMIN, Set.of(), Pruning.ON, true).changes()));
         assertEquals(
                 List.of("c.yaml, line 1", "--prune"),
-                Plan.of(file, cluster, ADMIN, Set.of(), true).checks().stream()
+                Plan.of(file, cluster, ADMIN, Set.of(), Pruning.ON, true).checks().stream()
                         .map(Plan.Check::where)
                         .toList());
     }
@@ -99,21 +106,65 @@ final class PlanTest {
                 .toArray(TopicDescription[]::new));
         assertEquals(
                 List.of("- topic order-status: with all its records"),
-                lines(Plan.of(file("topics: []\nkeepTopics: ['*-changelog']"), cluster, ADMIN, Set.of(), true)
+                lines(Plan.of(
+                                file("topics: []\nkeepTopics: ['*-changelog']"),
+                                cluster,
+                                ADMIN,
+                                Set.of(),
+                                Pruning.ON,
+                                true)
                         .changes()));
+    }
+
+    private static TopicDescription mirror(String name) {
+        TopicDescription topic = topic(name, 1, Map.of("retention.ms", "-1", "flush.ms", "5"));
+        return new TopicDescription(name, topic.id(), topic.partitions(), topic.configs(), Map.of(), "old");
+    }
+
+    @Test
+    void pruningSparesAMirrorTopicUnlessItIsNamed() {
+        ClusterContents cluster = cluster(mirror("a"), mirror("b"), topic("c", 1, Map.of()));
+        Plan plan = Plan.of(file("topics: []"), cluster, ADMIN, Set.of(), new Pruning(true, Set.of("b")), true);
+        assertEquals(
+                List.of("- topic b: with all its records", "- topic c: with all its records"), lines(plan.changes()));
+        assertEquals(
+                List.of(
+                        "kept the mirror topics, which may be the only copy: a; to delete one, name it with --prune-mirrors"),
+                plan.notes());
+    }
+
+    @Test
+    void whatAMirrorTopicHasFromItsSourceIsNeitherPrunedNorChanged() {
+        ClusterContents cluster = cluster(mirror("a"));
+        assertEquals(
+                List.of("~ topic a: flush.ms 5 -> (default)"),
+                lines(Plan.of(file("topics: [{name: a}]"), cluster, ADMIN, Set.of(), Pruning.ON, true)
+                        .changes()));
+        ClusterFile other = file("topics: [{name: a, partitions: 2, config: {retention.ms: 1d}}]");
+        assertEquals(
+                List.of(
+                        "c.yaml, line 1: topic a has retention.ms -1 from the source of link old; change it there, or correct the file",
+                        "c.yaml, line 1: topic a has 1 partitions from the source of link old; change it there, or correct the file"),
+                Plan.of(other, cluster, ADMIN, Set.of(), Pruning.OFF, true).problems());
     }
 
     @Test
     void whatCannotBeAppliedIsRefusedWithItsLine() {
         ClusterContents cluster = new ClusterContents(
-                topics(topic("a", 4, Map.of())), Set.of("admin"), Set.of(), true, Map.of(), RegistryContents.EMPTY);
+                Map.of(),
+                topics(topic("a", 4, Map.of())),
+                Set.of("admin"),
+                Set.of(),
+                true,
+                Map.of(),
+                RegistryContents.EMPTY);
         List<String> problems =
                 Plan.of(file("""
                 topics: [{name: a, partitions: 2, replicationFactor: 2}]
                 users: [{name: bob}]
                 acls: [{user: bob, group: billing-*, operations: read}]
                 quotas: [{user: '*', fetchRate: 1MiB}]
-                """), cluster, ADMIN, Set.of(), true).problems();
+                """), cluster, ADMIN, Set.of(), Pruning.ON, true).problems();
         assertEquals(
                 List.of(
                         "c.yaml, line 3: 'billing-*' would match only names that contain the star",
@@ -144,9 +195,10 @@ final class PlanTest {
                   - {user: bob, topic: '*', operations: read}
                   - {user: bob, topic: new, operations: read, deny: true}
                 """),
-                new ClusterContents(Map.of(), Set.of(), old, true, Map.of(), RegistryContents.EMPTY),
+                new ClusterContents(Map.of(), Map.of(), Set.of(), old, true, Map.of(), RegistryContents.EMPTY),
                 CI,
                 Set.of(),
+                Pruning.ON,
                 true);
         assertEquals(
                 List.of(
@@ -168,9 +220,10 @@ final class PlanTest {
         Plan plan = Plan.of(
                 file(
                         "topics: []\nacls: [{user: ci, topic: '*', operations: all}, {user: 'a, b', group: g, operations: read}]"),
-                new ClusterContents(Map.of(), Set.of(), old, true, Map.of(), RegistryContents.EMPTY),
+                new ClusterContents(Map.of(), Map.of(), Set.of(), old, true, Map.of(), RegistryContents.EMPTY),
                 CI,
                 Set.of(),
+                Pruning.ON,
                 true);
         assertEquals(
                 List.of(

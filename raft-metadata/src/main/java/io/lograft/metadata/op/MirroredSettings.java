@@ -39,7 +39,8 @@ public final class MirroredSettings {
 
     private MirroredSettings() {}
 
-    static boolean isFollowed(String name) {
+    /** Whether a link keeps the setting equal to the source's. */
+    public static boolean isFollowed(String name) {
         ConfigKey key = TopicConfigs.TABLE.key(name);
         return key != null
                 && !KafkaConfigs.isWithoutEffect(key)

@@ -90,7 +90,7 @@ public final class RegisterSchema {
                 cluster, record.build(), request.getValidateOnly(), reply(image.apply(record.build()), version, true));
     }
 
-    /** With the link that imports it, unless another has. */
+    /** With the link that imports it, unless another has. A link that imports its own copy again revives it. */
     private static StoredVersion linked(
             ClusterImage cluster, StoredVersion.Builder version, RegisterSchemaRequest request) {
         if (request.getImported()
@@ -98,7 +98,10 @@ public final class RegisterSchema {
                 && request.getLink() != 0
                 && (version.getLink() == 0 || version.getLink() == request.getLink())
                 && cluster.level().number() >= FeatureLevel.LINK_DELETIONS) {
-            version.setLink(request.getLink()).setSourceVersion(request.getSourceVersion());
+            boolean again = version.getLink() != 0 && version.getSourceVersion() == request.getSourceVersion();
+            version.setLink(request.getLink())
+                    .setSourceVersion(request.getSourceVersion())
+                    .setDeleted(version.getDeleted() && (request.getDeleted() || !again));
         }
         return version.build();
     }

@@ -20,7 +20,6 @@ final class LocalVersions {
     static Map<Integer, Integer> numbers(SourceSubject subject, LinkedSubjects local) {
         Map<Integer, StoredVersion> own = local.image().schemas().versions(subject.name());
         List<SchemaVersion> ascending = subject.fresh();
-        boolean revives = local.isOfMirror(subject.name());
         Map<Integer, Integer> numbers = new HashMap<>();
         Map<Integer, StoredVersion> unmatched = new TreeMap<>(own);
         subject.copied().forEach((number, copy) -> {
@@ -29,7 +28,7 @@ final class LocalVersions {
         });
         for (SchemaVersion version : ascending) {
             StoredVersion same = unmatched.get(version.getVersion());
-            if (same != null && isCopy(same, version, revives)) {
+            if (same != null && isCopy(same, version, local)) {
                 numbers.put(version.getVersion(), version.getVersion());
                 unmatched.remove(version.getVersion());
             }
@@ -40,7 +39,7 @@ final class LocalVersions {
                 continue;
             }
             Optional<StoredVersion> moved = unmatched.values().stream()
-                    .filter(stored -> isCopy(stored, version, revives))
+                    .filter(stored -> isCopy(stored, version, local))
                     .findFirst();
             if (moved.isPresent()) {
                 unmatched.remove(moved.get().getVersion());
@@ -56,9 +55,20 @@ final class LocalVersions {
         return numbers;
     }
 
-    /** With {@code revives}, a live version is imported again if its copy is deleted. */
-    private static boolean isCopy(StoredVersion stored, SchemaVersion version, boolean revives) {
+    /** A live version of a mirror topic is imported again if its copy is deleted. */
+    private static boolean isCopy(StoredVersion stored, SchemaVersion version, LinkedSubjects local) {
         return stored.getId() == version.getRegistered().getId()
-                && !(revives && stored.getDeleted() && !version.getDeleted());
+                && (!stored.getDeleted()
+                        || version.getDeleted()
+                        || !local.isOfMirror(stored.getSubject())
+                        || revivesInPlace(stored, version.getVersion(), local));
+    }
+
+    /** Whether a deleted copy is live again once the source has its version again, as after a restore there. */
+    static boolean revivesInPlace(StoredVersion copy, int sourceVersion, LinkedSubjects local) {
+        return copy.getLink() != 0
+                && copy.getLink() == local.mark()
+                && copy.getSourceVersion() == sourceVersion
+                && local.isFollowed(copy.getSubject());
     }
 }

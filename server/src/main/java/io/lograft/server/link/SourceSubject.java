@@ -32,9 +32,11 @@ record SourceSubject(
         Set<Integer> live = source.numbers(name, false);
         NavigableMap<Integer, StoredVersion> copied = copies(local, name);
         copied.keySet().retainAll(all);
-        if (local.isOfMirror(name)) {
-            copied.entrySet().removeIf(copy -> copy.getValue().getDeleted() && live.contains(copy.getKey()));
-        }
+        copied.entrySet()
+                .removeIf(copy -> copy.getValue().getDeleted()
+                        && live.contains(copy.getKey())
+                        && (local.isOfMirror(name)
+                                || LocalVersions.revivesInPlace(copy.getValue(), copy.getKey(), local)));
         if (!copied.isEmpty()
                 && Stream.of(copied.lastEntry(), List.copyOf(copied.entrySet()).get(turn % copied.size()))
                         .distinct()

@@ -142,9 +142,11 @@ final class SubjectCopy {
         int number = here(version.getSubject(), version.getVersion());
         // Its ID is needed, but it must not become the latest version of a local topic.
         boolean displaces = number != version.getVersion() && local.isLocal(version.getSubject());
+        StoredVersion copy = image.versions(version.getSubject()).get(number);
+        boolean staysDeleted = copy != null && copy.getDeleted() && !local.isFollowed(version.getSubject());
         RegisterSchemaRequest.Builder request = OtherRegistry.request(version)
                 .setVersion(number)
-                .setDeleted(version.getDeleted() || displaces)
+                .setDeleted(version.getDeleted() || displaces || staysDeleted)
                 .setLink(local.mark())
                 .setSourceVersion(version.getVersion());
         request.getSchemaBuilder()

@@ -111,6 +111,18 @@ final class SubjectRoundsTest {
     }
 
     @Test
+    void aSourceThatIsRestoredRevivesItsCopies() {
+        source.add("shared", "a");
+        round();
+        source.remove("shared", 0, true);
+        round();
+        assertEquals(List.of("shared 1 a deleted"), copy.all());
+        source.add("shared", "a");
+        round();
+        assertEquals(List.of("shared 1 a"), copy.all());
+    }
+
+    @Test
     void aSubjectThatIsHiddenFromTheLinkIsNotDeleted() {
         source.add("secret", "a");
         round();

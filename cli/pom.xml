@@ -85,12 +85,5 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
-    <dependency>
-      <!-- Last, so that the Kafka classes that it bundles hide no others. -->
-      <groupId>io.lograft</groupId>
-      <artifactId>lograft-junit</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

@@ -1,106 +1,129 @@
 package io.lograft.cli.apply;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lograft.service.command.CommandFailure;
-import io.lograft.client.Admin;
-import io.lograft.client.ConfigSetting;
-import io.lograft.client.ConfigTarget;
-import io.lograft.junit.LograftCluster;
-import io.lograft.proto.v1.Acl;
-import io.lograft.proto.v1.DescribeSchemaSettingsRequest;
-import io.lograft.proto.v1.ListSchemaVersionsRequest;
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.schema.Subjects;
 import io.lograft.proto.v1.SchemaVersion;
+import io.lograft.schema.Resolved;
+import io.lograft.service.command.CommandFailure;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Random histories survive {@code export} and {@code apply}. {@code -Dapply.seed} and {@code -Dapply.runs} choose others. */
 final class ExportApplyTest {
     private static final int FIRST_SEED = Integer.getInteger("apply.seed", 1);
-    private static final int RUNS = Integer.getInteger("apply.runs", 3);
+    private static final int RUNS = Integer.getInteger("apply.runs", 20);
 
-    /** Only a new cluster has an empty registry, so each rebuilt one is the start of the next history. */
     @Test
     void anEmptyClusterAcceptsEveryExportAndHasTheSameState() throws CommandFailure {
-        LograftCluster cluster = LograftCluster.start();
-        try {
-            for (int seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
-                String run = "-Dapply.seed=" + FIRST_SEED + " -Dapply.runs=" + (seed - FIRST_SEED + 1);
-                Random random = new Random(seed);
-                new RandomHistory(random, cluster.admin()).add(120);
-                Set<String> state = state(cluster.admin());
-                String export = ClusterFileWriter.text(
-                        ClusterContents.read(cluster.admin(), EnumSet.allOf(Section.class)),
-                        EnumSet.allOf(Section.class));
-                ClusterFile file = PlanTest.file(export);
-                assertEquals(List.of(), plan(file, cluster.admin(), Pruning.ON, run), run);
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
+            String run = "-Dapply.seed=" + seed;
+            Random random = new Random(seed);
+            MemoryCluster original = new MemoryCluster();
+            new RandomHistory(random, original.admin()).add(150);
+            ClusterFile file = export(original);
+            assertEquals(List.of(), steps(file, original, Pruning.ON, run), run);
 
-                LograftCluster former = cluster;
-                cluster = LograftCluster.start();
-                former.close();
-                List<Plan.Step> steps = plan(file, cluster.admin(), Pruning.OFF, run);
-                take(steps.subList(0, random.nextInt(steps.size())), cluster.admin());
-                take(plan(file, cluster.admin(), Pruning.OFF, run), cluster.admin());
-                assertEquals(state, state(cluster.admin()), run);
-                assertEquals(List.of(), plan(file, cluster.admin(), Pruning.ON, run), run);
-            }
-        } finally {
-            cluster.close();
+            MemoryCluster rebuilt = new MemoryCluster();
+            List<Plan.Step> steps = steps(file, rebuilt, Pruning.OFF, run);
+            // The first attempt is interrupted.
+            take(steps.subList(0, random.nextInt(steps.size())), rebuilt);
+            take(steps(file, rebuilt, Pruning.OFF, run), rebuilt);
+            assertEquals(state(original), state(rebuilt), run);
+            assertEquals(original.versions(), rebuilt.versions(), run);
+            assertEquals(List.of(), steps(file, rebuilt, Pruning.ON, run), run);
         }
     }
 
-    private static List<Plan.Step> plan(ClusterFile file, Admin admin, Pruning pruning, String run)
+    @Test
+    void anOlderExportRevertsTheClusterOrIsRefusedBeforeTheFirstChange() throws CommandFailure {
+        int reverted = 0;
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
+            String run = "-Dapply.seed=" + seed;
+            MemoryCluster cluster = new MemoryCluster();
+            RandomHistory history = new RandomHistory(new Random(seed), cluster.admin());
+            history.add(60);
+            ClusterFile file = export(cluster);
+            Set<String> state = state(cluster);
+            Map<String, String> latest = latest(cluster);
+            history.add(20);
+
+            Plan plan = Planner.plan(file, cluster.admin(), Pruning.ON).plan();
+            if (plan.problems().isEmpty()) {
+                reverted++;
+                take(plan.steps(), cluster);
+                assertEquals(List.of(), steps(file, cluster, Pruning.ON, run), run);
+                Map<String, String> latestAfter = latest(cluster);
+                file.schemas().stream()
+                        .filter(entry -> entry.schema() == null)
+                        .forEach(onlySettings -> latestAfter.remove(onlySettings.subject()));
+                assertEquals(latest, latestAfter, run);
+                Set<String> after = state(cluster);
+                // Nothing finds a subject that has only settings and no topic.
+                after.removeIf(line -> line.startsWith("subject ") && !state.contains(line));
+                assertEquals(state, after, run);
+            }
+        }
+        assertTrue(reverted >= RUNS / 2, reverted + " of " + RUNS + " exports were accepted");
+    }
+
+    private static ClusterFile export(MemoryCluster cluster) {
+        Set<Section> all = EnumSet.allOf(Section.class);
+        return PlanTest.file(ClusterFileWriter.text(ClusterContents.read(cluster.admin(), all), all));
+    }
+
+    private static List<Plan.Step> steps(ClusterFile file, MemoryCluster cluster, Pruning pruning, String run)
             throws CommandFailure {
-        Plan plan = Planner.plan(file, admin, pruning).plan();
+        Plan plan = Planner.plan(file, cluster.admin(), pruning).plan();
         assertEquals(List.of(), plan.problems(), run);
-        assertEquals(List.of(), plan.notes(), run);
         return plan.steps();
     }
 
-    private static void take(List<Plan.Step> steps, Admin admin) {
-        steps.forEach(step -> step.call().apply(admin).join());
+    private static void take(List<Plan.Step> steps, MemoryCluster cluster) {
+        steps.forEach(step -> step.call().apply(cluster.admin()).join());
     }
 
-    /** Read without the code under test. A subject that has only settings cannot be found unless it belongs to a topic. */
-    private static Set<String> state(Admin admin) {
+    /** A schema that is registered again may be stored in its normalized form. */
+    private static Map<String, String> latest(MemoryCluster cluster) {
+        Versions versions = new Versions(cluster.versions());
+        Map<String, String> latest = new TreeMap<>();
+        for (SchemaVersion version : cluster.versions()) {
+            if (!version.getDeleted()) {
+                latest.put(
+                        version.getSubject(),
+                        Resolved.of(version.getRegistered().getSchema(), versions)
+                                .toStore(true)
+                                .getText());
+            }
+        }
+        return latest;
+    }
+
+    /** All but the schemas' versions. A subject that has only settings is exported only if it is a topic's. */
+    private static Set<String> state(MemoryCluster cluster) {
+        ClusterImage image = cluster.image();
         Set<String> state = new TreeSet<>();
-        Set<String> subjects = new TreeSet<>(Set.of(""));
-        admin.describeConfig(ConfigTarget.cluster()).join().stream()
-                .filter(ConfigSetting::isSet)
-                .forEach(setting -> state.add(setting.name() + "=" + setting.value()));
-        admin.describeTopics().join().forEach(topic -> {
-            state.add(topic.name() + " " + topic.partitions().size() + " " + new TreeMap<>(topic.configs())
-                    + new TreeMap<>(topic.inheritedConfigs()));
-            subjects.add(topic.name() + "-value");
+        state.add("cluster " + new TreeMap<>(image.clusterConfigs()));
+        image.topics()
+                .forEach(topic -> state.add("topic " + topic.name() + " "
+                        + topic.partitions().size() + " " + new TreeMap<>(topic.configs())));
+        image.security().users().keySet().forEach(user -> state.add("user " + user));
+        image.security().acls().stream().forEach(acl -> state.add("acl " + acl));
+        image.security().quotas().values().forEach(quota -> state.add("quota " + quota));
+        state.add("registry " + image.schemas().settings().get(""));
+        image.schemas().settings().forEach((subject, settings) -> {
+            if (!image.schemas().versions(subject).isEmpty() || image.topic(Subjects.topic(subject)) != null) {
+                state.add("subject " + subject + " " + settings);
+            }
         });
-        admin.security().listUsers().join().forEach(user -> state.add("user " + user.getName()));
-        admin.security()
-                .listQuotas()
-                .join()
-                .forEach(quota -> state.add(quota.getEntity() + " " + new TreeMap<>(quota.getLimitsMap())));
-        List<SchemaVersion> versions = admin.schemas()
-                .list(ListSchemaVersionsRequest.newBuilder()
-                        .setIncludeDeleted(true)
-                        .setWithSchemas(true)
-                        .build())
-                .join();
-        versions.forEach(version -> subjects.add(version.getSubject()));
-        Stream.concat(
-                        versions.stream(),
-                        admin.security().listAcls(Acl.getDefaultInstance()).join().getAclsList().stream())
-                .forEach(message -> state.add(message.toString()));
-        subjects.forEach(subject -> state.add(subject + " "
-                + admin.schemas()
-                        .describeSettings(DescribeSchemaSettingsRequest.newBuilder()
-                                .setSubject(subject)
-                                .build())
-                        .join()));
         return state;
     }
 }

@@ -29,8 +29,9 @@ import java.util.concurrent.CompletionException;
 
 /** Changes a cluster at random, with names and texts that YAML could misread. Changes that the cluster refuses are skipped. */
 record RandomHistory(Random random, Admin admin) {
-    static final List<String> TOPICS = List.of("orders", "no", "010", "1.10", "__x");
-    static final List<String> SUBJECTS = List.of("orders-value", "shared", "a: b #c", "~", " \u00e9\ud83d\ude00 ");
+    private static final List<String> TOPICS = List.of("orders", "no", "010", "1.10", "__x");
+    private static final List<String> SUBJECTS =
+            List.of("orders-value", "shared", "a: b #c", "~", " \u00e9\ud83d\ude00 ");
 
     private static final List<String> USERS = List.of("alice", "null", "<<", "\u201cbob\u201d", "a, b", "x*");
     private static final List<String> NAMES =
@@ -57,7 +58,7 @@ record RandomHistory(Random random, Admin admin) {
     }
 
     private CompletableFuture<?> change() {
-        return switch (random.nextInt(24)) {
+        return switch (random.nextInt(28)) {
             case 0 -> admin.createTopic(new NewTopic(any(TOPICS), 1 + random.nextInt(2), 1, topicSetting()));
             case 1 ->
                 admin.alterConfig(
@@ -110,7 +111,6 @@ record RandomHistory(Random random, Admin admin) {
                 .build();
     }
 
-    /** Too high to throttle the test. */
     private AlterQuotaRequest quota() {
         QuotaEntity.Builder entity = QuotaEntity.newBuilder();
         if (random.nextBoolean()) {
@@ -121,7 +121,7 @@ record RandomHistory(Random random, Admin admin) {
         }
         return AlterQuotaRequest.newBuilder()
                 .setEntity(entity)
-                .putSet(any(List.of(Limit.values())).key(), any(List.of(1e7, 1e7 + 0.125, 1e20)))
+                .putSet(any(List.of(Limit.values())).key(), any(List.of(1.0, 1.5, 1.125, 1e-8, 1e20)))
                 .build();
     }
 
@@ -157,7 +157,7 @@ record RandomHistory(Random random, Admin admin) {
     private RegisterSchemaRequest registration() {
         Schema.Builder schema = Schema.newBuilder();
         String doc = any(DOCS);
-        String text = switch (random.nextInt(7)) {
+        String text = switch (random.nextInt(10)) {
             case 0 -> {
                 schema.setType(SchemaType.SCHEMA_TYPE_JSON);
                 yield "{\"title\": \"" + doc + "\"}";
@@ -166,12 +166,12 @@ record RandomHistory(Random random, Admin admin) {
                 schema.setType(SchemaType.SCHEMA_TYPE_PROTOBUF);
                 yield "syntax = \"proto3\";\n\nmessage M {\n\t" + any(List.of("int32", "string")) + " a = 1;\n}";
             }
-            case 2, 3 -> {
+            case 2, 3, 4 -> {
                 schema.addReferences(SchemaReference.newBuilder()
                         .setName("R")
                         .setSubject(any(SUBJECTS))
                         .setVersion(any(List.of(-1, 1, 2))));
-                yield "{\"type\": \"array\", \"items\": \"R\"}";
+                yield "{\"type\": \"record\", \"name\": \"User\", \"fields\": [{\"name\": \"r\", \"type\": \"R\"}]}";
             }
             default ->
                 "{\"type\": \"record\", \"name\": \"R\", \"doc\": \"" + doc + "\"," + any(AROUND)

@@ -4,6 +4,7 @@ import io.lograft.base.Alike;
 import io.lograft.base.text.Quantity;
 import io.lograft.base.text.TextFile;
 import io.lograft.base.text.Values;
+import io.lograft.schema.model.Limits;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -55,8 +56,9 @@ final class YamlValue {
         // What counts is their size, which the parser bounds.
         options.setMaxAliasesForCollections(Integer.MAX_VALUE);
         List<YamlValue> documents = new ArrayList<>();
+        StreamReader reader = reader(file);
         try {
-            Parser parser = new BoundedParser(file.name(), new ParserImpl(new StreamReader(file.text()), options));
+            Parser parser = new BoundedParser(file.name(), new ParserImpl(reader, options));
             for (Composer composer = new Composer(parser, new Resolver(), options); composer.checkNode(); ) {
                 Node node = composer.getNode();
                 if (!node.getTag().equals(Tag.NULL)) {
@@ -72,10 +74,30 @@ final class YamlValue {
             throw new InvalidEntry(
                     file.name() + ", line " + line,
                     "YAML does not allow the character U+%04X; remove it".formatted(unprintable.getCodePoint()));
+        } catch (NumberFormatException overflow) {
+            throw new InvalidEntry(
+                    where(file.name(), reader.getMark()),
+                    "an escape is not a Unicode character; correct it, or use single quotes");
         } catch (YAMLException malformed) {
             throw new InvalidEntry(file.name(), "this is not valid YAML: " + malformed.getMessage());
         }
         return documents;
+    }
+
+    /** SnakeYAML takes quadratic time for the length of one token. */
+    private static StreamReader reader(TextFile file) {
+        return new StreamReader(file.text()) {
+            @Override
+            public int peek(int index) {
+                if (index > Limits.SCHEMA_BYTES_MAX) {
+                    throw new InvalidEntry(
+                            where(file.name(), getMark()),
+                            "a value or comment has more than " + Limits.SCHEMA_BYTES_MAX
+                                    + " characters in one line; shorten it");
+                }
+                return super.peek(index);
+            }
+        };
     }
 
     private static String explain(MarkedYAMLException malformed) {

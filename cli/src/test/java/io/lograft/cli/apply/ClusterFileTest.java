@@ -122,6 +122,23 @@ final class ClusterFileTest {
     }
 
     @Test
+    void anEscapeBeyondUnicodeIsRefusedWithItsLine() {
+        assertRefused("topics:\n- name: \"\\U8001F600\"", ", line 2: an escape is not a Unicode character");
+    }
+
+    @Test
+    void oneValueOrCommentIsNoLongerThanASchema() {
+        assertRefused("topics: []\n#" + "a".repeat(2 << 20), ", line 2: a value or comment has more than");
+    }
+
+    @Test
+    void aSurrogatePairMaySpanTheParsersBuffer() {
+        for (int length = 1_010; length < 1_030; length++) {
+            valid("#" + "a".repeat(length) + "\ud83d\ude00\ntopics: []");
+        }
+    }
+
+    @Test
     void repeatedAclsCountTowardsTheirLimit() {
         String names = IntStream.range(0, 100).mapToObj(i -> "n" + i).collect(Collectors.joining(",", "[", "]"));
         assertRefused(

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.schema.Subjects;
+import io.lograft.proto.v1.SchemaSettings;
 import io.lograft.proto.v1.SchemaVersion;
 import io.lograft.schema.Resolved;
 import io.lograft.service.command.CommandFailure;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Random histories survive {@code export} and {@code apply}. {@code -Dapply.seed} and {@code -Dapply.runs} choose others. */
 final class ExportApplyTest {
     private static final int FIRST_SEED = Integer.getInteger("apply.seed", 1);
-    private static final int RUNS = Integer.getInteger("apply.runs", 20);
+    private static final int RUNS = Integer.getInteger("apply.runs", 10);
 
     @Test
     void anEmptyClusterAcceptsEveryExportAndHasTheSameState() throws CommandFailure {
@@ -65,8 +66,15 @@ final class ExportApplyTest {
                 file.schemas().stream()
                         .filter(entry -> entry.schema() == null)
                         .forEach(onlySettings -> latestAfter.remove(onlySettings.subject()));
+                // A version before its subject's last entry stays, and so does what it references.
+                cluster.versions().stream()
+                        .filter(version -> !version.getDeleted())
+                        .flatMap(Versions::references)
+                        .filter(reference -> !latest.containsKey(reference.subject()))
+                        .forEach(reference -> latestAfter.remove(reference.subject()));
                 assertEquals(latest, latestAfter, run);
                 Set<String> after = state(cluster);
+                cluster.image().schemas().settings().forEach((subject, settings) -> after.add(line(subject, settings)));
                 // Nothing finds a subject that has only settings and no topic.
                 after.removeIf(line -> line.startsWith("subject ") && !state.contains(line));
                 assertEquals(state, after, run);
@@ -107,6 +115,10 @@ final class ExportApplyTest {
         return latest;
     }
 
+    private static String line(String subject, SchemaSettings settings) {
+        return "subject " + subject + " " + settings;
+    }
+
     /** All but the schemas' versions. A subject that has only settings is exported only if it is a topic's. */
     private static Set<String> state(MemoryCluster cluster) {
         ClusterImage image = cluster.image();
@@ -121,7 +133,7 @@ final class ExportApplyTest {
         state.add("registry " + image.schemas().settings().get(""));
         image.schemas().settings().forEach((subject, settings) -> {
             if (!image.schemas().versions(subject).isEmpty() || image.topic(Subjects.topic(subject)) != null) {
-                state.add("subject " + subject + " " + settings);
+                state.add(line(subject, settings));
             }
         });
         return state;

@@ -3,7 +3,7 @@ package io.lograft.cli.apply;
 import io.lograft.client.ConfigTarget;
 import io.lograft.client.NewTopic;
 import io.lograft.client.TopicDescription;
-import io.lograft.metadata.op.MirroredSettings;
+import io.lograft.proto.LocalSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,11 +52,9 @@ record TopicPlan(Plan plan, ClusterFile wanted, ClusterContents cluster, Pruning
         Map<String, String> stored = new TreeMap<>(topic.configs());
         if (!topic.link().isEmpty()) {
             stored.keySet()
-                    .removeIf(key ->
-                            MirroredSettings.isFollowed(key) && !entry.config().containsKey(key));
+                    .removeIf(key -> !LocalSettings.has(key) && !entry.config().containsKey(key));
             entry.config().forEach((key, setting) -> {
-                if (MirroredSettings.isFollowed(key)
-                        && !ConfigPlan.isSame(key, setting.value(), stored.getOrDefault(key, ""))) {
+                if (!LocalSettings.has(key) && !ConfigPlan.isSame(key, setting.value(), stored.getOrDefault(key, ""))) {
                     refuseMirror(setting.where(), topic, key + " " + stored.getOrDefault(key, "(default)"));
                 }
             });

@@ -3,6 +3,7 @@ package io.lograft.metadata.op;
 import io.lograft.base.ErrorCode;
 import io.lograft.metadata.image.ClusterImage;
 import io.lograft.metadata.image.TopicImage;
+import io.lograft.proto.LocalSettings;
 import io.lograft.proto.internal.v1.ControlRequest;
 import io.lograft.proto.internal.v1.SourceTopic;
 import io.lograft.proto.metadata.v1.MetadataRecord;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -33,18 +33,11 @@ public final class MirroredSettings {
             TopicConfigs.MAX_MESSAGE_BYTES,
             TopicConfigs.TIMESTAMP_TYPE);
 
-    /** Durability and placement are each cluster's own. */
-    private static final Pattern LOCAL = Pattern.compile(
-            "min\\.insync\\.replicas|unclean\\..*|flush.*|remote\\..*|local\\.retention\\..*|.*\\.throttled\\.replicas");
-
     private MirroredSettings() {}
 
-    /** Whether a link keeps the setting equal to the source's. */
-    public static boolean isFollowed(String name) {
+    static boolean isFollowed(String name) {
         ConfigKey key = TopicConfigs.TABLE.key(name);
-        return key != null
-                && !KafkaConfigs.isWithoutEffect(key)
-                && !LOCAL.matcher(name).matches();
+        return key != null && !KafkaConfigs.isWithoutEffect(key) && !LocalSettings.has(name);
     }
 
     /**

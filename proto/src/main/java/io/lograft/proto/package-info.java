@@ -1,2 +1,2 @@
-/** The table of methods that {@code base.Net} can carry. No logic. */
+/** The table of methods that {@code base.Net} can carry, and names that servers and clients share. No logic. */
 package io.lograft.proto;

@@ -2,7 +2,7 @@ package io.lograft.cli.apply;
 
 import io.lograft.base.ErrorCode;
 import io.lograft.base.text.Values;
-import io.lograft.cli.apply.Versions.Key;
+import io.lograft.cli.apply.Versions.VersionKey;
 import io.lograft.proto.v1.DeleteSchemaVersionsRequest;
 import io.lograft.proto.v1.SchemaVersion;
 import java.util.ArrayDeque;
@@ -28,11 +28,11 @@ final class SchemaDeletions {
     private final Versions versions;
     private final SchemaSettingsPlan settings;
     private final boolean prune;
-    private final Set<Key> listed = new HashSet<>();
+    private final Set<VersionKey> listed = new HashSet<>();
     private final Map<String, Integer> lastListed = new HashMap<>();
 
     /** Deleted before other steps, with the entry that needs it. */
-    private final Map<Key, String> moved = new HashMap<>();
+    private final Map<VersionKey, String> moved = new HashMap<>();
 
     SchemaDeletions(
             Plan plan,
@@ -50,13 +50,13 @@ final class SchemaDeletions {
     }
 
     /** The version of an entry, in the order of the files. */
-    void keep(Key version) {
+    void keep(VersionKey version) {
         listed.add(version);
         lastListed.put(version.subject(), version.number());
     }
 
     /** Deletes a version so that it can be registered again, and says whether it may. */
-    boolean deleteNow(SchemaEntry entry, Key key, boolean exists) {
+    boolean deleteNow(SchemaEntry entry, VersionKey key, boolean exists) {
         delete(key, "version " + key.number() + ", to register it again as the latest", exists);
         if (prune) {
             versions.get(key)
@@ -73,7 +73,7 @@ final class SchemaDeletions {
         // Each before what it references.
         Collections.reverse(live);
         Set<String> subjects = unlistedSubjects(live);
-        Set<Key> single = unlistedVersions(live);
+        Set<VersionKey> single = unlistedVersions(live);
         spareReferenced(live, subjects, single);
         Map<String, Long> left =
                 live.stream().collect(Collectors.groupingBy(SchemaVersion::getSubject, Collectors.counting()));
@@ -81,13 +81,13 @@ final class SchemaDeletions {
             String subject = version.getSubject();
             boolean last = left.merge(subject, -1L, Long::sum) == 0;
             if (subjects.contains(subject) && last) {
-                delete(new Key(subject, 0), "", true);
-            } else if (single.contains(Key.of(version))
+                delete(new VersionKey(subject, 0), "", true);
+            } else if (single.contains(VersionKey.of(version))
                     || (subjects.contains(subject)
                             && Versions.references(version)
                                     .anyMatch(key -> !key.subject().equals(subject)
                                             && (subjects.contains(key.subject()) || single.contains(key))))) {
-                delete(Key.of(version), "version " + version.getVersion(), true);
+                delete(VersionKey.of(version), "version " + version.getVersion(), true);
             }
         }
         if (!prune) {
@@ -113,30 +113,30 @@ final class SchemaDeletions {
         return subjects;
     }
 
-    private Set<Key> unlistedVersions(List<SchemaVersion> live) {
+    private Set<VersionKey> unlistedVersions(List<SchemaVersion> live) {
         Map<String, Integer> last = new HashMap<>(lastListed);
-        Set<Key> single = new HashSet<>();
+        Set<VersionKey> single = new HashSet<>();
         wanted.schemas().stream().filter(SchemaEntry::deleted).forEach(entry -> {
             last.putIfAbsent(entry.subject(), 0);
             Optional.ofNullable(entry.exported())
-                    .flatMap(exported -> versions.get(Key.of(exported)))
+                    .flatMap(exported -> versions.get(VersionKey.of(exported)))
                     .filter(entry::is)
-                    .ifPresent(version -> single.add(Key.of(version)));
+                    .ifPresent(version -> single.add(VersionKey.of(version)));
         });
         live.stream()
                 .filter(version -> version.getVersion() > last.getOrDefault(version.getSubject(), Integer.MAX_VALUE))
-                .forEach(version -> single.add(Key.of(version)));
+                .forEach(version -> single.add(VersionKey.of(version)));
         single.removeIf(key -> listed.contains(key) || registry.mirrored().contains(key.subject()));
         return single;
     }
 
     /** A subject that is referenced stays as a whole. */
-    private void spareReferenced(List<SchemaVersion> live, Set<String> subjects, Set<Key> single) {
+    private void spareReferenced(List<SchemaVersion> live, Set<String> subjects, Set<VersionKey> single) {
         live.forEach(version -> Versions.references(version)
                 .filter(moved::containsKey)
                 .forEach(key -> refuse(moved.getOrDefault(key, ""), key, version)));
         Deque<SchemaVersion> staying = live.stream()
-                .filter(version -> !subjects.contains(version.getSubject()) && !single.contains(Key.of(version)))
+                .filter(version -> !subjects.contains(version.getSubject()) && !single.contains(VersionKey.of(version)))
                 .collect(Collectors.toCollection(ArrayDeque::new));
         while (!staying.isEmpty()) {
             SchemaVersion version = staying.remove();
@@ -150,15 +150,16 @@ final class SchemaDeletions {
         }
     }
 
-    private void refuse(String where, Key going, SchemaVersion referrer) {
+    private void refuse(String where, VersionKey going, SchemaVersion referrer) {
         plan.refuse(
                 where,
                 going + " would be deleted, to make the subject's last entry its latest version, but "
-                        + Key.of(referrer) + " references it; delete that first, or list the versions in their order");
+                        + VersionKey.of(referrer)
+                        + " references it; delete that first, or list the versions in their order");
     }
 
     /** The number 0 stands for the subject. */
-    private void delete(Key key, String detail, boolean exists) {
+    private void delete(VersionKey key, String detail, boolean exists) {
         DeleteSchemaVersionsRequest request = DeleteSchemaVersionsRequest.newBuilder()
                 .setSubject(key.subject())
                 .setVersion(key.number())

@@ -148,7 +148,7 @@ record SchemaEntry(
     /** Whether it was exported as this very version, deleted or not. */
     boolean is(SchemaVersion version) {
         return exported != null
-                && Versions.Key.of(exported).equals(Versions.Key.of(version))
+                && Versions.VersionKey.of(exported).equals(Versions.VersionKey.of(version))
                 && exported.getRegistered().getId() == version.getRegistered().getId()
                 && exported.getRegistered()
                         .getGuid()

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.lograft.base.ErrorCode;
 import io.lograft.base.LograftException;
 import io.lograft.base.text.Values;
-import io.lograft.cli.apply.Versions.Key;
+import io.lograft.cli.apply.Versions.VersionKey;
 import io.lograft.proto.v1.RegisterSchemaRequest;
 import io.lograft.proto.v1.RegisteredSchema;
 import io.lograft.proto.v1.Schema;
@@ -34,12 +34,12 @@ final class SchemaPlan {
     private final Versions versions;
     private final SchemaSettingsPlan settings;
     private final SchemaDeletions deletions;
-    private final Set<Key> existing;
+    private final Set<VersionKey> existing;
     private final Map<String, Subject> subjects = new HashMap<>();
     private final Set<String> changed = new HashSet<>();
 
     /** The number in the registry for a subject and version as the files reference them; {@link #LAST} is the subject's last entry so far. */
-    private final Map<Key, Integer> numbers = new HashMap<>();
+    private final Map<VersionKey, Integer> numbers = new HashMap<>();
 
     /** Planned versions get negative IDs. */
     private int lastId;
@@ -54,7 +54,7 @@ final class SchemaPlan {
         this.versions = versions;
         this.settings = settings;
         this.deletions = deletions;
-        this.existing = registry.versions().stream().map(Key::of).collect(Collectors.toSet());
+        this.existing = registry.versions().stream().map(VersionKey::of).collect(Collectors.toSet());
     }
 
     void add(List<SchemaEntry> entries) {
@@ -70,10 +70,10 @@ final class SchemaPlan {
             try {
                 int number =
                         subjects.computeIfAbsent(entry.subject(), Subject::new).add(entry, bound(schema), last);
-                deletions.keep(new Key(entry.subject(), number));
-                numbers.put(new Key(entry.subject(), LAST), number);
+                deletions.keep(new VersionKey(entry.subject(), number));
+                numbers.put(new VersionKey(entry.subject(), LAST), number);
                 // An entry that was copied from an exported one has its number too.
-                numbers.putIfAbsent(new Key(entry.subject(), entry.referencedAs()), number);
+                numbers.putIfAbsent(new VersionKey(entry.subject(), entry.referencedAs()), number);
             } catch (LograftException invalid) {
                 plan.refuse(entry.where(), String.valueOf(invalid.getMessage()));
             }
@@ -87,7 +87,7 @@ final class SchemaPlan {
         Schema.Builder bound = schema.toBuilder();
         bound.getReferencesBuilderList()
                 .forEach(reference -> reference.setVersion(numbers.getOrDefault(
-                        new Key(reference.getSubject(), reference.getVersion()), reference.getVersion())));
+                        new VersionKey(reference.getSubject(), reference.getVersion()), reference.getVersion())));
         return bound.build();
     }
 
@@ -128,14 +128,14 @@ final class SchemaPlan {
         int add(SchemaEntry entry, Schema schema, boolean last) {
             Optional<Integer> present = Optional.ofNullable(entry.exported())
                     .filter(exported -> exported.getRegistered().getSchema().equals(schema))
-                    .flatMap(exported -> versions.get(Key.of(exported)))
+                    .flatMap(exported -> versions.get(VersionKey.of(exported)))
                     .filter(version -> entry.is(version) && !version.getDeleted())
                     .map(SchemaVersion::getVersion)
                     .or(() -> find(schema));
             int number = present.isPresent() && !(last && moves(entry, present.get()))
                     ? present.get()
                     : register(entry, Resolved.of(schema, versions));
-            if (!existing.contains(new Key(name, number))) {
+            if (!existing.contains(new VersionKey(name, number))) {
                 changed.add(name);
             }
             highestListed = Math.max(highestListed, number);
@@ -158,11 +158,12 @@ final class SchemaPlan {
             if (number >= highestListed) {
                 return false;
             }
-            if (deletions.deleteNow(entry, new Key(name, number), existing.contains(new Key(name, number)))) {
+            if (deletions.deleteNow(
+                    entry, new VersionKey(name, number), existing.contains(new VersionKey(name, number)))) {
                 changed.add(name);
                 return true;
             }
-            if (!existing.contains(new Key(name, highestListed))) {
+            if (!existing.contains(new VersionKey(name, highestListed))) {
                 plan.refuse(
                         entry.where(),
                         "the last entry of " + Values.shown(name) + " is its version " + number

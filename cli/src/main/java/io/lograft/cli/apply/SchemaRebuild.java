@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 record SchemaRebuild(Plan plan, ClusterFile wanted, Versions versions, SchemaSettingsPlan settings) {
     /** Does nothing if the registry has a version of its own, which a new one may have to be compatible with. */
     void add(RegistryContents registry) {
-        Set<Versions.Key> present = wanted.schemas().stream()
+        Set<Versions.VersionKey> present = wanted.schemas().stream()
                 .flatMap(entry -> Optional.ofNullable(entry.exported())
-                        .flatMap(version -> versions.get(Versions.Key.of(version)))
+                        .flatMap(version -> versions.get(Versions.VersionKey.of(version)))
                         .filter(entry::is)
                         .stream())
-                .map(Versions.Key::of)
+                .map(Versions.VersionKey::of)
                 .collect(Collectors.toSet());
         if (present.size() < registry.versions().size()) {
             return;
@@ -32,12 +32,12 @@ record SchemaRebuild(Plan plan, ClusterFile wanted, Versions versions, SchemaSet
         Set<String> edited = new HashSet<>();
         for (SchemaEntry entry : wanted.schemas()) {
             SchemaVersion version = entry.exported();
-            if (version != null && present.contains(Versions.Key.of(version))) {
+            if (version != null && present.contains(Versions.VersionKey.of(version))) {
                 continue;
             }
             if (version != null
                     && !edited.contains(entry.subject())
-                    && versions.get(Versions.Key.of(version)).isEmpty()
+                    && versions.get(Versions.VersionKey.of(version)).isEmpty()
                     && Versions.references(version)
                             .allMatch(key -> versions.get(key).isPresent())) {
                 add(entry, version, Versions.references(version).allMatch(present::contains));

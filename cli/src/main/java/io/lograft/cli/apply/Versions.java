@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 
 /** A registry's versions, with the soft-deleted ones, as a plan leaves them. */
 final class Versions implements VersionSource {
-    record Key(String subject, int number) {
-        static Key of(SchemaVersion version) {
-            return new Key(version.getSubject(), version.getVersion());
+    record VersionKey(String subject, int number) {
+        static VersionKey of(SchemaVersion version) {
+            return new VersionKey(version.getSubject(), version.getVersion());
         }
 
         @Override
@@ -47,7 +47,7 @@ final class Versions implements VersionSource {
         return subjects.getOrDefault(subject, Collections.emptyNavigableMap());
     }
 
-    Optional<SchemaVersion> get(Key key) {
+    Optional<SchemaVersion> get(VersionKey key) {
         return Optional.ofNullable(of(key.subject()).get(key.number()));
     }
 
@@ -58,31 +58,33 @@ final class Versions implements VersionSource {
 
     @Override
     public SchemaVersion version(String subject, int number) {
-        return (number > 0 ? get(new Key(subject, number)) : live(subject).findFirst())
+        return (number > 0
+                        ? get(new VersionKey(subject, number))
+                        : live(subject).findFirst())
                 .orElseThrow(() -> new LograftException(
                         ErrorCode.UNKNOWN_SCHEMA_VERSION,
                         "subject " + Values.shown(subject) + " has no version" + (number > 0 ? " " + number : "")
                                 + "; add that schema first"));
     }
 
-    static Stream<Key> references(SchemaVersion version) {
+    static Stream<VersionKey> references(SchemaVersion version) {
         return version.getRegistered().getSchema().getReferencesList().stream()
-                .map(reference -> new Key(reference.getSubject(), reference.getVersion()));
+                .map(reference -> new VersionKey(reference.getSubject(), reference.getVersion()));
     }
 
     /** Each after its references and its predecessor. */
     List<SchemaVersion> inOrder() {
         List<SchemaVersion> ordered = new ArrayList<>();
-        Set<Key> seen = new HashSet<>();
+        Set<VersionKey> seen = new HashSet<>();
         Deque<SchemaVersion> path = new ArrayDeque<>();
         subjects.values()
                 .forEach(versions -> versions.values().forEach(start -> {
-                    if (seen.add(Key.of(start))) {
+                    if (seen.add(VersionKey.of(start))) {
                         path.push(start);
                     }
                     while (!path.isEmpty()) {
                         before(path.element())
-                                .filter(earlier -> seen.add(Key.of(earlier)))
+                                .filter(earlier -> seen.add(VersionKey.of(earlier)))
                                 .findFirst()
                                 .ifPresentOrElse(path::push, () -> ordered.add(path.pop()));
                     }
@@ -91,8 +93,9 @@ final class Versions implements VersionSource {
     }
 
     private Stream<SchemaVersion> before(SchemaVersion version) {
-        Stream<Key> predecessor = Stream.ofNullable(of(version.getSubject()).lowerKey(version.getVersion()))
-                .map(number -> new Key(version.getSubject(), number));
+        Stream<VersionKey> predecessor = Stream.ofNullable(
+                        of(version.getSubject()).lowerKey(version.getVersion()))
+                .map(number -> new VersionKey(version.getSubject(), number));
         return Stream.concat(predecessor, references(version)).map(this::get).flatMap(Optional::stream);
     }
 }

@@ -4,7 +4,7 @@ import io.lograft.base.Alike;
 import io.lograft.base.text.Quantity;
 import io.lograft.base.text.TextFile;
 import io.lograft.base.text.Values;
-import java.io.StringReader;
+import io.lograft.schema.model.Limits;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -24,7 +25,11 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.parser.Parser;
+import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.ReaderException;
+import org.yaml.snakeyaml.reader.StreamReader;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 /** A value in a YAML file, with its line. Scalars stay text, so that {@code no} or {@code 010} can be a name. Throws {@link InvalidEntry}. */
 final class YamlValue {
@@ -48,11 +53,14 @@ final class YamlValue {
     static List<YamlValue> documents(TextFile file) {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
-        // Aliases share their node, and are followed only as deep as the format goes.
+        // What counts is their size, which the parser bounds.
         options.setMaxAliasesForCollections(Integer.MAX_VALUE);
         List<YamlValue> documents = new ArrayList<>();
+        StreamReader reader = reader(file);
         try {
-            for (Node node : new Yaml(options).composeAll(new StringReader(file.text()))) {
+            Parser parser = new BoundedParser(file.name(), new ParserImpl(reader, options));
+            for (Composer composer = new Composer(parser, new Resolver(), options); composer.checkNode(); ) {
+                Node node = composer.getNode();
                 if (!node.getTag().equals(Tag.NULL)) {
                     documents.add(new YamlValue(file.name(), "the file", node));
                 }
@@ -66,10 +74,30 @@ final class YamlValue {
             throw new InvalidEntry(
                     file.name() + ", line " + line,
                     "YAML does not allow the character U+%04X; remove it".formatted(unprintable.getCodePoint()));
+        } catch (NumberFormatException overflow) {
+            throw new InvalidEntry(
+                    where(file.name(), reader.getMark()),
+                    "an escape is not a Unicode character; correct it, or use single quotes");
         } catch (YAMLException malformed) {
             throw new InvalidEntry(file.name(), "this is not valid YAML: " + malformed.getMessage());
         }
         return documents;
+    }
+
+    /** SnakeYAML takes quadratic time for the length of one token. */
+    private static StreamReader reader(TextFile file) {
+        return new StreamReader(file.text()) {
+            @Override
+            public int peek(int index) {
+                if (index > Limits.SCHEMA_BYTES_MAX) {
+                    throw new InvalidEntry(
+                            where(file.name(), getMark()),
+                            "a value or comment has more than " + Limits.SCHEMA_BYTES_MAX
+                                    + " characters in one line; shorten it");
+                }
+                return super.peek(index);
+            }
+        };
     }
 
     private static String explain(MarkedYAMLException malformed) {
@@ -85,7 +113,7 @@ final class YamlValue {
                 + "; check the indentation and quotes";
     }
 
-    private static String where(String file, Mark mark) {
+    static String where(String file, Mark mark) {
         return file + ", line " + (mark.getLine() + 1);
     }
 
@@ -131,6 +159,11 @@ final class YamlValue {
             case "false", "no" -> false;
             default -> throw refused("is neither true nor false");
         };
+    }
+
+    /** False for an absent key. */
+    static boolean isTrue(@Nullable YamlValue value) {
+        return value != null && value.bool();
     }
 
     int positive() {
@@ -179,6 +212,15 @@ final class YamlValue {
                     }
                 },
                 0);
+    }
+
+    /** One of this mapping's fields. */
+    YamlValue required(Map<String, YamlValue> fields, String key) {
+        YamlValue value = fields.get(key);
+        if (value == null) {
+            throw invalid("the entry has no " + key + "; add it");
+        }
+        return value;
     }
 
     /** A mapping with any keys. */

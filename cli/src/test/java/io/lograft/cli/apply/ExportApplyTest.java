@@ -1,0 +1,141 @@
+package io.lograft.cli.apply;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lograft.metadata.image.ClusterImage;
+import io.lograft.metadata.schema.Subjects;
+import io.lograft.proto.v1.SchemaSettings;
+import io.lograft.proto.v1.SchemaVersion;
+import io.lograft.schema.Resolved;
+import io.lograft.service.command.CommandFailure;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** Random histories survive {@code export} and {@code apply}. {@code -Dapply.seed} and {@code -Dapply.runs} choose others. */
+final class ExportApplyTest {
+    private static final int FIRST_SEED = Integer.getInteger("apply.seed", 1);
+    private static final int RUNS = Integer.getInteger("apply.runs", 10);
+
+    @Test
+    void anEmptyClusterAcceptsEveryExportAndHasTheSameState() throws CommandFailure {
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
+            String run = "-Dapply.seed=" + seed;
+            Random random = new Random(seed);
+            MemoryCluster original = new MemoryCluster();
+            new RandomHistory(random, original.admin()).add(150);
+            ClusterFile file = export(original);
+            assertEquals(List.of(), steps(file, original, Pruning.ON, run), run);
+
+            MemoryCluster rebuilt = new MemoryCluster();
+            List<Plan.Step> steps = steps(file, rebuilt, Pruning.OFF, run);
+            // The first attempt is interrupted.
+            take(steps.subList(0, random.nextInt(steps.size())), rebuilt);
+            take(steps(file, rebuilt, Pruning.OFF, run), rebuilt);
+            assertEquals(state(original), state(rebuilt), run);
+            assertEquals(original.versions(), rebuilt.versions(), run);
+            assertEquals(List.of(), steps(file, rebuilt, Pruning.ON, run), run);
+        }
+    }
+
+    @Test
+    void anOlderExportRevertsTheClusterOrIsRefusedBeforeTheFirstChange() throws CommandFailure {
+        int reverted = 0;
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
+            String run = "-Dapply.seed=" + seed;
+            MemoryCluster cluster = new MemoryCluster();
+            RandomHistory history = new RandomHistory(new Random(seed), cluster.admin());
+            history.add(60);
+            ClusterFile file = export(cluster);
+            Set<String> state = state(cluster);
+            Map<String, String> latest = latest(cluster);
+            history.add(20);
+
+            Plan plan = Planner.plan(file, cluster.admin(), Pruning.ON).plan();
+            if (plan.problems().isEmpty()) {
+                reverted++;
+                take(plan.steps(), cluster);
+                assertEquals(List.of(), steps(file, cluster, Pruning.ON, run), run);
+                Map<String, String> latestAfter = latest(cluster);
+                file.schemas().stream()
+                        .filter(entry -> entry.schema() == null)
+                        .forEach(onlySettings -> latestAfter.remove(onlySettings.subject()));
+                // A version before its subject's last entry stays, and so does what it references.
+                cluster.versions().stream()
+                        .filter(version -> !version.getDeleted())
+                        .flatMap(Versions::references)
+                        .filter(reference -> !latest.containsKey(reference.subject()))
+                        .forEach(reference -> latestAfter.remove(reference.subject()));
+                assertEquals(latest, latestAfter, run);
+                Set<String> after = state(cluster);
+                cluster.image().schemas().settings().forEach((subject, settings) -> after.add(line(subject, settings)));
+                // Nothing finds a subject that has only settings and no topic.
+                after.removeIf(line -> line.startsWith("subject ") && !state.contains(line));
+                assertEquals(state, after, run);
+            }
+        }
+        assertTrue(reverted >= RUNS / 2, reverted + " of " + RUNS + " exports were accepted");
+    }
+
+    private static ClusterFile export(MemoryCluster cluster) {
+        Set<Section> all = EnumSet.allOf(Section.class);
+        return PlanTest.file(ClusterFileWriter.text(ClusterContents.read(cluster.admin(), all), all));
+    }
+
+    private static List<Plan.Step> steps(ClusterFile file, MemoryCluster cluster, Pruning pruning, String run)
+            throws CommandFailure {
+        Plan plan = Planner.plan(file, cluster.admin(), pruning).plan();
+        assertEquals(List.of(), plan.problems(), run);
+        return plan.steps();
+    }
+
+    private static void take(List<Plan.Step> steps, MemoryCluster cluster) {
+        steps.forEach(step -> step.call().apply(cluster.admin()).join());
+    }
+
+    /** A schema that is registered again may be stored in its normalized form. */
+    private static Map<String, String> latest(MemoryCluster cluster) {
+        Versions versions = new Versions(cluster.versions());
+        Map<String, String> latest = new TreeMap<>();
+        for (SchemaVersion version : cluster.versions()) {
+            if (!version.getDeleted()) {
+                latest.put(
+                        version.getSubject(),
+                        Resolved.of(version.getRegistered().getSchema(), versions)
+                                .toStore(true)
+                                .getText());
+            }
+        }
+        return latest;
+    }
+
+    private static String line(String subject, SchemaSettings settings) {
+        return "subject " + subject + " " + settings;
+    }
+
+    /** All but the schemas' versions. A subject that has only settings is exported only if it is a topic's. */
+    private static Set<String> state(MemoryCluster cluster) {
+        ClusterImage image = cluster.image();
+        Set<String> state = new TreeSet<>();
+        state.add("cluster " + new TreeMap<>(image.clusterConfigs()));
+        image.topics()
+                .forEach(topic -> state.add("topic " + topic.name() + " "
+                        + topic.partitions().size() + " " + new TreeMap<>(topic.configs())));
+        image.security().users().keySet().forEach(user -> state.add("user " + user));
+        image.security().acls().stream().forEach(acl -> state.add("acl " + acl));
+        image.security().quotas().values().forEach(quota -> state.add("quota " + quota));
+        state.add("registry " + image.schemas().settings().get(""));
+        image.schemas().settings().forEach((subject, settings) -> {
+            if (!image.schemas().versions(subject).isEmpty() || image.topic(Subjects.topic(subject)) != null) {
+                state.add(line(subject, settings));
+            }
+        });
+        return state;
+    }
+}

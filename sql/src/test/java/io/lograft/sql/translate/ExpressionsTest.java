@@ -259,10 +259,14 @@ final class ExpressionsTest {
 
     @Test
     void aWindowHasItsCheckedSum() throws Exception {
-        String day = "(early, INTERVAL '1' DAY)";
+        String day = "(t, INTERVAL '1' DAY)";
         assertEquals(
-                List.of(List.of("20", "\"1970-01-01\"")),
-                query("SELECT SUM(i), CAST(TUMBLE_END" + day + " AS DATE) FROM s GROUP BY TUMBLE" + day, false));
+                List.of(List.of("20", "\"1970-01-02\"")),
+                query(
+                        "SELECT SUM(i), CAST(TUMBLE_END" + day
+                                + " AS DATE) FROM (SELECT i, TIMESTAMPADD(SECOND, i, early) AS t FROM s) GROUP BY TUMBLE"
+                                + day,
+                        false));
     }
 
     private static void assertDoesNotFit(Executable query) {
